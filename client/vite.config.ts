@@ -112,6 +112,8 @@ export default defineConfig({
               name: "panels",
               test: /app[\\/]side-content\.tsx$|tree[\\/]arrange-notes\.ts$|notes[\\/]note-tags\.tsx$|storage-actions\.tsx$/,
             },
+            // The chat list shares this with the palette, and must not wait for all dialogs.
+            { name: "space-filter", test: /unread[\\/]space-filter\.tsx$/ },
             { name: "dialogs", test: /app[\\/]dialogs\.tsx$/ },
           ],
         },

@@ -19,6 +19,11 @@ export function dialogSpace(
   { place, space, open }: Backdrop,
 ): Space | undefined {
   if (hasOwnSpace(overlay)) return app.space(overlay.space);
+  // The chat list also has the menus of other spaces' chats.
+  if (overlay.kind === "archive channel" && overlay.space) return app.space(overlay.space);
+  const within =
+    "conversation" in overlay && overlay.conversation && app.space(overlay.conversation)?.within;
+  if (within) return app.space(within);
   if ("audience" in overlay && overlay.audience) return app.space(overlay.audience);
   if (!("note" in overlay) || space === undefined) return space;
   return overlay.note === documentOf(place)

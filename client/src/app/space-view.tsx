@@ -12,6 +12,8 @@ import {
   useAppNavigation,
   type Side,
 } from "../features/common/app-context.ts";
+import { chatListPlace } from "../features/common/chat-list-place.ts";
+import { useInboxSpaces } from "../features/common/use-inbox.ts";
 import { inFront } from "../ui/attention.ts";
 import { Avatar } from "../ui/avatar.tsx";
 import { BareButton } from "../ui/bare-button.tsx";
@@ -291,7 +293,10 @@ function PhoneBar({ slim }: { readonly slim: boolean }) {
 
 function PhoneTabs({ place }: Pick<SpaceViewProps, "place">) {
   const space = useSpace();
-  const summary = useObservable(useAppNavigation().app.spaces).find(({ tag }) => tag === space.tag);
+  const inbox = useInboxSpaces();
+  const unread = useObservable(useAppNavigation().app.spaces)
+    .filter(({ tag }) => inbox.some((each) => each.tag === tag))
+    .reduce((sum, each) => sum + each.unread, 0);
   const current: List =
     place.kind === "note"
       ? "notes"
@@ -308,12 +313,12 @@ function PhoneTabs({ place }: Pick<SpaceViewProps, "place">) {
         <a
           key={list}
           className="phone-tab"
-          href={`#${pathOf({ kind: "space", space: space.tag, list })}`}
+          href={`#${pathOf(list === "channels" ? chatListPlace(space.tag) : { kind: "space", space: space.tag, list })}`}
           {...(current === list && { "aria-current": "page" as const })}
         >
           {icon}
           {label}
-          {list === "channels" && <Unread count={summary?.unread ?? 0} />}
+          {list === "channels" && <Unread count={unread} />}
         </a>
       ))}
     </nav>

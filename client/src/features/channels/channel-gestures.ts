@@ -8,6 +8,7 @@ import { attempt } from "../../ui/attempt.ts";
 import { showNotice } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { useSpace, useAppNavigation, type AppNavigation } from "../common/app-context.ts";
+import { chatListPlace } from "../common/chat-list-place.ts";
 import { restoreChannel } from "../common/restore-channel.ts";
 import { focusChannels } from "./focus-channels.ts";
 
@@ -55,7 +56,7 @@ export function channelActions(
   const { id, name, pinned, archived, general, notify } = channel;
   const { tag, within } = space;
   const toList = () => {
-    if (isCurrent) go({ kind: "space", space: within ?? tag, list: "channels" });
+    if (isCurrent) go(chatListPlace(within ?? tag));
     focusChannels(id);
   };
   const setLevel = (level: NotifyLevel) =>
@@ -78,7 +79,7 @@ export function channelActions(
         ? undefined
         : (isConfirmed) => {
             if (within === undefined && isConfirmed !== true)
-              return show({ kind: "archive channel", channel: id, isCurrent });
+              return show({ kind: "archive channel", space: tag, channel: id, isCurrent });
             setArchived(true);
             toList();
             showNotice(

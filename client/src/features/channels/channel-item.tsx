@@ -66,11 +66,15 @@ export function ChannelItem({
   );
 }
 
+/** Whether a chat is pinned for everyone or by the user. */
+export const isPinned = (row: Pick<ChannelRow, "pinned" | "isPinnedForMe">): boolean =>
+  row.pinned || row.isPinnedForMe === true;
+
 const isAt = (place: Place, id: ChannelRow["id"]): boolean =>
   place.kind === "channel" && place.channel === id;
 
 interface ChatItemProps extends ChannelTarget {
-  readonly shown: Pick<ChannelRow, "name" | "unread" | "wanted" | "pinned">;
+  readonly shown: Pick<ChannelRow, "name" | "unread" | "wanted" | "pinned" | "isPinnedForMe">;
   readonly conversation: ConversationRow | undefined;
   /** The last message and its time, on phones. */
   readonly preview?: ReactNode;
@@ -85,7 +89,8 @@ export const ChatItem = memo(function ChatItem({
   const ways = useAppNavigation();
   const { tag, id, isCurrent } = target;
   const notify = levelOf(useObservable(ways.app.setting(levelKey(tag, id))));
-  const { name, unread, wanted, pinned } = shown;
+  const { name, unread, wanted } = shown;
+  const pinned = isPinned(shown);
   const act = (gesture: "describe" | "archive"): void => {
     const space = ways.app.space(tag);
     const channel = space?.channels.get().find((each) => each.id === id);

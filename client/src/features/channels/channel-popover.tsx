@@ -10,8 +10,6 @@ import {
   MessageSquareDot,
   Paperclip,
   Pencil,
-  Pin,
-  PinOff,
   Timer,
   UserPlus,
 } from "lucide-react";
@@ -33,6 +31,7 @@ import {
 import { useNotifyEntries } from "./channel-notify.tsx";
 import { useAnnouncementEntries } from "./announcement-entries.tsx";
 import { useOrderEntries } from "./order-entries.tsx";
+import { usePinEntries } from "./pin-entries.tsx";
 import { useParts } from "../common/use-parts.ts";
 import { newNoteFor } from "../common/fresh-note.ts";
 
@@ -60,8 +59,8 @@ function Entries({
   const ways = useAppNavigation();
   const { go, show, setSide } = ways;
   const conversation = useObservable(space.conversation);
-  const { id, unread, pinned, archived } = channel;
-  const { describe, pin, archive, bringBack, leave } = useChannelActions(channel, isCurrent);
+  const { id, unread, archived } = channel;
+  const { describe, archive, bringBack, leave } = useChannelActions(channel, isCurrent);
   const parts = useParts(id);
   const notify = useNotifyEntries(channel);
   const announcements = useAnnouncementEntries(channel);
@@ -71,6 +70,7 @@ function Entries({
     icon,
     onAction,
   });
+  const pins = usePinEntries(channel, isCurrent);
   const order = useOrderEntries(channel);
   const isDirect = conversation?.kind === "direct";
   const mayChange = useMayPost(id);
@@ -119,21 +119,7 @@ function Entries({
                 : []),
             ]
           : [],
-        mayMove && !archived
-          ? [
-              pinned
-                ? entry(
-                    conversation ? t("Unpin") : t("Unpin for everyone"),
-                    <PinOff aria-hidden />,
-                    pin,
-                  )
-                : entry(
-                    conversation ? t("Pin to the top") : t("Pin for everyone"),
-                    <Pin aria-hidden />,
-                    pin,
-                  ),
-            ]
-          : [],
+        pins,
         order,
         // Archived channels keep these entries, because members can still post there.
         notify,

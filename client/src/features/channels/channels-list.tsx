@@ -7,7 +7,7 @@ import { IconButton } from "../../ui/button.tsx";
 import { useMayWrite } from "../common/may-write.ts";
 import { useObservable } from "../../ui/observable.ts";
 import { isArchivedOrLeft } from "../common/archived-or-left.ts";
-import { ChannelItem, ConversationItem } from "./channel-item.tsx";
+import { ChannelItem, ConversationItem, isPinned } from "./channel-item.tsx";
 import { pathOf } from "../../model/places/place.ts";
 import { Unread } from "../unread/unread.tsx";
 import { ListTitle } from "../common/list-title.tsx";
@@ -46,7 +46,7 @@ export function ChannelsList({ place, heading = false }: ListProps) {
       <ul>
         {listed
           .filter((each) => !isArchivedOrLeft(each))
-          .toSorted((a, b) => Number(b.pinned) - Number(a.pinned))
+          .toSorted((a, b) => Number(isPinned(b)) - Number(isPinned(a)))
           .map(({ item }) => item)}
         <ArchivedChats place={place} />
       </ul>
@@ -54,7 +54,11 @@ export function ChannelsList({ place, heading = false }: ListProps) {
   );
 }
 
-export function ArchivedChats({ place }: ListProps): ReactNode {
+/** `children` follow the label. */
+export function ArchivedChats({
+  place,
+  children,
+}: ListProps & { readonly children?: ReactNode }): ReactNode {
   const space = useSpace();
   const conversations = useObservable(space.conversations).filter((row) => !row.isDuplicate);
   const archived = [...useObservable(space.channels), ...conversations].filter(isArchivedOrLeft);
@@ -69,6 +73,7 @@ export function ArchivedChats({ place }: ListProps): ReactNode {
       >
         <Archive aria-hidden />
         <span className="row-label">{t("Archived")}</span>
+        {children}
         <Unread
           count={archived.reduce((sum, { unread }) => sum + unread, 0)}
           isQuiet={archived.every(({ wanted }) => wanted === 0)}

@@ -1,20 +1,20 @@
-/** The phone's list of all chats, with the last message of each. */
+/** The phone's list of chats, from all of the user's spaces or from the current one. */
 import { type ReactNode, useCallback, useEffect, useRef } from "react";
 import { Plus, SquarePen } from "lucide-react";
 import { t } from "../../language/t.ts";
-import { MessageLine } from "../common/message-line.tsx";
 import type { Place } from "../../model/places/place.ts";
-import type { ChatList as OpenChatList, ChatRow } from "../../runtime/api/chat-list.ts";
+import type { ChatList as OpenChatList } from "../../runtime/api/chat-list.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { useMaybeObservable, useNow, useObservable } from "../../ui/observable.ts";
-import { clockTime, formatTimeAgo, sameDay } from "../../ui/time-text.ts";
 import { useOpen } from "../../ui/use-open.ts";
-import { useAppNavigation, useSpace } from "../common/app-context.ts";
+import { SpaceContext, useAppNavigation, useSpace } from "../common/app-context.ts";
 import { useMayWrite } from "../common/may-write.ts";
 import { useMembers } from "../common/members.ts";
+import { useInboxSpaces } from "../common/use-inbox.ts";
+import { ListFilter } from "../unread/space-filter.tsx";
 import { ChatItem } from "./channel-item.tsx";
 import { ArchivedChats } from "./channels-list.tsx";
-import { previewText } from "./preview-text.ts";
+import { ChatPreview, SpaceLabel } from "./chat-preview.tsx";
 import { RequestList } from "./request-list.tsx";
 import "./chat-list.css";
 
@@ -29,8 +29,12 @@ interface ChatListProps {
 export function ChatList({ place, children }: ChatListProps): ReactNode {
   const space = useSpace();
   const { app, show } = useAppNavigation();
+  const isFiltered = place.kind === "space" && place.isFiltered === true;
+  const inbox = useInboxSpaces();
+  const spaces = isFiltered ? [space] : inbox;
+  const scope = isFiltered ? "space" : "inbox";
   const opening = useOpen(
-    useCallback(() => app.openChatList(space.tag), [app, space]),
+    useCallback(() => app.openChatList(space.tag, scope), [app, space, scope]),
     close,
   );
   const list = opening.kind === "open" ? opening.value : undefined;
@@ -41,6 +45,7 @@ export function ChatList({ place, children }: ChatListProps): ReactNode {
   const isAlone = useMembers().length < 2;
   const nowMs = useNow(60_000);
   if (opening.kind === "failed") throw opening.error;
+  const label = spaces.length > 1 && <SpaceLabel />;
   return (
     <section aria-label={t("Chats")} className="chats" aria-busy={page === undefined}>
       <div className="list-head">
@@ -61,46 +66,41 @@ export function ChatList({ place, children }: ChatListProps): ReactNode {
           )}
         </span>
       </div>
+      <ListFilter list="channels" isFiltered={isFiltered} />
       <div className="chats-links">{children}</div>
       {space.requests && senders.length > 0 && <RequestList requests={space.requests} />}
       <ul>
-        {page?.rows.map((row) => (
-          <ChatItem
-            key={row.channel}
-            tag={row.space}
-            id={row.channel}
-            shown={row}
-            conversation={row.conversation}
-            isCurrent={false}
-            preview={<Preview row={row} nowMs={nowMs} />}
-          />
-        ))}
-        {page?.hasMore === false && <ArchivedChats place={place} />}
+        {page?.rows.map((row) => {
+          // The rows follow a moment later when a space goes away.
+          const workspace = spaces.find(({ tag }) => tag === row.workspace);
+          if (workspace === undefined) return null;
+          return (
+            <SpaceContext key={`${row.space} ${row.channel}`} value={workspace}>
+              <ChatItem
+                tag={row.space}
+                id={row.channel}
+                shown={row}
+                conversation={row.conversation}
+                isCurrent={false}
+                preview={
+                  <>
+                    {label}
+                    <ChatPreview row={row} nowMs={nowMs} />
+                  </>
+                }
+              />
+            </SpaceContext>
+          );
+        })}
+        {page?.hasMore === false &&
+          spaces.map((workspace) => (
+            <SpaceContext key={workspace.tag} value={workspace}>
+              <ArchivedChats place={place}>{label}</ArchivedChats>
+            </SpaceContext>
+          ))}
       </ul>
       {list && page?.hasMore && <More list={list} count={page.rows.length} />}
     </section>
-  );
-}
-
-function Preview({ row, nowMs }: { readonly row: ChatRow; readonly nowMs: number }): ReactNode {
-  const { last, conversation } = row;
-  if (last === undefined) return <span className="truncated chat-preview">{t("No messages")}</span>;
-  const isPair = conversation?.kind === "direct" && conversation.others.length === 1;
-  const author = last.isMine ? t("You") : !isPair && last.authorName;
-  return (
-    <>
-      <span className="chat-time">
-        {sameDay(last.atMs, nowMs) ? clockTime(last.atMs) : formatTimeAgo(last.atMs, nowMs)}
-      </span>
-      <span className="truncated chat-preview">
-        {author && (
-          <>
-            <bdi className="truncated chat-author">{author}</bdi>:{" "}
-          </>
-        )}
-        <MessageLine className="truncated">{previewText(last)}</MessageLine>
-      </span>
-    </>
   );
 }
 

@@ -8,6 +8,7 @@ import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { useMaybeObservable, useObservable } from "../../ui/observable.ts";
 import { pendingMembersWarning } from "./pending-members-text.ts";
+import { chatListPlace } from "../common/chat-list-place.ts";
 import { focusChannels } from "./focus-channels.ts";
 import { MemberPicker } from "./member-picker.tsx";
 import { Form } from "../../ui/form.tsx";
@@ -127,7 +128,7 @@ export function LeaveDialog({
   const { busy, failed, run } = useAction(async () => {
     for (const part of row?.parts ?? [{ space: conversation }]) await app.leave(part.space);
     onClose();
-    go({ kind: "space", space: space.tag, list: "channels" });
+    go(chatListPlace(space.tag));
     focusChannels(conversation);
   });
   return (

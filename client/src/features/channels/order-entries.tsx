@@ -13,7 +13,8 @@ export function useOrderEntries({ id, pinned }: ChannelRow): MenuEntry[] {
   const space = useSpace();
   const isOwner = useObservable(space.myRole) === "owner";
   const movable = useObservable(space.channels).filter(
-    (each) => each.pinned === pinned && !each.general && !isArchivedOrLeft(each),
+    (each) =>
+      each.pinned === pinned && !each.isPinnedForMe && !each.general && !isArchivedOrLeft(each),
   );
   const at = movable.findIndex((each) => each.id === id);
   // Phones sort chats by their last message, so a move would have no visible effect.

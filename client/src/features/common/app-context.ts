@@ -54,7 +54,13 @@ export type Overlay =
   | { readonly kind: "relay"; readonly space: SpaceTag; readonly relay?: string }
   | { readonly kind: "passphrase" }
   | { readonly kind: "new channel" }
-  | { readonly kind: "archive channel"; readonly channel: DocumentId; readonly isCurrent: boolean }
+  | {
+      readonly kind: "archive channel";
+      /** The displayed space if omitted. */
+      readonly space?: SpaceTag;
+      readonly channel: DocumentId;
+      readonly isCurrent: boolean;
+    }
   | {
       readonly kind: "new folder";
       readonly parent: DocumentId | undefined;

@@ -1,20 +1,18 @@
 /**
  * The Ctrl/⌘+K palette. It matches the names of notes, channels, members and commands, and lists
- * full-text results from notes and messages below them.
+ * full-text results from notes and messages below them, from all of the user's spaces or from one.
  */
 import { tagOf } from "@skein/shared/catalog/catalog-view.ts";
-import { useId, useMemo, useState, type ReactNode } from "react";
+import { useId, useMemo, useRef, useState } from "react";
+import type { SpaceTag } from "@skein/shared/id/id.ts";
 import {
   type LucideIcon,
   Download,
   FolderInput,
   FlaskConical,
-  FileText,
-  Hash,
   History,
   Inbox,
   ListChecks,
-  MessageSquare,
   Plus,
   RefreshCw,
   Settings,
@@ -34,35 +32,17 @@ import { attempt } from "../../ui/attempt.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { isComposing } from "../../ui/keys.ts";
 import { useMayWrite } from "../common/may-write.ts";
-import { useNow, useObservable } from "../../ui/observable.ts";
+import { useObservable } from "../../ui/observable.ts";
 import { Dialog } from "../../ui/dialog.tsx";
-import { threadInList } from "../common/comment-requests.ts";
-import { messageJumpRequest } from "../common/message-jump.ts";
-import { formatTimeAgo } from "../../ui/time-text.ts";
-import { type TextSearchResult, Excerpt, SearchLimits, useFoundTexts } from "./found-texts.tsx";
-import { ConversationIcon } from "../channels/channel-item.tsx";
+import { type Entry, type Row, useDocumentEntries, useTextRows } from "./find-rows.tsx";
+import { SearchLimits, useFoundTexts } from "./found-texts.tsx";
+import { useInboxSpaces } from "../common/use-inbox.ts";
+import { SpaceFilter } from "../unread/space-filter.tsx";
 import { useNewNote } from "../notes/tree/new-note.ts";
-import { type Findable, foundApart } from "../../model/search/palette-search.ts";
-import { noteLabel } from "../../model/note/note-labels.ts";
-import { audienceWith, everyNote, noteAudiences } from "../../runtime/api/audiences.ts";
+import { foundApart } from "../../model/search/palette-search.ts";
 import { useIsGuestSpace } from "../common/is-guest-space.ts";
 import { newNoteFor } from "../common/fresh-note.ts";
-import { each } from "../../platform/observable.ts";
-import { audienceSuffix, outsidersOf } from "../notes/sharing/audience-text.ts";
 import "./find-dialog.css";
-
-interface Row {
-  readonly id: string;
-  readonly kind: string;
-  readonly icon: ReactNode;
-  readonly run: () => void;
-  readonly words?: ReactNode;
-}
-
-interface Entry extends Findable, Omit<Row, "words"> {
-  /** The tags, if the entry is a note. */
-  readonly tags?: readonly string[];
-}
 
 /** The most name matches. Typing another character is faster than scrolling further. */
 const shownMax = 40;
@@ -76,13 +56,25 @@ interface FindDialogProps {
 }
 
 export function FindDialog({ typed: initialText = "", onClose }: FindDialogProps) {
-  const entries = useEntries();
+  const current = useSpace();
+  const inbox = useInboxSpaces();
+  const [filter, setFilter] = useState<SpaceTag>();
+  const chosen = inbox.find((space) => space.tag === filter);
+  // Of equally good matches, that of the current space comes first.
+  const spaces = useMemo(
+    () => (chosen ? [chosen] : [current, ...inbox.filter((space) => space !== current)]),
+    [chosen, current, inbox],
+  );
   const [typed, setTyped] = useState(initialText);
   const [index, setIndex] = useState(0);
   const listId = useId();
-  const result = useFoundTexts(typed);
-  const texts = useTextRows(result);
+  const field = useRef<HTMLInputElement>(null);
+  const result = useFoundTexts(typed, spaces);
+  const texts = useTextRows(result, spaces);
   const isTyped = typed.trim() !== "";
+  // Before the user types, the notes of other spaces would only push the commands out of the list.
+  const listed = useMemo(() => (isTyped ? spaces : spaces.slice(0, 1)), [isTyped, spaces]);
+  const entries = [...useDocumentEntries(listed), ...useEntries(spaces.includes(current))];
   // A `tag:` query lists the notes with that tag instead of matching names.
   const tag = tagOf(/^\s*tag:(\S+)\s*$/iu.exec(typed)?.[1] ?? "");
   const isTagged = (entry: Entry) =>
@@ -91,8 +83,9 @@ export function FindDialog({ typed: initialText = "", onClose }: FindDialogProps
     tag === undefined ? foundApart(entries, typed) : { close: entries.filter(isTagged), loose: [] };
   const named = [...close, ...loose]
     .slice(0, isTyped && tag === undefined ? namesMax : shownMax)
-    .map(({ id, kind, icon, label, run: go }): Row => ({
+    .map(({ id, kind, icon, label, spaceName, run: go }): Row => ({
       id,
+      spaceName,
       kind,
       icon,
       run: go,
@@ -108,6 +101,7 @@ export function FindDialog({ typed: initialText = "", onClose }: FindDialogProps
   return (
     <Dialog title={t("Find")} size="wide" hidesTitle onClose={onClose}>
       <input
+        ref={field}
         className="find-input"
         role="combobox"
         aria-label={t("Find notes, channels, members, commands and messages")}
@@ -133,6 +127,14 @@ export function FindDialog({ typed: initialText = "", onClose }: FindDialogProps
           event.preventDefault();
         }}
       />
+      <SpaceFilter
+        chosen={chosen?.tag}
+        onChoose={(space) => {
+          setFilter(space);
+          setIndex(0);
+          field.current?.focus();
+        }}
+      />
       {/* A native select would take the focus from the field. */}
       {/* oxlint-disable-next-line jsx-a11y/prefer-tag-over-role */}
       <div className="find-list" role="listbox" id={listId} aria-label={t("Results")}>
@@ -152,7 +154,12 @@ export function FindDialog({ typed: initialText = "", onClose }: FindDialogProps
           >
             {entry.icon}
             {entry.words}
-            <span className="find-kind">{entry.kind}</span>
+            <span className="find-kind">
+              {entry.kind}
+              {entry.spaceName !== undefined && (
+                <bdi className="find-space truncated">{entry.spaceName}</bdi>
+              )}
+            </span>
           </div>
         ))}
       </div>
@@ -172,7 +179,7 @@ export function FindDialog({ typed: initialText = "", onClose }: FindDialogProps
             )}
           </span>
         )}
-        {isTyped && result !== undefined && <SearchLimits found={result.found} />}
+        {isTyped && result !== undefined && <SearchLimits found={result.found} spaces={spaces} />}
       </output>
     </Dialog>
   );
@@ -182,86 +189,11 @@ function intoView(option: HTMLElement | null): void {
   option?.scrollIntoView({ block: "nearest" });
 }
 
-function useTextRows(result: TextSearchResult | undefined): Row[] {
-  const { go, setSide } = useAppNavigation();
-  const space = useSpace();
-  const channels = useObservable(space.channels);
-  const conversations = useObservable(space.conversations);
-  const members = useObservable(space.members);
-  const nowMs = useNow(60_000);
-  if (result?.found === undefined) return [];
-  const { words, found } = result;
-  return found.texts.flatMap((text): Row[] => {
-    const { document, excerpt } = text;
-    const holder = audienceWith(space, document)?.space ?? space;
-    const row = (id: string, where: string, who: string, atMs: number) => ({
-      id: `text:${id}`,
-      words: (
-        <span className="find-text">
-          <Excerpt text={excerpt} typed={words} />
-          <span className="text-caption truncated">
-            <bdi>{where}</bdi> · {who !== "" && <bdi>{who}</bdi>} {formatTimeAgo(atMs, nowMs)}
-          </span>
-        </span>
-      ),
-    });
-    if (text.kind === "message") {
-      const note = holder.noteCommentedIn(document);
-      if (note !== undefined && !note.trashed) {
-        const where = t("Comments on {title}", { title: noteLabel(holder.tree.get(), note.id) });
-        return [
-          {
-            ...row(`${document} ${text.message}`, where, text.authorName, text.atMs),
-            kind: t("Comment", { context: "noun" }),
-            icon: <MessageSquare aria-hidden />,
-            run: () => {
-              threadInList.set({ note: note.id, name: text.message });
-              go({ kind: "note", space: holder.tag, note: note.id });
-              setSide({ kind: "comments", note: note.id });
-            },
-          },
-        ];
-      }
-      const conversation = conversations.find((each) => each.channel === document);
-      const channel = conversation ?? channels.find(({ id }) => id === document);
-      if (channel === undefined) return [];
-      const where = conversation === undefined ? `#${channel.name}` : channel.name;
-      return [
-        {
-          ...row(`${document} ${text.message}`, where, text.authorName, text.atMs),
-          kind: t("Message"),
-          icon: <MessageSquare aria-hidden />,
-          run: () => {
-            messageJumpRequest.set({ channel: document, message: text.message });
-            const within = conversation?.space ?? space.tag;
-            go({ kind: "channel", space: within, channel: document });
-          },
-        },
-      ];
-    }
-    const note = holder.notes.get().find(({ id, trashed }) => id === document && !trashed);
-    if (note === undefined) return [];
-    const author = members.find(({ id }) => id === note.createdBy)?.name ?? "";
-    return [
-      {
-        ...row(document, noteLabel(holder.tree.get(), note.id), author, note.createdMs),
-        kind: t("In a note"),
-        icon: <FileText aria-hidden />,
-        run: () => go({ kind: "note", space: holder.tag, note: document }),
-      },
-    ];
-  });
-}
-
-function useEntries(): Entry[] {
+/** The members of the current space, the other spaces and the commands. */
+function useEntries(listsMembers: boolean): Entry[] {
   const ways = useAppNavigation();
   const { app, go, show, setSide } = ways;
   const space = useSpace();
-  const audiences = useObservable(noteAudiences(space));
-  useObservable(useMemo(() => everyNote(space), [space]));
-  useObservable(useMemo(() => each(noteAudiences(space), (one) => one.space.guestLinks), [space]));
-  const channels = useObservable(space.channels);
-  const conversations = useObservable(space.conversations);
   const members = useObservable(space.members);
   const locks = useObservable(app.lock.state).hasPassphrase;
   const spaces = useObservable(app.spaces);
@@ -286,38 +218,7 @@ function useEntries(): Entry[] {
   });
   // Untranslated: the keywords of commands, which match in addition to their labels.
   return [
-    ...audiences.flatMap((audience) =>
-      audience.space.notes
-        .get()
-        .filter(({ trashed }) => !trashed)
-        .map(({ id, tags }): Entry => ({
-          id,
-          tags,
-          label: noteLabel(audience.space.tree.get(), id),
-          kind: `${t("Note")}${audienceSuffix(audience, outsidersOf(audience.space, id))}`,
-          icon: <FileText aria-hidden />,
-          run: () => go({ kind: "note", space: audience.space.tag, note: id }),
-        })),
-    ),
-    ...channels.map(({ id, name, topic = "", archived }): Entry => ({
-      id,
-      label: name,
-      words: topic,
-      kind: archived ? t("Archived channel") : t("Channel"),
-      icon: <Hash aria-hidden />,
-      run: () => go({ kind: "channel", space: space.tag, channel: id }),
-    })),
-    ...conversations
-      .filter((row) => !row.isDuplicate)
-      .map((row): Entry => ({
-        id: row.space,
-        label: row.name,
-        words: row.topic ?? "",
-        kind: row.kind === "private" ? t("Private channel") : t("Direct message"),
-        icon: <ConversationIcon row={row} />,
-        run: () => go({ kind: "channel", space: row.space, channel: row.channel }),
-      })),
-    ...members.map(({ id, name }): Entry => ({
+    ...(listsMembers ? members : []).map(({ id, name }): Entry => ({
       id,
       label: name,
       kind: t("Member"),

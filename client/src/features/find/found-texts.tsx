@@ -1,17 +1,15 @@
 /** Runs the full-text search as the user types, and renders its excerpts and limitations. */
-import { useEffect, useState } from "react";
+import { type ReactNode, useEffect, useMemo, useState } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { shownTitle } from "../../model/note/note-labels.ts";
 import type { FoundTexts, Space } from "../../runtime/api/space.ts";
-import { type Names, textQuery } from "../../model/search/text-query.ts";
+import { searchSpaces, type SpacesSearch } from "../../runtime/api/search-spaces.ts";
 import { marked } from "../../model/text/words.ts";
 import { useSpace } from "../common/app-context.ts";
 import { rich } from "../../ui/rich.tsx";
-import { useObservable } from "../../ui/observable.ts";
 import { formatNames } from "../../model/text/formatting.ts";
 import { useBlocked } from "../common/moderating.tsx";
-import { noteAudiences } from "../../runtime/api/audiences.ts";
 import { withOrderedDigits } from "../../model/text/digit-groups.ts";
 
 /** The debounce delay. */
@@ -26,18 +24,24 @@ export interface TextSearchResult {
   readonly found: FoundTexts | undefined;
 }
 
-/** Returns the latest result, possibly for an earlier query. Undefined before the first. */
-export function useFoundTexts(typed: string): TextSearchResult | undefined {
-  const space = useSpace();
-  const [result, setResult] = useState<TextSearchResult>();
+/**
+ * Returns the latest result, possibly for an earlier query or other spaces. Undefined before the
+ * first.
+ * @param spaces must be stable. The current space if omitted.
+ */
+export function useFoundTexts(
+  typed: string,
+  spaces?: readonly Space[],
+): (TextSearchResult & SpacesSearch) | undefined {
+  const searched = useSpacesOrCurrent(spaces);
+  const [result, setResult] = useState<TextSearchResult & SpacesSearch>();
   useEffect(() => {
     let isCancelled = false;
     let timer: ReturnType<typeof setTimeout> | undefined;
-    const ask = async () => {
-      const query = textQuery(typed, namesIn(space));
-      const found = await space.search(query).catch(() => undefined);
+    const ask = async (): Promise<void> => {
+      const { words, found } = await searchSpaces(searched, typed);
       if (isCancelled) return;
-      setResult({ typed, words: query.words, found });
+      setResult({ typed, words, found });
       if (found?.isReading === true) timer = setTimeout(() => void ask(), askAgainAfterMs);
     };
     timer = setTimeout(() => void ask(), askAfterMs);
@@ -45,21 +49,14 @@ export function useFoundTexts(typed: string): TextSearchResult | undefined {
       isCancelled = true;
       clearTimeout(timer);
     };
-  }, [space, typed]);
+  }, [searched, typed]);
   return result;
 }
 
-const namesIn = (space: Space): Names => ({
-  members: space.authors(),
-  documents: [
-    ...space.channels.get(),
-    ...space.conversations.get().map(({ channel, name }) => ({ id: channel, name })),
-    ...noteAudiences(space)
-      .get()
-      .flatMap((one) => one.space.notes.get())
-      .map(({ id, title, tags }) => ({ id, name: title, tags })),
-  ],
-});
+function useSpacesOrCurrent(spaces: readonly Space[] | undefined): readonly Space[] {
+  const current = useSpace();
+  return useMemo(() => spaces ?? [current], [spaces, current]);
+}
 
 /** One line of a result, with the matches highlighted. */
 export function Excerpt({ text, typed }: { readonly text: string; readonly typed: string }) {
@@ -77,26 +74,28 @@ export function Excerpt({ text, typed }: { readonly text: string; readonly typed
   );
 }
 
+interface SearchLimitsProps {
+  readonly found: (FoundTexts & { readonly failedSpaces?: readonly Space[] }) | undefined;
+  /** The spaces that were searched. The current one if omitted. */
+  readonly spaces?: readonly Space[];
+}
+
 /** Explains why results may be incomplete, and names the documents not fully searched. */
-export function SearchLimits({ found }: { readonly found: FoundTexts | undefined }) {
-  const space = useSpace();
-  const channels = useObservable(space.channels);
-  const notes = useObservable(space.notes);
-  const conversations = useObservable(space.conversations);
-  const blocked = useBlocked(space);
+export function SearchLimits({ found, spaces }: SearchLimitsProps): ReactNode {
+  const searched = useSpacesOrCurrent(spaces);
+  const blocked = useBlocked(useSpace());
   if (found === undefined) {
     return <span>{t("Search is unavailable right now. Keep typing to try again.")}</span>;
   }
-  const nameOf = (document: DocumentId): string[] => {
-    const conversation = conversations.find((each) => each.channel === document);
-    if (conversation !== undefined) return [conversation.name];
-    const channel = channels.find(({ id }) => id === document);
-    if (channel !== undefined) return [`#${channel.name}`];
-    const note = notes.find(({ id, trashed }) => id === document && !trashed);
-    return note === undefined ? [] : [shownTitle(note.title)];
-  };
+  const nameOf = (document: DocumentId): string[] =>
+    searched.flatMap((space) => nameIn(space, document) ?? []);
   const names = found.partial.flatMap(nameOf);
-  const failed = found.failed?.flatMap(nameOf) ?? [];
+  const failed = [
+    ...(found.failedSpaces ?? []).map(({ name }) => name.get()),
+    ...(found.failed ?? []).flatMap(nameOf),
+  ];
+  const hasBlocked =
+    blocked.size > 0 && searched.some((space) => space.authors().some(({ id }) => blocked.has(id)));
   return (
     <>
       {found.isCut && (
@@ -121,7 +120,7 @@ export function SearchLimits({ found }: { readonly found: FoundTexts | undefined
           })}
         </span>
       )}
-      {blocked.size > 0 && space.authors().some(({ id }) => blocked.has(id)) && (
+      {hasBlocked && (
         <span>{t("Messages and conversations hidden by blocking are not searched.")}</span>
       )}
       {names.length > 0 && (
@@ -133,6 +132,15 @@ export function SearchLimits({ found }: { readonly found: FoundTexts | undefined
       )}
     </>
   );
+}
+
+function nameIn(space: Space, document: DocumentId): string | undefined {
+  const conversation = space.conversations.get().find((each) => each.channel === document);
+  if (conversation !== undefined) return conversation.name;
+  const channel = space.channels.get().find(({ id }) => id === document);
+  if (channel !== undefined) return `#${channel.name}`;
+  const note = space.notes.get().find(({ id, trashed }) => id === document && !trashed);
+  return note && shownTitle(note.title);
 }
 
 /** @public Former names, for programs written against earlier releases. */

@@ -6,9 +6,9 @@ import type { ChannelNews, ConversationRow, Mention } from "../../runtime/api/ch
  * Sorts mentions oldest first, because reading one also marks its author's earlier messages as
  * read. Within a channel, they keep the channel's order whatever their timestamps.
  */
-export function mentionsInOrder(
-  news: readonly ChannelNews[],
-): readonly (Mention & { readonly of: ChannelNews })[] {
+export function mentionsInOrder<News extends ChannelNews>(
+  news: readonly News[],
+): readonly (Mention & { readonly of: News })[] {
   return news
     .flatMap((of) => {
       let placeMs = 0;

@@ -1,13 +1,13 @@
-/** The link to the Unread page, with the number of unread mentions. */
+/** The link to the Unread page, with the number of unread mentions in all spaces. */
 import { Inbox } from "lucide-react";
 import { t } from "../../language/t.ts";
 import { useSpace } from "../common/app-context.ts";
-import { useObservable } from "../../ui/observable.ts";
+import { useInboxNews, useInboxSpaces } from "../common/use-inbox.ts";
 import { pathOf, type Place } from "../../model/places/place.ts";
 
 export function UnreadLink({ place }: { readonly place: Place }) {
   const space = useSpace();
-  const news = useObservable(space.news);
+  const news = useInboxNews(useInboxSpaces()).flatMap((each) => each.news);
   const mentions = news.reduce((sum, each) => sum + each.mentions.length, 0);
   const isCurrent = place.kind === "space" && place.list === "unread";
   return (

@@ -1,12 +1,23 @@
-/** The page that lists everything unread in a space. */
+/** The page that lists everything unread, in all of the user's spaces or in the current one. */
+import { type ReactNode, useMemo } from "react";
 import { Inbox } from "lucide-react";
 import { t } from "../../language/t.ts";
+import { placeOf } from "../../model/places/place.ts";
 import { useSpace } from "../common/app-context.ts";
+import { useInboxNews, useInboxSpaces } from "../common/use-inbox.ts";
+import { ListFilter } from "./space-filter.tsx";
 import { useObservable } from "../../ui/observable.ts";
-import { WhileAway } from "./while-away.tsx";
+import { pageNavigation } from "../../ui/page-navigation.ts";
+import { NewsList } from "./while-away.tsx";
 
-export function UnreadView() {
-  const news = useObservable(useSpace().news);
+export function UnreadView(): ReactNode {
+  const place = placeOf(useObservable(pageNavigation().screens).at(-1) ?? "");
+  const isFiltered = place.kind === "space" && place.isFiltered === true;
+  const space = useSpace();
+  const name = useObservable(space.name);
+  const inbox = useInboxSpaces();
+  const spaces = useMemo(() => (isFiltered ? [space] : inbox), [isFiltered, space, inbox]);
+  const isEmpty = useInboxNews(spaces).every(({ news }) => news.length === 0);
   return (
     <>
       <header className="bar">
@@ -14,12 +25,15 @@ export function UnreadView() {
         <h1 className="bar-title">{t("Unread")}</h1>
       </header>
       <div className="away-page">
-        {news.length === 0 ? (
+        <ListFilter list="unread" isFiltered={isFiltered} />
+        {isEmpty ? (
           <p className="panel-quiet">
-            {t("You’re all caught up. New messages and mentions will appear here.")}
+            {spaces.length < inbox.length
+              ? t("Nothing is unread in {space}.", { space: name })
+              : t("You’re all caught up. New messages and mentions will appear here.")}
           </p>
         ) : (
-          <WhileAway />
+          <NewsList spaces={spaces} />
         )}
       </div>
     </>

@@ -12,6 +12,7 @@ describe("a route", () => {
     { kind: "space", space, list: "trash" },
     { kind: "space", space, list: "archive" },
     { kind: "space", space, list: "unread" },
+    { kind: "space", space, list: "channels", isFiltered: true },
     { kind: "note", space, note: document },
     { kind: "note", space, note: document, message: `17@${space}:4:0` },
     { kind: "channel", space, channel: document },

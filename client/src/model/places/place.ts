@@ -16,7 +16,13 @@ export type List =
 
 export type Place =
   | { readonly kind: "start" }
-  | { readonly kind: "space"; readonly space: SpaceTag; readonly list: List | undefined }
+  | {
+      readonly kind: "space";
+      readonly space: SpaceTag;
+      readonly list: List | undefined;
+      /** *Chats* and *Unread* then show only this space. */
+      readonly isFiltered?: boolean;
+    }
   | {
       readonly kind: "note";
       readonly space: SpaceTag;
@@ -33,17 +39,18 @@ export type Place =
     };
 
 const pattern =
-  /^\/s\/([0-9a-f]{32})(?:\/(?:(notes|channels|members|trash|archive|unread|saved|tasks)|(?:n\/([0-9a-f]{16})|c\/([0-9a-f]{16}))(?:\/m\/([0-9a-f@:]+))?))?\/?$/;
+  /^\/s\/([0-9a-f]{32})(?:\/(?:(notes|channels|members|trash|archive|unread|saved|tasks)(\/only)?|(?:n\/([0-9a-f]{16})|c\/([0-9a-f]{16}))(?:\/m\/([0-9a-f@:]+))?))?\/?$/;
 
 /** Parses a route. An unknown path gives the start page. */
 export function placeOf(path: string): Place {
   const match = pattern.exec(path);
   if (match === null) return { kind: "start" };
   const space = match[1] as SpaceTag;
-  const at = { space, ...(match[5] && { message: match[5] }) };
-  if (match[3] !== undefined) return { kind: "note", note: match[3] as DocumentId, ...at };
-  if (match[4] !== undefined) return { kind: "channel", channel: match[4] as DocumentId, ...at };
-  return { kind: "space", space, list: match[2] as List | undefined };
+  const at = { space, ...(match[6] && { message: match[6] }) };
+  if (match[4] !== undefined) return { kind: "note", note: match[4] as DocumentId, ...at };
+  if (match[5] !== undefined) return { kind: "channel", channel: match[5] as DocumentId, ...at };
+  const list = match[2] as List | undefined;
+  return { kind: "space", space, list, ...(match[3] && { isFiltered: true }) };
 }
 
 export function pathOf(place: Place): string {
@@ -51,7 +58,8 @@ export function pathOf(place: Place): string {
     case "start":
       return "/";
     case "space":
-      return `/s/${place.space}${place.list === undefined ? "" : `/${place.list}`}`;
+      if (place.list === undefined) return `/s/${place.space}`;
+      return `/s/${place.space}/${place.list}${place.isFiltered ? "/only" : ""}`;
     case "note":
       return `/s/${place.space}/n/${place.note}${messagePath(place.message)}`;
     case "channel":

@@ -1,5 +1,6 @@
 /** Decides which screens Back returns through after the user opens one. */
-import { pathOf, placeOf } from "./place.ts";
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { pathOf, type Place, placeOf } from "./place.ts";
 
 /**
  * Identifies the phone tab that a path shows, or returns undefined for any other screen. A space's
@@ -10,7 +11,7 @@ export function tabOf(path: string): string | undefined {
   if (place.kind !== "space") return undefined;
   const list = place.list ?? "channels";
   const isTab = list === "channels" || list === "notes" || list === "members";
-  return isTab ? pathOf({ ...place, list }) : undefined;
+  return isTab ? pathOf({ ...place, list, isFiltered: false }) : undefined;
 }
 
 /**
@@ -23,4 +24,21 @@ export function screensAfter(screens: readonly string[], path: string, isPhone: 
   const tabs = screens.map(tabOf);
   const kept = tabs.includes(tab) ? tabs.lastIndexOf(tab) : tabs.findLastIndex(Boolean) + 1;
   return [...screens.slice(0, kept), path];
+}
+
+/**
+ * The list that the *Chats* tab of `space` leads to. From a chat, that is the list from which it was
+ * opened, which may be another space's. Otherwise it is the space's own, with the filter that it had.
+ */
+export function chatListAfter(screens: readonly string[], space: SpaceTag): Place {
+  const list = "channels";
+  const tabs = screens.filter(tabOf).map(placeOf);
+  const opener = placeOf(screens.at(-1) ?? "").kind === "note" ? undefined : tabs.at(-1);
+  const earlier = tabs.findLast(
+    (tab) =>
+      tab.kind === "space" &&
+      (tab.list ?? list) === list &&
+      (tab === opener || tab.space === space),
+  );
+  return { space, ...earlier, kind: "space", list };
 }

@@ -1,0 +1,191 @@
+/** Builds the palette's rows for the notes, chats and full-text results of one or more spaces. */
+import { type ReactNode, useMemo } from "react";
+import { FileText, Hash, MessageSquare } from "lucide-react";
+import { t } from "../../language/t.ts";
+import { noteLabel } from "../../model/note/note-labels.ts";
+import type { Place } from "../../model/places/place.ts";
+import type { Findable } from "../../model/search/palette-search.ts";
+import { derived, each, type Observable } from "../../platform/observable.ts";
+import { audienceWith, everyNote, noteAudiences } from "../../runtime/api/audiences.ts";
+import type { SpacesSearch, TextInSpace } from "../../runtime/api/search-spaces.ts";
+import type { Space } from "../../runtime/api/space.ts";
+import { useNow, useObservable } from "../../ui/observable.ts";
+import { formatTimeAgo } from "../../ui/time-text.ts";
+import { ConversationIcon } from "../channels/channel-item.tsx";
+import { type AppNavigation, useAppNavigation, useSpace } from "../common/app-context.ts";
+import { threadInList } from "../common/comment-requests.ts";
+import { messageJumpRequest } from "../common/message-jump.ts";
+import { audienceSuffix, outsidersOf } from "../notes/sharing/audience-text.ts";
+import { Excerpt } from "./found-texts.tsx";
+
+export interface Row {
+  readonly id: string;
+  readonly kind: string;
+  /** Set if several spaces are searched. */
+  readonly spaceName?: string | undefined;
+  readonly icon: ReactNode;
+  readonly run: () => void;
+  readonly words?: ReactNode;
+}
+
+export interface Entry extends Findable, Omit<Row, "words"> {
+  /** The tags, if the entry is a note. */
+  readonly tags?: readonly string[];
+}
+
+type Open = (place: Place) => void;
+
+/** The notes, channels and conversations of the spaces, which must be stable. */
+export function useDocumentEntries(spaces: readonly Space[]): Entry[] {
+  const openIn = useOpenIn();
+  useObservable(useMemo(() => derived(spaces.map(listsOf), () => ({})), [spaces]));
+  return spaces.flatMap((space) =>
+    documentsOf(space, openIn(space)).map((entry) => withSpace(entry, space, spaces)),
+  );
+}
+
+/** Omits results of spaces that are no longer searched. */
+export function useTextRows(result: SpacesSearch | undefined, spaces: readonly Space[]): Row[] {
+  const openIn = useOpenIn();
+  const { setSide } = useAppNavigation();
+  const nowMs = useNow(60_000);
+  if (result?.found === undefined) return [];
+  return result.found.texts.flatMap((text): Row[] => {
+    const { space, document, excerpt } = text;
+    const source = spaces.includes(space) && sourceOf(text, openIn(space), setSide);
+    if (!source) return [];
+    const { where, who, atMs, ...row } = source;
+    const words = (
+      <span className="find-text">
+        <Excerpt text={excerpt} typed={result.words} />
+        <span className="text-caption truncated">
+          <bdi>{where}</bdi> · {who !== "" && <bdi>{who}</bdi>} {formatTimeAgo(atMs, nowMs)}
+        </span>
+      </span>
+    );
+    const id = `text:${document} ${text.kind === "message" ? text.message : ""}`;
+    return [withSpace({ ...row, id, words }, space, spaces)];
+  });
+}
+
+function useOpenIn(): (space: Space) => Open {
+  const { go, setSide } = useAppNavigation();
+  const current = useSpace();
+  return (space) => (place) => {
+    // A thread or another panel would stay open beside the content of another space.
+    if (space !== current) setSide(undefined);
+    go(place);
+  };
+}
+
+const withSpace = <Item extends Row>(row: Item, space: Space, all: readonly Space[]): Item => ({
+  ...row,
+  id: `${space.tag} ${row.id}`,
+  spaceName: all.length > 1 ? space.name.get() : undefined,
+});
+
+/** Changes with everything that the rows of a space are built from. */
+const listsOf = (space: Space): Observable<unknown> =>
+  derived(
+    [
+      space.name,
+      space.channels,
+      space.conversations,
+      space.members,
+      noteAudiences(space),
+      everyNote(space),
+      each(noteAudiences(space), (one) => one.space.guestLinks),
+    ],
+    () => ({}),
+  );
+
+const documentsOf = (space: Space, open: Open): Entry[] => [
+  ...noteAudiences(space)
+    .get()
+    .flatMap((audience) =>
+      audience.space.notes
+        .get()
+        .filter(({ trashed }) => !trashed)
+        .map(({ id, tags }): Entry => ({
+          id,
+          tags,
+          label: noteLabel(audience.space.tree.get(), id),
+          kind: `${t("Note")}${audienceSuffix(audience, outsidersOf(audience.space, id))}`,
+          icon: <FileText aria-hidden />,
+          run: () => open({ kind: "note", space: audience.space.tag, note: id }),
+        })),
+    ),
+  ...space.channels.get().map(({ id, name, topic = "", archived }): Entry => ({
+    id,
+    label: name,
+    words: topic,
+    kind: archived ? t("Archived channel") : t("Channel"),
+    icon: <Hash aria-hidden />,
+    run: () => open({ kind: "channel", space: space.tag, channel: id }),
+  })),
+  ...space.conversations
+    .get()
+    .filter((row) => !row.isDuplicate)
+    .map((row): Entry => ({
+      id: row.space,
+      label: row.name,
+      words: row.topic ?? "",
+      kind: row.kind === "private" ? t("Private channel") : t("Direct message"),
+      icon: <ConversationIcon row={row} />,
+      run: () => open({ kind: "channel", space: row.space, channel: row.channel }),
+    })),
+];
+
+interface Source extends Pick<Row, "kind" | "icon" | "run"> {
+  readonly where: string;
+  readonly who: string;
+  readonly atMs: number;
+}
+
+/** Where a text was found. Undefined if that note or chat is no longer listed. */
+function sourceOf(
+  text: TextInSpace,
+  open: Open,
+  setSide: AppNavigation["setSide"],
+): Source | undefined {
+  const { space, document } = text;
+  const holder = audienceWith(space, document)?.space ?? space;
+  if (text.kind === "note") {
+    const note = holder.notes.get().find(({ id, trashed }) => id === document && !trashed);
+    if (note === undefined) return undefined;
+    return {
+      where: noteLabel(holder.tree.get(), note.id),
+      who: space.members.get().find(({ id }) => id === note.createdBy)?.name ?? "",
+      atMs: note.createdMs,
+      kind: t("In a note"),
+      icon: <FileText aria-hidden />,
+      run: () => open({ kind: "note", space: holder.tag, note: document }),
+    };
+  }
+  const message = { who: text.authorName, atMs: text.atMs, icon: <MessageSquare aria-hidden /> };
+  const note = holder.noteCommentedIn(document);
+  if (note !== undefined && !note.trashed) {
+    return {
+      ...message,
+      where: t("Comments on {title}", { title: noteLabel(holder.tree.get(), note.id) }),
+      kind: t("Comment", { context: "noun" }),
+      run: () => {
+        threadInList.set({ note: note.id, name: text.message });
+        open({ kind: "note", space: holder.tag, note: note.id });
+        setSide({ kind: "comments", note: note.id });
+      },
+    };
+  }
+  const conversation = space.conversations.get().find(({ channel }) => channel === document);
+  const channel = conversation ?? space.channels.get().find(({ id }) => id === document);
+  if (channel === undefined) return undefined;
+  return {
+    ...message,
+    where: conversation === undefined ? `#${channel.name}` : channel.name,
+    kind: t("Message"),
+    run: () => {
+      messageJumpRequest.set({ channel: document, message: text.message });
+      open({ kind: "channel", space: conversation?.space ?? space.tag, channel: document });
+    },
+  };
+}
