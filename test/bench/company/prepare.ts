@@ -22,6 +22,8 @@ import { addMember } from "./members.ts";
 export interface Company {
   /** Each is a space of its own. */
   readonly conversations: number;
+  /** The number of workspaces, which take the conversations in turn. One if omitted. */
+  readonly spaces?: number;
   /** The number of other members. Each has written a message, and read those before it. */
   readonly members: number;
 }
@@ -52,9 +54,13 @@ async function fill(disk: MemoryDisk, origin: string, company: Company): Promise
   let app = await start(disk, origin);
   await app.introduce("Ana");
   const { space: tag } = await createSpaceWithWelcome(app, "Garden");
+  const tags = [tag];
+  while (tags.length < (company.spaces ?? 1))
+    tags.push((await createSpaceWithWelcome(app, `Club ${tags.length}`)).space);
   for (let count = 0; count < company.conversations;) {
+    const within = tags[count % tags.length] ?? tag;
     const name = `bed ${count++}`;
-    await say(spaceOf(app, await app.converse(tag, { kind: "private", name, others: [] })), [
+    await say(spaceOf(app, await app.converse(within, { kind: "private", name, others: [] })), [
       "who waters it?",
     ]);
     if (count % conversationsAtOnce > 0 && count < company.conversations) continue;
