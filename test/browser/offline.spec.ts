@@ -143,7 +143,7 @@ test("a member who joins while nobody is reachable sees a notice and can already
   // The editor's code must also be downloaded from the relay first.
   await ben.tab.keptForOffline();
   // The invite's keys arrive, and then no source of data is reachable.
-  await ben.tab.page.route("**/invites/**", async (route) => {
+  await ben.context.route("**/invites/**", async (route) => {
     const response = await route.fetch();
     if (route.request().method() === "POST") await relay.down();
     await route.fulfill({ response });
