@@ -10,6 +10,8 @@ import { DeviceFileStore, type StoredFile } from "@skein/shared/device/file-stor
 import { blobId } from "@skein/shared/id/id.ts";
 import { createFileDownloader } from "@skein/client/runtime/api/file-downloader.ts";
 import { listPictures } from "@skein/client/features/files/list-pictures.ts";
+import { accessTo, watchSource } from "@skein/client/features/files/voice-source.ts";
+import { Cell } from "@skein/client/platform/observable.ts";
 import { Records } from "@skein/shared/device/records.ts";
 import { exportSpace, type ExportTarget } from "@skein/client/runtime/export/export-space.ts";
 import type { OpenChannel } from "@skein/client/runtime/api/chat.ts";
@@ -19,6 +21,7 @@ import { QuotaExceeded } from "@skein/server/store/store.ts";
 import { openGeneral, spaceOf, together } from "../../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../../support/app-world.ts";
 import { fileIn, hashOf, looked } from "../../support/attachments.ts";
+import { untilIdle } from "../../support/idle.ts";
 import { PeerHub } from "../../support/peer-hub.ts";
 
 const eventually = { timeout: 20_000, interval: 10 };
@@ -728,3 +731,33 @@ it("an attachment that no relay accepts does not prevent leaving", async () => {
   const { there } = await leftWith(film(1));
   await vi.waitFor(() => expect(there.members.get()).toHaveLength(1), eventually);
 });
+
+it.each(["it is deleted", "its author is blocked", "the listener is removed"] as const)(
+  "a voice message plays on without its player, until %s",
+  async (event) => {
+    const { ana, ben, anas, bens, tag } = await pair();
+    const [here, there] = [spaceOf(anas, tag), spaceOf(bens, tag)];
+    const [mine, theirs] = [await openGeneral(here), await openGeneral(there)];
+    await send(here, mine, "", [await chosen(here, "voice.webm", "Plums")]);
+    const { object } = await fileIn(theirs);
+    const [voice] = mine.messages.get();
+    const files = await there.files();
+    const source = { files, channel: theirs.id, access: accessTo(bens.app, there) };
+    const isShown = new Cell(true);
+    const onGone = vi.fn<() => void>();
+    onTestFinished(watchSource(source, nameOfObject(object), isShown, onGone));
+    await untilIdle(ana, ben);
+    isShown.set(false);
+    await send(here, mine, "", [await chosen(here, "letter.txt", "Pears")]);
+    await untilIdle(ana, ben);
+    expect(onGone).not.toHaveBeenCalled();
+
+    if (event === "it is deleted") {
+      mine.remove(voice!.key);
+      here.removals.finish();
+    } else if (event === "its author is blocked") {
+      await (await there.moderation()).setBlocked(here.core.me, true);
+    } else await here.removeMember(there.core.me);
+    await vi.waitFor(() => expect(onGone).toHaveBeenCalled(), eventually);
+  },
+);

@@ -1,7 +1,6 @@
 /** The list of the next message's attachments, shown above the composer. */
 import type { ReactNode } from "react";
 import { FileText, X } from "lucide-react";
-import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import { t } from "../../language/t.ts";
 import { IconButton } from "../../ui/button.tsx";
 import { formatBytes } from "../../model/text/formatting.ts";
@@ -14,7 +13,6 @@ import { Switch } from "../../ui/field.tsx";
 import { largeBytes } from "./sizes.ts";
 import { useSpace } from "../common/app-context.ts";
 import { useSpaceFiles } from "./use-space-files.ts";
-import { voicePlayback } from "./voice-playback.ts";
 import { VoicePlayer, type VoicePlayerProps } from "./voice-player.tsx";
 import "./chosen-list.css";
 
@@ -53,7 +51,6 @@ export function ChosenList({ chosen, isEditing, onRemoved }: ChosenListProps) {
               <IconButton
                 label={t("Do not send {file}", { file: fileLabel(file.name) })}
                 onPress={() => {
-                  stopPlaying(file);
                   chosen.remove(file.id);
                   onRemoved();
                 }}
@@ -95,11 +92,6 @@ function RecordingPlayer(props: Pick<VoicePlayerProps, "object" | "preview">): R
       <VoicePlayer {...props} files={files} playLabel={t("Listen before sending")} isStop />
     </>
   );
-}
-
-function stopPlaying({ state }: ChosenFile): void {
-  const name = state.kind === "ready" && nameOfObject(state.file.object);
-  if (voicePlayback.current.get()?.name === name) voicePlayback.stop();
 }
 
 interface PreparationProps {

@@ -102,7 +102,7 @@ function FileLists({ channel, onListed }: FileListsProps): React.ReactNode {
           <ul className="file-list">
             {others.map((each) => (
               <li key={each.file.object.chunks[0]}>
-                <FileCard files={files} file={each.file} isStop />
+                <FileCard files={files} file={each.file} channel={each.channel} isStop />
                 <Origin listed={each} />
               </li>
             ))}

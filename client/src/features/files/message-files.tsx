@@ -35,7 +35,7 @@ export interface MessageFilesProps {
   readonly attached: readonly AttachedFile[];
   /** Whether the message is the list's current tab stop. */
   readonly isStop: boolean;
-  /** The channel whose pictures the viewer moves through. Without it, a picture opens alone. */
+  /** The channel that lists these files. Without it, a picture opens alone and a voice message ends with its row. */
   readonly channel?: DocumentId | undefined;
   readonly author?: MemberId | undefined;
 }
@@ -73,7 +73,7 @@ export function MessageFiles({ attached, isStop, channel, author }: MessageFiles
         <ul className="files" aria-label={t("Files")}>
           {others.map((file) => (
             <li key={file.object.chunks[0]}>
-              <FileCard files={files} file={file} isStop={isStop} />
+              <FileCard files={files} file={file} isStop={isStop} channel={channel} />
             </li>
           ))}
         </ul>
@@ -189,7 +189,9 @@ function VideoStill({ files, preview, name, onPress }: VideoStillProps): ReactNo
   );
 }
 
-export function FileCard({ files, file, isStop }: FileProps) {
+type FileCardProps = FileProps & Pick<MessageFilesProps, "channel">;
+
+export function FileCard({ files, file, isStop, channel }: FileCardProps) {
   const place = useObservable(useMemo(() => files.place(file.object), [files, file]));
   const sending = useObservable(useMemo(() => files.sending(file), [files, file]));
   const name = fileLabel(file.name);
@@ -206,7 +208,7 @@ export function FileCard({ files, file, isStop }: FileProps) {
       <div className="file-card">
         {voice ? (
           <VoicePlayer
-            {...{ files, isStop, transfer }}
+            {...{ files, channel, isStop, transfer }}
             object={file.object}
             preview={voice}
             playLabel={t("Play {file}", { file: name })}

@@ -1,10 +1,13 @@
+import { createElement } from "react";
+import { createRoot } from "react-dom/client";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { userEvent } from "vitest/browser";
+import { page, userEvent } from "vitest/browser";
 import { nameOfObject, type ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import type { BlobId } from "@skein/shared/id/id.ts";
 import { Cell, Events } from "../../platform/observable.ts";
 import type { FilePlace, SpaceFiles } from "../../runtime/api/files.ts";
-import { type Voice, VoicePlayback } from "./voice-playback.ts";
+import { VoiceBar } from "./voice-bar.tsx";
+import { type Voice, VoicePlayback, voicePlayback } from "./voice-playback.ts";
 
 const eventually = { timeout: 15_000 };
 
@@ -74,6 +77,25 @@ it("downloads a message first, and gives the download up on Pause", async () => 
   expect(status()).toBe("loading");
   place.set({ kind: "here" });
   await expect.poll(status, eventually).toBe("playing");
+});
+
+it("ends a recording that no channel lists when its player leaves the page", async () => {
+  const draft = voice("draft");
+  const hide = playback.show(nameOfObject(draft.object));
+  playback.play(draft);
+  await expect.poll(status, eventually).toBe("playing");
+  hide();
+  await expect.poll(status).toBeUndefined();
+  expect(document.querySelector("audio")!.paused).toBe(true);
+});
+
+it("ends a message when the app leaves the page, as it does on locking", async () => {
+  const root = createRoot(document.body.appendChild(document.createElement("div")));
+  root.render(createElement(VoiceBar));
+  voicePlayback.play(voice("locked"));
+  await expect.element(page.getByText("Voice message"), eventually).toBeVisible();
+  root.unmount();
+  await expect.poll(() => voicePlayback.current.get()).toBeUndefined();
 });
 
 it.each(["#EXTM3U playlist", "OggS but nothing else"])(

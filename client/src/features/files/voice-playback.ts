@@ -5,12 +5,11 @@
 import { nameOfObject, type ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import type { BlobId } from "@skein/shared/id/id.ts";
 import { mediaHeadBytes, mediaType } from "../../model/files/media-kind.ts";
-import { Cell } from "../../platform/observable.ts";
-import type { SpaceFiles } from "../../runtime/api/files.ts";
+import { Cell, derived } from "../../platform/observable.ts";
 import { playAlone } from "./playback.ts";
+import { type VoiceSource, watchSource } from "./voice-source.ts";
 
-export interface Voice {
-  readonly files: SpaceFiles;
+export interface Voice extends VoiceSource {
   readonly object: ObjectRef;
   /** The length that its sender gave. */
   readonly seconds: number;
@@ -82,6 +81,9 @@ export class VoicePlayback {
     const name = nameOfObject(voice.object);
     const unwatch = voice.files.onLeft.on((left) => left === name && this.stop());
     signal.addEventListener("abort", unwatch);
+    const isShown = derived([this.shown], (names) => names.includes(name));
+    const unwatchSource = watchSource(voice, name, isShown, () => this.stop());
+    signal.addEventListener("abort", unwatchSource);
     await untilHere(voice, signal);
     const blob = await playableBlob(voice);
     if (signal.aborted) return;

@@ -3,18 +3,23 @@ import { type CSSProperties, type ReactNode, useEffect } from "react";
 import { Pause, Play } from "lucide-react";
 import type { Preview } from "@skein/shared/chat/file.ts";
 import { nameOfObject, type ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { formatSeconds, waveformBars } from "../../model/files/voice.ts";
 import type { SpaceFiles } from "../../runtime/api/files.ts";
 import { IconButton } from "../../ui/button.tsx";
 import { useShown } from "../../ui/observable.ts";
+import { useApp, useSpace } from "../common/app-context.ts";
 import { voicePlayback } from "./voice-playback.ts";
+import { accessTo } from "./voice-source.ts";
 import { Waveform } from "./waveform.tsx";
 import "./voice-player.css";
 
 export interface VoicePlayerProps {
   readonly files: SpaceFiles;
   readonly object: ObjectRef;
+  /** The channel that lists its message. Only then does it play on without this player. */
+  readonly channel?: DocumentId | undefined;
   /** The waveform. Its width is the length in seconds. */
   readonly preview: Preview;
   readonly playLabel: string;
@@ -24,7 +29,8 @@ export interface VoicePlayerProps {
 }
 
 export function VoicePlayer(props: VoicePlayerProps): ReactNode {
-  const { files, object, preview, playLabel, isStop, transfer } = props;
+  const { files, object, channel, preview, playLabel, isStop, transfer } = props;
+  const [app, space] = [useApp(), useSpace()];
   const name = nameOfObject(object);
   const seconds = preview.width;
   useEffect(() => voicePlayback.show(name), [name]);
@@ -33,7 +39,8 @@ export function VoicePlayer(props: VoicePlayerProps): ReactNode {
   );
   const share = useShown(voicePlayback.positions, (positions) => positions.get(name) ?? 0);
   const isPlaying = status === "playing" || status === "loading";
-  const play = (): void => voicePlayback.play({ files, object, seconds });
+  const play = (): void =>
+    voicePlayback.play({ files, object, seconds, channel, access: accessTo(app, space) });
   const length = formatSeconds(seconds);
   const progress = `${formatSeconds(Math.floor(share * seconds))} / ${length}`;
   return (
