@@ -1,7 +1,7 @@
 /** Full-text search over notes and messages. */
 import { setTimeout as pause } from "node:timers/promises";
 import { textQuery } from "../model/search/text-query.ts";
-import { termsOf } from "../model/text/words.ts";
+import { allTermsOf, soughtTermsOf } from "../model/text/words.ts";
 import type { LiveApp } from "../runtime/compose/app.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";
 import { channelsOf } from "./channels.ts";
@@ -31,10 +31,10 @@ export async function search(
     throw new SkeinError("storage", "The search index cannot be read.");
 
   // The index has no titles.
-  const terms = termsOf(typed);
+  const [terms = []] = soughtTermsOf(typed);
   const titled = notes.filter(({ name }) => {
-    const words = termsOf(name);
-    return terms.length > 0 && terms.every((term) => words.some((word) => word.startsWith(term)));
+    const words = allTermsOf(name);
+    return terms.length > 0 && terms.every((term) => words.some((word) => term.begins(word)));
   });
   const excerpts = new Map(titled.map(({ id, name }) => [id, name]));
   const messages: SearchResult[] = [];

@@ -345,3 +345,14 @@ it("idle indexing does not store an expired message that is not erased yet", asy
   await cacheAll(ana);
   expect(await onDisk(ana)).not.toContain("secret");
 });
+
+it("a written-out umlaut finds an old message with the umlaut, and none of the newer ones without it", async () => {
+  const [ana] = await talking(world, "Ana");
+  await ana.channel.post("Wie schön");
+  for (let count = 0; count < 55; count++) await ana.channel.post("Schon da");
+  await ana.channel.post("Sehr schoen");
+  await vi.waitFor(
+    async () => expect(await foundAnew(ana, "schoen")).toEqual(["Sehr schoen", "Wie schön"]),
+    eventually,
+  );
+});

@@ -9,7 +9,8 @@ import type { Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import { writtenTags } from "../text/written-tags.ts";
 import { foundMax, isInSearchScope, containsLink, type TextQuery } from "./text-query.ts";
-import { matchesInside, indexedTermsOf, spellingsOf, termsOf } from "../text/words.ts";
+import type { SoughtTerm } from "../text/sought-term.ts";
+import { matchesInside, indexedTermsOf, soughtTermsOf } from "../text/words.ts";
 
 /** The current state of a message. */
 export interface IndexedMessage extends Stamp {
@@ -74,6 +75,15 @@ interface Found {
   readonly lamport: number;
 }
 
+/** Text that a line must contain, or a global pattern for it. */
+type Needle = string | RegExp;
+
+/** Where a query's word may be. "guessed" is like "inside", and also matches possible umlauts. */
+type Reach = "start" | "inside" | "guessed";
+
+/** The caller reads every guess, until it has enough results. */
+const guessesMax = 300;
+
 export class MessageScan {
   readonly #batches = new Map<string, MessageBatch>();
 
@@ -91,60 +101,76 @@ export class MessageScan {
    * order key.
    */
   find(query: TextQuery): string[] {
-    const inside = this.#find(query, true);
+    const inside = this.#find(query, "inside");
     // If both kinds together do not fill the list, only their batches need a second scan.
     const among =
       inside.length < foundMax.message
         ? new Set(inside.map(({ stretch: batch }) => batch))
         : undefined;
-    const found = [...this.#find(query, false, among), ...inside];
+    const found = [...this.#find(query, "start", among), ...inside];
     return [...new Set(found.map(({ stretch: batch, key }) => `${batch.channel} ${key}`))].slice(
       0,
       foundMax.message,
     );
   }
 
+  /**
+   * Like `find`, for the messages that match if their words have umlauts where the query writes them
+   * out. The stored terms do not say, so the caller must check each text with `matchesQuery`.
+   */
+  guess(query: TextQuery): string[] {
+    const terms = soughtTermsOf(query.words).flat();
+    if (terms.every(({ guessSource }) => guessSource === undefined)) return [];
+    return this.#find(query, "guessed").map(({ stretch: batch, key }) => `${batch.channel} ${key}`);
+  }
+
   #find(
     query: TextQuery,
-    isInside: boolean,
+    reach: Reach,
     among: Iterable<MessageBatch> = this.#batches.values(),
   ): Found[] {
     const meant = [...among]
       .filter(({ channel }) => isInSearchScope(channel, query))
       .sort((a, b) => (a.to < b.to ? 1 : a.to > b.to ? -1 : 0));
-    const spellings = spellingsOf(query.words).map((words) =>
-      soughtBy({ ...query, words }, isInside),
-    );
+    const spellings = soughtTermsOf(query.words).map((terms) => soughtBy(query, terms, reach));
+    const countMax = reach === "guessed" ? guessesMax : foundMax.message;
     let found: Found[] = [];
     for (const batch of meant) {
-      if (batch.to < (found[foundMax.message - 1]?.lamport ?? 0)) break;
-      const all = spellings.flatMap((sought) => foundIn(batch, sought, query));
+      if (batch.to < (found[countMax - 1]?.lamport ?? 0)) break;
+      const all = spellings.flatMap((sought) => foundIn(batch, sought, query, countMax));
       const more = [...new Map(all.map((each) => [each.key, each])).values()];
       if (more.length === 0) continue;
-      found = [...found, ...more]
-        .sort((a, b) => (a.key < b.key ? 1 : -1))
-        .slice(0, foundMax.message);
+      found = [...found, ...more].sort((a, b) => (a.key < b.key ? 1 : -1)).slice(0, countMax);
     }
     return found;
   }
 }
 
-/** Returns the substrings that a line must contain, longest (most selective) first. */
-const soughtBy = (
-  { words, tags = [], hasLink, hasFile }: TextQuery,
-  isInside: boolean,
-): readonly string[] =>
-  [
-    ...termsOf(words).map((term) => (isInside && matchesInside(term) ? term : ` ${term}`)),
+/** Returns what a line must contain, longest (most selective) first. */
+function soughtBy(
+  { tags = [], hasLink, hasFile }: TextQuery,
+  terms: readonly SoughtTerm[],
+  reach: Reach,
+): readonly Needle[] {
+  const words = terms.map(({ term, source, guessSource }) => {
+    const start = reach !== "start" && matchesInside(term) ? "" : " ";
+    const pattern = (reach === "guessed" ? guessSource : undefined) ?? source;
+    const needle = pattern === undefined ? start + term : new RegExp(start + pattern, "gu");
+    return { needle, length: start.length + term.length };
+  });
+  const marks = [
     ...tags.map(({ tag }) => tagMark(tag)),
     ...(hasLink ? [linkMark] : []),
     ...(hasFile ? [fileMark] : []),
-  ].sort((a, b) => b.length - a.length);
+  ].map((needle) => ({ needle, length: needle.length }));
+  return [...words, ...marks].sort((a, b) => b.length - a.length).map(({ needle }) => needle);
+}
 
 function foundIn(
   batch: MessageBatch,
-  sought: readonly string[],
+  sought: readonly Needle[],
   { from, beforeMs = Number.POSITIVE_INFINITY }: TextQuery,
+  countMax: number,
 ): Found[] {
   const { words, members } = batch;
   const found: Found[] = [];
@@ -158,23 +184,29 @@ function foundIn(
     const isFrom = from === undefined || (member !== undefined && from.includes(member));
     if (replica === undefined || !isFrom || atMs >= beforeMs) continue;
     const key = orderKey({ id: { replica, seq, index }, lamport });
-    if (found.push({ stretch: batch, key, lamport }) === foundMax.message) break;
+    if (found.push({ stretch: batch, key, lamport }) === countMax) break;
   }
   return found;
 }
 
-/** Yields the numbers of the lines that contain all the substrings, ascending. */
-function* linesWith(lines: string, [first = "", ...others]: readonly string[]): Generator<number> {
+/** Yields the numbers of the lines that contain all the needles, ascending. */
+function* linesWith(lines: string, [first = "", ...others]: readonly Needle[]): Generator<number> {
   let [number, begin] = [0, 0];
   while (begin < lines.length) {
-    const at = lines.indexOf(first, begin);
+    const at = indexIn(lines, first, begin);
     if (at < 0) return;
     let end = lines.indexOf("\n", begin);
     for (; end < at; end = lines.indexOf("\n", begin)) [number, begin] = [number + 1, end + 1];
     const line = lines.slice(begin, end);
-    if (others.every((other) => line.includes(other))) yield number;
+    if (others.every((other) => indexIn(line, other, 0) >= 0)) yield number;
     [number, begin] = [number + 1, end + 1];
   }
+}
+
+function indexIn(text: string, needle: Needle, from: number): number {
+  if (typeof needle === "string") return text.indexOf(needle, from);
+  needle.lastIndex = from;
+  return needle.exec(text)?.index ?? -1;
 }
 
 /** @public Former names, for programs written against earlier releases. */

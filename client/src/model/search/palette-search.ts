@@ -2,7 +2,8 @@
  * Ranks the quick switcher's entries against typed text: label prefixes first, then word prefixes,
  * then scattered characters.
  */
-import { folded } from "../text/fold.ts";
+import { folded, isPlain } from "../text/fold.ts";
+import { commonSpelling } from "../text/spellings.ts";
 
 export interface Findable {
   readonly label: string;
@@ -26,7 +27,13 @@ export function foundApart<T extends Findable>(
 ): { readonly close: readonly T[]; readonly loose: readonly T[] } {
   const query = folded(typed).trim();
   if (query === "") return { close: entries, loose: [] };
-  const scored = entries.map((entry) => ({ entry, score: scoreOf(entry, query) }));
+  const common = commonSpelling(typed).trim();
+  const otherScore = (entry: T): number =>
+    isPlain(typed + entry.label) ? 0 : scoreOf(entry, common, commonSpelling);
+  const scored = entries.map((entry) => ({
+    entry,
+    score: scoreOf(entry, query, folded) || otherScore(entry),
+  }));
   return {
     close: scored
       .filter(({ score }) => score > 0)
@@ -38,11 +45,11 @@ export function foundApart<T extends Findable>(
   };
 }
 
-function scoreOf(entry: Findable, query: string): number {
-  const label = folded(entry.label).trim();
+function scoreOf(entry: Findable, query: string, fold: (text: string) => string): number {
+  const label = fold(entry.label).trim();
   // Also try without a leading `#` or `@`, as channels and members are written elsewhere.
   const own = Math.max(score(label, query), score(label, query.replace(/^[#@](?=\S)/u, "")));
-  return own > 0 ? own : score(folded(entry.words ?? ""), query) / 2;
+  return own > 0 ? own : score(fold(entry.words ?? ""), query) / 2;
 }
 
 function score(text: string, query: string): number {

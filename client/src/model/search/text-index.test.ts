@@ -1,7 +1,8 @@
 import { expect, it } from "vitest";
 import { type OrderKey, stampOfKey } from "@skein/shared/crdt/order-key.ts";
 import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
-import { marked } from "../text/words.ts";
+import { marked, matchesQuery } from "../text/words.ts";
+import { findIn } from "./palette-search.ts";
 import { TextIndex } from "./text-index.ts";
 import type { TextQuery } from "./text-query.ts";
 
@@ -199,4 +200,46 @@ it("a search for “art” ranks an old message with that word above many newer 
     Array.from({ length: 80 }, (_, at) => ({ lamport: at + 1, text: at ? "party" : "art" })),
   );
   expect(found(some, "art").slice(0, 2)).toEqual([1, 80]);
+});
+
+it.each([
+  ["カレー", "かれー"],
+  ["りんご", "リンゴ"],
+  ["हिन्दी", "हिंदी"],
+  ["पाँच", "पांच"],
+  ["सम्बन्ध", "संबंध"],
+  ["Müller", "mueller"],
+  ["Müller", "muller"],
+  ["Müller Koeln", "Mueller Köln"],
+  ["Feuerlöscher", "feuerloescher"],
+  ["Mu\u0308ller-Lüdenscheidt", "Mueller-Luedenscheidt"],
+  ["сім'я", "сімʼя"],
+  ["сім’я", "сімʼя"],
+])("the spellings %s and %s find and highlight each other", (one, other) => {
+  for (const [text, typed] of [
+    [one, other],
+    [other, one],
+  ] as const) {
+    const spelled = new TextIndex();
+    put(spelled, [{ lamport: 1, text }]);
+    spelled.putNotes([{ id: note, text }]);
+    const guesses = spelled.guess(query(typed)).filter(() => matchesQuery(text, typed));
+    const [first, ...messages] = new Set([...spelled.find(query(typed)), ...guesses]);
+    expect([first, messages.length]).toEqual([note, 1]);
+    const unmarked = marked(text, typed).filter(({ isMatch }) => !isMatch);
+    expect(unmarked.map((piece) => piece.text).join("")).not.toMatch(/\p{L}/u);
+    expect(findIn([{ label: text }], typed)).toHaveLength(1);
+  }
+});
+
+it.each([
+  ["full", "fuel"],
+  ["schon", "schoen"],
+  ["जम्मू", "जन्म"],
+])("%s is not a spelling of %s", (text, typed) => {
+  const spelled = new TextIndex();
+  put(spelled, [{ lamport: 1, text }]);
+  spelled.putNotes([{ id: note, text }]);
+  expect(found(spelled, typed)).toEqual([]);
+  expect(matchesQuery(text, typed)).toBe(false);
 });

@@ -15,13 +15,8 @@ import {
   containsTag,
   type TextQuery,
 } from "./text-query.ts";
-import {
-  matchesInside,
-  indexedTermsOf,
-  titlePattern,
-  spellingsOf,
-  termsOf,
-} from "../text/words.ts";
+import type { SoughtTerm } from "../text/sought-term.ts";
+import { matchesInside, allTermsOf, titlePattern, soughtTermsOf, termsOf } from "../text/words.ts";
 
 export interface IndexedNote {
   readonly id: DocumentId;
@@ -33,22 +28,25 @@ export interface IndexedNote {
 class NoteIndex extends MiniSearch<IndexedNote> {
   /** Best first: notes with words that begin with the typed ones, then matches inside words. */
   idsFor(typed: string): string[] {
-    const spellings = spellingsOf(typed).map(termsOf);
-    const terms = spellings.flat().some(matchesInside) ? [...this._index.keys()] : [];
-    const inside = (sought: string): Query =>
-      matchesInside(sought)
-        ? {
-            combineWith: "OR",
-            prefix: false,
-            queries: terms.filter((term) => term.includes(sought)),
-          }
-        : sought;
-    const ids = (queryOf: (sought: string) => Query): string[] =>
+    const spellings = soughtTermsOf(typed);
+    const needsTerms = ({ term, source }: SoughtTerm): boolean =>
+      source !== undefined || matchesInside(term);
+    const terms = spellings.flat().some(needsTerms) ? [...this._index.keys()] : [];
+    const anyOf = (queries: string[]): Query => ({ combineWith: "OR", prefix: false, queries });
+    const begun = (sought: SoughtTerm): Query =>
+      sought.source === undefined
+        ? sought.term
+        : anyOf(terms.filter((term) => sought.begins(term)));
+    const inside = (sought: SoughtTerm): Query =>
+      matchesInside(sought.term)
+        ? anyOf(terms.filter((term) => sought.matches(term)))
+        : begun(sought);
+    const ids = (queryOf: (sought: SoughtTerm) => Query): string[] =>
       this.search({
         combineWith: "OR",
         queries: spellings.map((all) => ({ combineWith: "AND", queries: all.map(queryOf) })),
       }).map(({ id }) => id as string);
-    return [...new Set([...ids((sought) => sought), ...ids(inside)])];
+    return [...new Set([...ids(begun), ...ids(inside)])];
   }
 }
 
@@ -58,7 +56,7 @@ export class TextIndex {
   readonly #notes = new Map<string, IndexedNote>();
   readonly #index = new NoteIndex({
     fields: ["text", "addresses"],
-    tokenize: indexedTermsOf,
+    tokenize: allTermsOf,
     // The tokenizer has already normalized the terms.
     processTerm: (term) => term,
     searchOptions: { tokenize: termsOf, prefix: true, combineWith: "AND" },
@@ -101,6 +99,11 @@ export class TextIndex {
       : [...this.#notes.values()];
     const ranked = notes.filter((note) => passesFilters(note, query)).slice(0, foundMax.note);
     return [...ranked.map(({ id }) => id), ...this.#messages.find(query)];
+  }
+
+  /** Returns further messages that may match, as `MessageScan.guess` does. */
+  guess(query: TextQuery): string[] {
+    return this.#messages.guess(query);
   }
 
   /** Returns the ids of notes whose text contains the title, best match first. */

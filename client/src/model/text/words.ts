@@ -4,9 +4,12 @@
  */
 import { unspaced } from "./word-edges.ts";
 import { voicing, isPlain, folded } from "./fold.ts";
+import { SoughtTerm } from "./sought-term.ts";
+import { hasUmlaut, withUmlautsWrittenOut } from "./spellings.ts";
 
 /** @public */
 export { folded } from "./fold.ts";
+export { matchesInside } from "./sought-term.ts";
 
 export interface Word {
   readonly term: string;
@@ -84,21 +87,44 @@ export function spellingsOf(typed: string): string[] {
 /** 1.5 is not 15. */
 const decimal = /\d[,.](?!\d{3}(?!\d))/u;
 
-/** Shorter terms match only the start of a word. Scripts that attach particles have shorter words. */
-export const matchesInside = (sought: string): boolean =>
-  sought.length >= (/[\p{sc=Arabic}\p{sc=Hebrew}\p{sc=Hangul}]/u.test(sought) ? 2 : 3);
+/** Returns the words of each variant of the query. A text must have all words of one. */
+export const soughtTermsOf = (typed: string): SoughtTerm[][] =>
+  spellingsOf(typed).map((words) =>
+    Array.from(wordsIn(words), ({ term, at, end }) => new SoughtTerm(term, words.slice(at, end))),
+  );
 
-const hasTerm = (term: string, sought: string): boolean =>
-  matchesInside(sought) ? term.includes(sought) : term.startsWith(sought);
+/** Yields the words with umlauts, with those written out. */
+function* writtenOutIn(text: string): Generator<Word> {
+  if (!hasUmlaut(text)) return;
+  for (const { at, end } of wordsIn(text)) {
+    const written = text.slice(at, end);
+    if (!hasUmlaut(written)) continue;
+    yield { term: withUmlautsWrittenOut(written).slice(0, termUnitsMax), at, end };
+  }
+}
 
-/** Returns the terms of the query variant that matched this text. */
-function soughtIn(text: string, typed: string): string[] {
-  const [parted = [], joined] = spellingsOf(typed).map(termsOf);
+/** Like `indexedTermsOf`, with "mueller" beside "muller" for "Müller". These must not be stored. */
+export const allTermsOf = (text: string): string[] => [
+  ...indexedTermsOf(text),
+  ...Array.from(writtenOutIn(text), ({ term }) => term),
+];
+
+const hasAll = (terms: readonly string[], sought: readonly SoughtTerm[]): boolean =>
+  sought.every((each) => terms.some((term) => each.matches(term)));
+
+/** Whether the text has all words of the query. */
+export function matchesQuery(text: string, typed: string): boolean {
+  const terms = allTermsOf(text);
+  return soughtTermsOf(typed).some((sought) => hasAll(terms, sought));
+}
+
+/** Returns the words of the query variant that matched this text. */
+function soughtIn(text: string, typed: string): SoughtTerm[] {
+  const [parted = [], joined] = soughtTermsOf(typed);
   if (joined === undefined) return parted;
-  const terms = indexedTermsOf(text);
-  const isThere = (sought: string) => terms.some((term) => hasTerm(term, sought));
-  const isBegun = (sought: string) => terms.some((term) => term.startsWith(sought));
-  return !parted.every(isBegun) && joined.every(isThere) ? joined : parted;
+  const terms = allTermsOf(text);
+  const isBegun = (sought: SoughtTerm) => terms.some((term) => sought.begins(term));
+  return !parted.every(isBegun) && hasAll(terms, joined) ? joined : parted;
 }
 
 const plainCompound = /(?<![a-z0-9])[a-z0-9]+(?:(?:[-']|(?<=\d)[,.](?=\d))[a-z0-9]+)+/g;
@@ -139,13 +165,12 @@ export function marked(text: string, typed: string): Piece[] {
 }
 
 /** Returns the matches in text order. A compound counts only for terms that no part matches. */
-function matchesIn(text: string, sought: readonly string[]): Word[] {
-  const beginningWith = (some: readonly string[]) => (each: Word) =>
-    some.some((begun) => hasTerm(each.term, begun));
-  const words = [...wordsIn(text)].filter(beginningWith(sought));
+function matchesIn(text: string, sought: readonly SoughtTerm[]): Word[] {
+  const beginningWith = (some: readonly SoughtTerm[]) => (each: Word) =>
+    some.some((begun) => begun.matches(each.term));
+  const words = [...wordsIn(text), ...writtenOutIn(text)].filter(beginningWith(sought));
   const left = sought.filter((each) => !words.some(beginningWith([each])));
-  if (left.length === 0) return words;
-  const compounds = [...compoundsIn(text)].filter(beginningWith(left));
+  const compounds = left.length === 0 ? [] : [...compoundsIn(text)].filter(beginningWith(left));
   return [...compounds, ...words].sort((a, b) => a.at - b.at);
 }
 
@@ -154,9 +179,9 @@ const unitsMax = 200;
 
 /** Returns a one-line excerpt that starts near the first match of the longest query term. */
 export function excerptAround(text: string, typed: string): string {
-  for (const sought of soughtIn(text, typed).sort((a, b) => b.length - a.length)) {
-    for (const words of [wordsIn(text), compoundsIn(text)]) {
-      for (const { term, at } of words) if (hasTerm(term, sought)) return excerptAt(text, at);
+  for (const sought of soughtIn(text, typed).sort((a, b) => b.term.length - a.term.length)) {
+    for (const words of [wordsIn(text), writtenOutIn(text), compoundsIn(text)]) {
+      for (const { term, at } of words) if (sought.matches(term)) return excerptAt(text, at);
     }
   }
   return excerptAt(text, 0);

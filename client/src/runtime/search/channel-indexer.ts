@@ -176,7 +176,7 @@ export class ChannelIndexer {
   async #buildBatch({ messages, ...indexed }: Read, lease: string | undefined): Promise<void> {
     const { from, isPartial } = indexed;
     const amended = await amendedMessages(this.#core, this.#channel, messages);
-    const words = await this.#index.ask("wordsOf", await this.#searchableTexts(amended));
+    const words = await this.#index.ask("wordsOf", await this.searchableTexts(amended));
     this.#put(indexed, words);
 
     // Do not cache a batch that omits expired messages, because the clock may be wrong.
@@ -213,7 +213,7 @@ export class ChannelIndexer {
     return 2 * messages >= this.#batchSize;
   }
 
-  async #searchableTexts(amended: readonly AmendedMessage[]): Promise<IndexedMessage[]> {
+  async searchableTexts(amended: readonly AmendedMessage[]): Promise<IndexedMessage[]> {
     const [first, last] = [amended[0]?.message, amended.at(-1)?.message];
     if (first === undefined || last === undefined) return [];
     const { device, tag } = this.#core;

@@ -12,7 +12,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { messagePlainText } from "../../model/chat/markdown.ts";
 import { LocalIndex, type RemoteIndex } from "./local-index.ts";
 import { foundMax, type TextQuery } from "../../model/search/text-query.ts";
-import { excerptAround, excerptAt, titlePattern } from "../../model/text/words.ts";
+import { excerptAround, excerptAt, matchesQuery, titlePattern } from "../../model/text/words.ts";
 import { amendedMessages, textOf } from "../messages/amended-messages.ts";
 import type { FoundMentions, NoteMention } from "../api/notes.ts";
 import type { FoundText, FoundTexts } from "../api/space.ts";
@@ -89,7 +89,8 @@ export class SpaceSearch {
     const isReading = this.#isReading;
     const channels = [...this.#channels].filter(([, { isPartial }]) => isPartial);
     const partial = [...channels.map(([channel]) => channel), ...this.#partialNotes];
-    const ids = await this.#index.ask("find", query);
+    const certain = await this.#index.ask("find", query);
+    const ids = [...certain, ...(await this.#confirmedGuesses(query, certain))];
     const texts = await Promise.all(ids.map((id) => this.#found(id, query.words)));
     const messages = ids.filter((id) => id.includes(" ")).length;
     const isCut = messages >= foundMax.message || ids.length - messages >= foundMax.note;
@@ -244,6 +245,27 @@ export class SpaceSearch {
       this.#channels.get(id) ?? new ChannelIndexer(this.#core, this.#index, id, this.#batchSize);
     this.#channels.set(id, channel);
     return channel;
+  }
+
+  /** Fills the results with the messages that have an umlaut where the query writes it out. */
+  async #confirmedGuesses(query: TextQuery, certain: readonly string[]): Promise<string[]> {
+    const room = foundMax.message - certain.filter((id) => id.includes(" ")).length;
+    if (room === 0 || query.words.search(/[aou]e/iu) < 0) return [];
+    const guesses = (await this.#index.ask("guess", query)).filter((id) => !certain.includes(id));
+    const confirmed: string[] = [];
+    while (guesses.length > 0 && confirmed.length < room) {
+      const batch = guesses.splice(0, foundMax.message);
+      const texts = await Promise.all(batch.map((id) => this.#searchableText(id)));
+      confirmed.push(...batch.filter((_, at) => matchesQuery(texts[at] ?? "", query.words)));
+    }
+    return confirmed.slice(0, room);
+  }
+
+  async #searchableText(id: string): Promise<string> {
+    const [channel, key] = id.split(" ") as [DocumentId, OrderKey];
+    const amended = await this.#message(channel, key);
+    const [found] = amended ? await this.#channel(channel).searchableTexts([amended]) : [];
+    return `${found?.text ?? ""} ${found?.files ?? ""}`;
   }
 
   /**
