@@ -79,7 +79,6 @@ test("on desktop and phone, controls line up, toolbars do not overlap, and panel
     await b.page.getByRole("button", { name: "Send Ana a direct message" }).tap();
     await expect(b.page.getByRole("dialog")).toBeHidden();
     await expect(b.page.getByRole("textbox", { name: "Message to Ana" })).toBeVisible();
-    await b.page.keyboard.press("Escape");
   }
 
   await b.page.getByRole("link", { name: "Chats" }).tap();

@@ -98,9 +98,11 @@ test("Back, the arrow and Escape each take one step, and a dismissed form keeps 
   const chat = page.url();
   const controls = controlsIn(page, tab.message("Plums"));
   const question = page.getByLabel("Question");
+  const arrow = page.getByRole("button", { name: /^Back to/ });
 
   let stack = ["Chats", "general"];
   let typed = "";
+  let screensLeft = 0;
   const opened = new Set<string>();
   const random = new Prng(86);
   const roll = (below: number): number => random.between(0, below - 1);
@@ -109,7 +111,7 @@ test("Back, the arrow and Escape each take one step, and a dismissed form keeps 
     const top = stack.pop()!;
     const isBrowserBack = tabs.includes(top) || roll(2) === 0;
     if (isBrowserBack) await page.goBack();
-    else if (screens.includes(top)) await page.getByRole("button", { name: /^Back to/ }).tap();
+    else if (screens.includes(top) && screensLeft++ % 2 === 0) await arrow.tap();
     else if (top === "[New poll]" && roll(2) === 0) await page.touchscreen.tap(195, 8);
     else await page.keyboard.press("Escape");
   };
@@ -139,6 +141,7 @@ test("Back, the arrow and Escape each take one step, and a dismissed form keeps 
     await walk(100);
     expect(opened).toEqual(new Set(Object.values(controls).flatMap(Object.keys)));
     expect(typed.length).toBeGreaterThan(2);
+    expect(screensLeft).toBeGreaterThan(1);
   });
 
   await test.step("a typed address closes the overlays", async () => {
@@ -148,6 +151,33 @@ test("Back, the arrow and Escape each take one step, and a dismissed form keeps 
     await expectStack(page, ["Chats", "[Settings]"]);
     await page.goto(chat);
     await expectStack(page, ["Chats", "general"]);
+  });
+
+  await test.step("Escape first ends what uses it, and leaving keeps the text", async () => {
+    const pressEscape = async (expected: readonly string[]): Promise<void> => {
+      await page.keyboard.press("Escape");
+      await expectStack(page, expected);
+    };
+    await tab.message("Plums").press("ArrowLeft");
+    await page.keyboard.press("e");
+    await expect(page.getByLabel("Edited message")).toBeFocused();
+    await pressEscape(["Chats", "general"]);
+    await tab.composer.pressSequentially("Hi @c");
+    await pressEscape(["Chats", "general"]);
+    await pressEscape(["Chats"]);
+    await controls["Chats"]!["Notes"]!.tap();
+    await controls["Notes"]!["Welcome"]!.tap();
+    await tab.editor.focus();
+    await page.keyboard.type("Pears /");
+    await expect(page.getByRole("listbox")).toBeVisible();
+    await pressEscape(["Chats", "Notes", "Welcome"]);
+    await pressEscape(["Chats", "Notes"]);
+    await controls["Notes"]!["Welcome"]!.tap();
+    await expect(tab.editor).toContainText("Pears /");
+    await controls["Welcome"]!["Chats"]!.tap();
+    await controls["Chats"]!["general"]!.tap();
+    await expect(tab.composer).toHaveValue("Hi @c");
+    await tab.composer.clear();
   });
 
   await test.step("a posted poll leaves an empty form", async () => {

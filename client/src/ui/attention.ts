@@ -26,6 +26,9 @@ function update(): void {
 /** Whether the user is away from this window. Overlays do not count. */
 export const isElsewhere = (): boolean => !isActive;
 
+/** Whether a dialog, sheet or menu is open. */
+export const isCovered = (): boolean => overlays > 0;
+
 /** Call once at start-up. `active` is the page's activity, as for presence and notifications. */
 export function watchAttention(active: Observable<boolean>): void {
   const onActiveChange = () => {

@@ -1,4 +1,5 @@
 /** Installs the page-wide aids for keyboard navigation and page translation. The first paint does not need them. */
+import { watchEscapeBack } from "./escape-back.ts";
 import { isComposing } from "./keys.ts";
 import { watchLostFocus } from "./lost-focus.ts";
 import { watchPageTranslation } from "./page-translation.ts";
@@ -8,6 +9,7 @@ export function watchKeyboardNavigation(): void {
   watchRegions();
   watchLostFocus();
   watchPageTranslation();
+  watchEscapeBack();
   addEventListener("keydown", leaveEscapeToInputMethod, { capture: true });
 }
 
