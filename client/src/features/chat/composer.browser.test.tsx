@@ -122,6 +122,14 @@ async function chooseSlowFile(): Promise<() => void> {
   return sealed.resolve;
 }
 
+it("typed stars make text bold, and tildes strike it through", async () => {
+  await composer.fill("*Plums* or ~pears~");
+  await userEvent.keyboard("{Enter}");
+  const shown = () => document.querySelector(".message-text p")?.innerHTML;
+  await expect.poll(shown, eventually).toBe("<strong>Plums</strong> or <s>pears</s>");
+  await expect.element(composer, eventually).toHaveValue("");
+});
+
 it("choosing Edit again keeps the edit in progress", async () => {
   await say("Plums");
   await pressAt("Plums", "e");

@@ -225,11 +225,15 @@ export function Composer({ channel, name, asked, onSent, thread, beside }: Compo
     attached?.problem.set(undefined);
     setCompletion(undefined);
     const content = toStoredNoteLinks(text, notes.get(), tree.get());
-    const sending = edited
-      ? channel.edit(edited.message, content)
-      : hasFiles
-        ? post(content)
-        : channel.post(content, parentMessage);
+    const deliver = (markdown: string) =>
+      edited
+        ? channel.edit(edited.message, markdown)
+        : hasFiles
+          ? post(markdown)
+          : channel.post(markdown, parentMessage);
+    const sending = content.includes("*")
+      ? withBold(content, before).then(deliver)
+      : deliver(content);
     sending
       .then((result) => {
         if (result === undefined) return;
@@ -458,6 +462,13 @@ export function Composer({ channel, name, asked, onSent, thread, beside }: Compo
     </form>
   );
 }
+
+/** If the conversion cannot load, the text is sent as typed. */
+const withBold = (text: string, before: string | undefined): Promise<string> =>
+  import("../../model/chat/typed-bold.ts").then(
+    ({ withTypedBold }) => withTypedBold(text, before),
+    () => text,
+  );
 
 /** The text to leave in the field after posting `sent`: all of it if the sent part was changed. */
 function typedAfter(sent: string, now: string): string {

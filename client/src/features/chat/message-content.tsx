@@ -175,12 +175,14 @@ function InlineOf({ inline }: { readonly inline: Inline }) {
           <Inlines content={inline.content} />
         </strong>
       );
-    case "emphasis":
+    case "emphasis": {
+      const Tag = inline.tildes === undefined ? "em" : "s";
       return (
-        <em>
+        <Tag>
           <Inlines content={inline.content} />
-        </em>
+        </Tag>
       );
+    }
     case "link":
       return <WebLink {...inline} />;
     case "note":

@@ -11,7 +11,12 @@ import { isWordAt, isWordBefore } from "../text/word-edges.ts";
 export type Inline =
   | { readonly kind: "text"; readonly text: string }
   | { readonly kind: "code"; readonly text: string }
-  | { readonly kind: "strong" | "emphasis"; readonly content: readonly Inline[] }
+  | {
+      readonly kind: "strong" | "emphasis";
+      readonly content: readonly Inline[];
+      /** Set for emphasis between tildes, which is struck through. */
+      readonly tildes?: string;
+    }
   | { readonly kind: "link"; readonly href: string; readonly text: string }
   /** `text` is the note's title when the message was written. */
   | { readonly kind: "note"; readonly note: DocumentId; readonly text: string }
@@ -28,7 +33,7 @@ export const isMentionOf = (mentioned: string, mine: string | undefined): boolea
   mentioned === everybody || mentioned.toLowerCase() === mine?.toLowerCase();
 
 /** Matches where markup may begin. A run of delimiters is matched whole. */
-const opening = /`+|\*+|_+|[[@]|https?:\/\/|mailto:|www\./giu;
+const opening = /`+|\*+|_+|~+|[[@]|https?:\/\/|mailto:|www\./giu;
 /** Matches a URL up to stars that close emphasis, when the sentence continues without a space. */
 const beforeStars = /[^\s*]{1,2000}(?=\*{1,3}[\P{ASCII}'])/uy;
 /** The most open delimiters. Older ones are dropped, which limits nesting. */
@@ -79,7 +84,7 @@ class InlineReader {
 
   /** Consumes the markup at `at`, and returns where it ends. */
   #take(mark: string, at: number): number {
-    if (/^[*_]/u.test(mark)) {
+    if (/^[*_~]/u.test(mark)) {
       this.#emphasise(mark, at);
       return at + mark.length;
     }
@@ -130,7 +135,7 @@ class InlineReader {
   }
 
   #emphasise(marks: string, at: number): void {
-    if (marks.length > 3) return this.#plain(marks);
+    if (marks.length > 3 || marks === "~~~") return this.#plain(marks);
     const left = canClose(this.#text, at, marks) ? this.#close(marks) : marks;
     if (left !== marks) this.#closedTo = at + marks.length;
     else if (canOpen(this.#text, at, marks) && !this.#isInTerm(marks, at)) {
@@ -165,16 +170,20 @@ class InlineReader {
     this.#open.length = at;
     if (left !== "") this.#open.push({ marks: left, index: opener.index });
     this.#plain(left);
-    this.#found.push({ kind: count === 2 ? "strong" : "emphasis", content });
+    this.#found.push(
+      marks.startsWith("~")
+        ? { kind: "emphasis", content, tildes: marks }
+        : { kind: count === 2 ? "strong" : "emphasis", content },
+    );
     return this.#close(marks.slice(count));
   }
 }
 
 const isSpace = (text: string, at: number): boolean => /^\s?$/u.test(text.charAt(at));
 
-/** Underscores join words in any script, as in file names. */
+/** Underscores and tildes join words in any script, as in file names and ranges. */
 const isJoined = (marks: string, beside: string): boolean =>
-  marks.startsWith("_") && /[\p{L}\p{N}]/u.test(beside);
+  !marks.startsWith("*") && /[\p{L}\p{N}]/u.test(beside);
 
 /** Emphasis does not open in snake_case, 2 * 3 or 2*3. */
 const canOpen = (text: string, at: number, marks: string): boolean =>
@@ -190,7 +199,7 @@ const canOpen = (text: string, at: number, marks: string): boolean =>
 function isSign(text: string, at: number): boolean {
   const [before, behind] = [text.charAt(at - 1), text.charAt(at + 1)];
   if (/[)\],]/u.test(behind) || /^(?:><|<>)$/u.test(before + behind)) return true;
-  if (/^(?:\*_\*|_\*_)$/u.test(text.slice(at, at + 3))) return true;
+  if (/^(?:\*_\*|_\*_|~_~)$/u.test(text.slice(at, at + 3))) return true;
   return before === behind && /[\p{P}\p{S}]/u.test(before);
 }
 

@@ -17,7 +17,7 @@ const shownInline = (inline: Inline): string => {
     case "note":
       return `<note ${inline.note} ${inline.text}>`;
     default:
-      return `<${inline.kind} ${shown(inline.content)}>`;
+      return `<${inline.tildes ? "struck" : inline.kind} ${shown(inline.content)}>`;
   }
 };
 const shown = (content: readonly Inline[]) => content.map(shownInline).join("");
@@ -33,6 +33,7 @@ const line = (text: string) => read(text).map(([, words]) => words);
 describe("Markdown in messages", () => {
   it.each([
     ["**bold** and *italic*, _too_", "<strong bold> and <emphasis italic>, <emphasis too>"],
+    ["~gone~, ~~this **too**~~", "<struck gone>, <struck this <strong too>>"],
     ["***both***", "<strong <emphasis both>>"],
     ["`a * b * c`", "<code a * b * c>"],
     ["2 * 3 * 4", "2 * 3 * 4"],
@@ -58,6 +59,9 @@ describe("Markdown in messages", () => {
 
   it.each([
     "2*3*4",
+    "~5 min or ~10, ~/a and ~/b, 3~4 or 5~6",
+    "ありがと~またね~ 안녕~하세요~",
+    "~~~ hi ~~~ ~~~a~~~ ~_~",
     "a**2 + b**2",
     "Lehrer*innen und Schüler*innen",
     "src/**/*.ts and *.log,*.txt",
@@ -256,4 +260,8 @@ describe("Markdown in messages", () => {
       expect(steps.length).toBeGreaterThan(0);
     }
   });
+});
+
+it("a preview keeps the tildes of struck text", () => {
+  expect(messagePlainText("~**Monday**~ Tuesday")).toBe("~Monday~ Tuesday");
 });

@@ -1,6 +1,6 @@
 /**
- * Parses the Markdown subset of chat messages: bold, italic, code, code blocks, quotes, lists,
- * links and mentions. It produces tokens that message-content.tsx renders, so no HTML is ever
+ * Parses the Markdown subset of chat messages: bold, italic, struck text, code, code blocks, quotes,
+ * lists, links and mentions. It produces tokens that message-content.tsx renders, so no HTML is ever
  * generated or parsed. Anything else stays as typed. Parsing takes linear time for any input.
  */
 import type { DocumentId } from "@skein/shared/id/id.ts";
@@ -137,7 +137,10 @@ export function messagePlainText(text: string): string {
     inlines
       .map((inline) => {
         if (inline.kind === "mention") return `@${inline.name}`;
-        return "content" in inline ? textOf(inline.content) : inline.text;
+        if (!("content" in inline)) return inline.text;
+        // Without its tildes, struck text would say the opposite.
+        const { tildes = "" } = inline;
+        return tildes + textOf(inline.content) + tildes;
       })
       .join("");
   return blocksOf(text, [])

@@ -126,6 +126,6 @@ const nodesIn = (inlines: readonly Inline[], marks: Marks = []): SavedNode[] =>
       case "strong":
         return nodesIn(inline.content, [...marks, { type: "bold" }]);
       case "emphasis":
-        return nodesIn(inline.content, [...marks, { type: "italic" }]);
+        return nodesIn(inline.content, [...marks, { type: inline.tildes ? "strike" : "italic" }]);
     }
   });
