@@ -41,3 +41,29 @@ describe("the “Mark as unread” flag of a message", () => {
     expect(flags.of(channel)).toBeUndefined();
   });
 });
+
+describe("the list of replies that were read in a thread", () => {
+  const key = "read-ahead/0123456789abcdef0123456789abcdef/00000000000000c1";
+  /** A value of version 1, as devices have stored it. Never change it. */
+  const stored =
+    "1 31@abababababababababababababababab:12:0 40@cdcdcdcdcdcdcdcdcdcdcdcdcdcdcdcd:3:1";
+  const names = [`31@${"ab".repeat(16)}:12:0`, `40@${"cd".repeat(16)}:3:1`];
+
+  it("is saved under the expected setting name and value, and can be cleared", async () => {
+    const { setSetting, flags } = open();
+    await flags.setReadAhead(channel, names);
+    await flags.setReadAhead(channel, []);
+    expect(setSetting.mock.calls).toEqual([
+      [key, stored],
+      [key, ""],
+    ]);
+  });
+
+  it("is read from version 1, and ignored in another version", () => {
+    const { kept, flags } = open();
+    kept.set(stored);
+    expect(flags.readAhead(channel)).toEqual(names);
+    kept.set(stored.replace("1", "2"));
+    expect(flags.readAhead(channel)).toEqual([]);
+  });
+});
