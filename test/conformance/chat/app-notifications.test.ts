@@ -167,6 +167,35 @@ it("does not notify a user who is active, muted the channel, is not addressed or
   expect(tray.heard).toHaveLength(1);
 });
 
+it.each(["@everyone", "@channel"])(
+  "%s notifies a user who chose mentions only, but not in a muted chat or from a blocked author",
+  async (mention) => {
+    const [ana, ben] = await together(world, "Ana", "Ben");
+    const { tray } = ben.browser;
+    const level = levelKey(ben.space.tag, ben.space.core.documents.general);
+    const channel = await openGeneral(ben.space);
+    const arrive = async (text: string): Promise<void> => {
+      await say(ana, text);
+      await vi.waitFor(() => expect(channel.messages.get().at(-1)?.text).toBe(text), eventually);
+      await pause();
+    };
+    await wantNotifications(ben, "names");
+    await ben.tab.app.setSetting(level, levelValue("mentions"));
+    await arrive(`${mention} plums`);
+    const heard = ["Ana mentioned you in #general"];
+    await vi.waitFor(() => expect(tray.heard).toEqual(heard), eventually);
+
+    await ben.tab.app.setSetting(level, levelValue("none"));
+    await arrive(`${mention} muted`);
+    expect([tray.heard, tray.count]).toEqual([heard, 0]);
+
+    await (await ben.space.moderation()).setBlocked(ana.space.core.me, true);
+    await ben.tab.app.setSetting(level, levelValue("all"));
+    await arrive(`${mention} blocked`);
+    expect([tray.heard, tray.count]).toEqual([heard, 0]);
+  },
+);
+
 // Each schedule opens tabs and reconnects, which takes a busy machine a second, so each test runs
 // ten.
 it.each([0, 1])(

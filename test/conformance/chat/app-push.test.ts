@@ -134,6 +134,7 @@ it("pushes respect settings changed on another device while the phone's app is c
   await app.setSetting(level, levelValue("none"));
   await anaKnows({ muted: [ana.channel.id] });
   await say("@Ben muted");
+  await say("@everyone muted");
   await app.setSetting(level, levelValue("mentions"));
   await anaKnows({ muted: [] });
   await say("no mention");

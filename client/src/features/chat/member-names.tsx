@@ -4,7 +4,8 @@
  * use ARIA roles instead of native elements.
  */
 /* oxlint-disable jsx-a11y/prefer-tag-over-role, jsx-a11y/click-events-have-key-events */
-import { isolate } from "../../language/t.ts";
+import { isolate, t } from "../../language/t.ts";
+import { everybody, everyone } from "../../model/chat/inlines.ts";
 import type { Roster } from "../../model/chat/roster.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 
@@ -57,6 +58,9 @@ export function MemberNames({ id, label, names, roster, chosen, onChoose }: Memb
         >
           {isolate(name)}
           <NamesakeHint roster={roster} label={name} />
+          {roster && (name === everybody || name === everyone) && (
+            <span className="namesake-hint text-caption"> {t("Mentions all members")}</span>
+          )}
         </div>
       ))}
     </div>
