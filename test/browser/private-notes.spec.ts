@@ -1,6 +1,6 @@
 /** Notes for one person, a private channel, the whole space and a guest. */
 import { readFile } from "node:fs/promises";
-import { expect } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import { untilIdle } from "../support/idle.ts";
 import { createEditLink, moveNote, openAudience } from "./harness/audiences.ts";
 import { startDirect } from "./harness/conversations.ts";
@@ -78,6 +78,11 @@ async function expectPictureAndFile({ editor }: DeviceTab): Promise<void> {
   await expect(editor.getByRole("button", { name: /quote\.txt/ }).first()).toBeVisible();
   await expect(editor.locator(".note-file").last()).toContainText("quote.txt");
   await expect(editor.locator(".note-file-missing")).toHaveCount(0);
+}
+
+async function confirmRevoking(page: Page): Promise<void> {
+  const question = page.getByRole("dialog", { name: "Revoke this link?" });
+  await question.getByRole("button", { name: "Revoke" }).click();
 }
 
 test("two people chat, and share files pasted from a private note", async ({ browser, relay }) => {
@@ -258,6 +263,7 @@ test("only the devices of a note's readers store its title, text and keys", asyn
   await expect(guest.page.getByTestId("note-level")).toHaveText("Saved, waiting to send");
   await openAudience(ben);
   await dialog.getByRole("button", { name: "Revoke" }).click();
+  await confirmRevoking(ben.page);
   await expect(ben.page.getByText("The link has ended.")).toBeVisible();
   await expect(cleo.page.getByRole("complementary")).toContainText(
     /Show in the text: Gus.*Gus \(via guest link\)\s*Quote me/,
@@ -343,6 +349,7 @@ test("making a note private warns that a copy in the trash stays visible to all,
     await expect(page.getByRole("main")).toContainText("Anyone with a guest link below");
     await expect(page.getByRole("complementary").getByText(/owner/i)).toHaveCount(0);
     await page.getByRole("main").getByRole("button", { name: "Revoke" }).click();
+    await confirmRevoking(page);
     await expect(page.getByRole("main")).not.toContainText("guest link");
     await page.getByRole("main").getByRole("button", { name: "Unblock Ana" }).click();
     await audience.click();

@@ -6,6 +6,7 @@ import { spaceOfNotes } from "../../../runtime/api/note-links.ts";
 import type { GuestLink, GuestRole, NoteSharing } from "../../../runtime/api/note-sharing.ts";
 import { Button } from "../../../ui/button.tsx";
 import { copyShown } from "../../../ui/clipboard.ts";
+import { ConfirmDialog } from "../../../ui/confirm-dialog.tsx";
 import { TextField } from "../../../ui/field.tsx";
 import { FormError } from "../../../ui/form.tsx";
 import { showNotice } from "../../../ui/notices.tsx";
@@ -117,6 +118,7 @@ function LinkRow({ link, sharing, mayRenew, isCreating }: LinkRowProps): ReactNo
   const held = app.space(link.space);
   const own = held?.within === undefined ? undefined : held;
   const [isRenewing, setIsRenewing] = useState(false);
+  const [isConfirming, setIsConfirming] = useState(false);
   const nowMs = useNow(60_000);
   const invites = useMaybeObservable(own?.invites) ?? [];
   const open = openInvites(invites, nowMs);
@@ -195,15 +197,28 @@ function LinkRow({ link, sharing, mayRenew, isCreating }: LinkRowProps): ReactNo
           </Button>
         )}
         {mayWrite && (
-          <Button
-            size="small"
-            look="danger"
-            onPress={() => void revoke().catch((error: unknown) => showNotice(problemOf(error)))}
-          >
+          <Button size="small" look="danger" onPress={() => setIsConfirming(true)}>
             {t("Revoke")}
           </Button>
         )}
       </div>
+      {isConfirming && (
+        <ConfirmDialog
+          title={t("Revoke this link?")}
+          action={t("Revoke")}
+          // The dialog does not wait, because the link ends only once its creator is online.
+          onConfirm={async () =>
+            void revoke().catch((error: unknown) => showNotice(problemOf(error)))
+          }
+          onClose={() => setIsConfirming(false)}
+        >
+          <p>
+            {t(
+              "Its guests get no more changes, but keep what they have received. You cannot undo this.",
+            )}
+          </p>
+        </ConfirmDialog>
+      )}
     </div>
   );
 }
