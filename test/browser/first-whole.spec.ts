@@ -44,4 +44,10 @@ test("two members chat, see a read receipt and matching safety numbers, and then
   await ana.page.getByRole("button", { name: "Remove", exact: true }).click();
   await expect(ben.page.getByText("Ana removed you from “Garden”")).toBeVisible();
   await expect(ana.page.getByRole("button", { name: "Restore access for Ben" })).toBeVisible();
+
+  await ben.page.setViewportSize({ width: 390, height: 780 });
+  const statements = ben.page.getByText(/removed|access ended/).filter({ visible: true });
+  await expect(statements).toHaveText([/^Ana removed you/]);
+  await ben.page.getByRole("status").getByRole("button", { name: "Close" }).click();
+  await expect(statements).toHaveText([/^You were removed/]);
 });

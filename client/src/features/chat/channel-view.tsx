@@ -3,8 +3,7 @@ import { memo, useCallback, useEffect, useMemo, useState } from "react";
 import { Hash, Megaphone, Paperclip, Users } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
-import type { ChannelRow, Message, OpenChannel } from "../../runtime/api/chat.ts";
-import { restoreChannel } from "../common/restore-channel.ts";
+import type { Message, OpenChannel } from "../../runtime/api/chat.ts";
 import { BackArrow } from "../common/back-arrow.tsx";
 import { isArchivedOrLeft } from "../common/archived-or-left.ts";
 import { ConversationIcon } from "../channels/channel-item.tsx";
@@ -13,7 +12,7 @@ import { BareButton } from "../../ui/bare-button.tsx";
 import { useMayWrite } from "../common/may-write.ts";
 import { usePhone } from "../../ui/media.ts";
 import { attempt } from "../../ui/attempt.ts";
-import { Button, IconButton } from "../../ui/button.tsx";
+import { IconButton } from "../../ui/button.tsx";
 import { showNotice } from "../../ui/notices.tsx";
 import { useApp, useSpace, useAppNavigation } from "../common/app-context.ts";
 import { later, Meanwhile } from "../../ui/later.tsx";
@@ -47,6 +46,8 @@ import "./channel-view.css";
 const PinnedMessages = later(async () => (await import("./pinned-messages.tsx")).PinnedMessages);
 const HeldDraft = later(async () => (await import("./held-draft.tsx")).HeldDraft);
 const RefusedChanges = later(async () => (await import("./refused-changes.tsx")).RefusedChanges);
+const ReaderLine = later(async () => (await import("./reader-line.tsx")).ReaderLine);
+const ArchivedBanner = later(async () => (await import("./archived-banner.tsx")).ArchivedBanner);
 const DesertedLine = later(async () => (await import("./deserted-line.tsx")).DesertedLine);
 
 export function ChannelView({ id }: { readonly id: DocumentId }) {
@@ -172,7 +173,11 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
         </IconButton>
         {row !== undefined && <ChannelMenu channel={row} isCurrent />}
       </header>
-      {row !== undefined && isArchivedOrLeft(row) && <ArchivedBanner channel={row} />}
+      {row !== undefined && isArchivedOrLeft(row) && (
+        <Meanwhile>
+          <ArchivedBanner channel={row} />
+        </Meanwhile>
+      )}
       {row?.hasRestrictions === true && (
         <Meanwhile>
           <RefusedChanges key={id} channel={row} />
@@ -211,42 +216,6 @@ function Pinned({ channel, seek }: PinnedProps) {
     <Meanwhile>
       <PinnedMessages channel={channel} seek={seek} />
     </Meanwhile>
-  );
-}
-
-/**
- * The banner of an archived or left channel. Posting stays allowed, because other members may not
- * know of the archiving yet and their messages must not be lost.
- */
-function ArchivedBanner({ channel }: { readonly channel: ChannelRow }) {
-  const app = useApp();
-  const space = useSpace();
-  const mayWrite = useMayPost(channel.id);
-  const isLeft = !channel.archived;
-  return (
-    <div className="channel-archived">
-      <p>
-        {isLeft
-          ? t("You left this channel. It is hidden from your list and does not notify you.")
-          : space.within === undefined
-            ? t("This channel is archived for everyone.")
-            : t("This conversation is archived for you only.")}
-        {mayWrite && ` ${t("You can still write here.")}`}
-      </p>
-      {(mayWrite || isLeft) && (
-        <Button
-          size="small"
-          onPress={() =>
-            attempt(
-              restoreChannel(app, space, channel.id),
-              t("The channel could not be restored. Try again."),
-            )
-          }
-        >
-          {isLeft ? t("Rejoin") : t("Restore")}
-        </Button>
-      )}
-    </div>
   );
 }
 
@@ -377,28 +346,15 @@ const Conversation = memo(function Conversation({
           ) : mayWrite ? (
             <p className="channel-readers">{t("Only owners can post in this channel.")}</p>
           ) : (
-            <ForReaders />
+            <Meanwhile>
+              <ReaderLine />
+            </Meanwhile>
           )}
         </div>
       </MentionContext>
     </ConversingContext>
   );
 });
-
-function ForReaders() {
-  const isRevoked = useObservable(useApp().troubles).some(
-    (each) => each.kind === "access ended" && each.why === "revoked",
-  );
-  return (
-    <p className="channel-readers">
-      {useObservable(useSpace().isRemoved)
-        ? isRevoked
-          ? t("This device has lost access. You can still read earlier messages.")
-          : t("You were removed. You can still read earlier messages.")
-        : t("You have read-only access. Only owners and editors can write.")}
-    </p>
-  );
-}
 
 function TypingLine({
   channel,

@@ -44,13 +44,16 @@ export function ProblemsBar({
   const isOpenLeft = useMaybeObservable(open?.isLeftElsewhere);
   const left = isLeft ? space : isOpenLeft ? open : undefined;
   const ending = useObservable(space.ending);
+  const departure = <Meanwhile>{(left || ending) && <DepartureLine left={left} />}</Meanwhile>;
+  // The other notices are for members, and would crowd the one that says who removed the user.
+  if (isRemoved) return <ProblemList hasDetails>{departure}</ProblemList>;
   return (
     <ProblemList hasDetails>
-      <Meanwhile>{(left || ending) && <DepartureLine left={left} />}</Meanwhile>
+      {departure}
       <ElsewhereLine />
       <Meanwhile>{open && hasRevoked && <RevocationLine space={open} />}</Meanwhile>
       {isTalking && <NewDevicesLine />}
-      {waiting && !isRemoved && !isRefused && (
+      {waiting && !isRefused && (
         <p className="trouble trouble-calm">
           <Shape of="clock" />
           <span className="trouble-words">

@@ -4,11 +4,11 @@ import { t } from "../../language/t.ts";
 import { clock } from "../../platform/clock.ts";
 import { rich } from "../../ui/rich.tsx";
 import { announce } from "../../ui/announce.tsx";
-import { useAppNavigation } from "../common/app-context.ts";
+import { useAppNavigation, useSpace } from "../common/app-context.ts";
 import { useHasLinkEnded } from "../common/is-guest-space.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { usePhone } from "../../ui/media.ts";
-import { useNow } from "../../ui/observable.ts";
+import { useNow, useObservable } from "../../ui/observable.ts";
 import { Shape, type ShapeName } from "../../ui/shape.tsx";
 import { isCalm, pillAside, pillLabel, type PillState } from "./pill-state.ts";
 import { usePill } from "./use-pill.ts";
@@ -32,7 +32,9 @@ function Pill() {
   const state = usePill();
   const nowMs = useNow(state.kind === "retrying" ? 500 : 60_000);
   const aside = pillAside(state);
-  const isIcon = usePhone() && isCalm(state);
+  // The bar below already says that the user was removed.
+  const isRemoved = useObservable(useSpace().isRemoved);
+  const isIcon = usePhone() && (isCalm(state) || isRemoved);
   const isOpen = side?.kind === "sync";
   // Announce only when the kind of state changes, not on every second of a countdown.
   const { kind } = state;

@@ -1,0 +1,21 @@
+/** Says why the user cannot write in a space, in place of the composer. */
+import type { ReactNode } from "react";
+import { t } from "../../language/t.ts";
+import { useObservable } from "../../ui/observable.ts";
+import { useApp, useSpace } from "../common/app-context.ts";
+
+export function ReaderLine(): ReactNode {
+  const isRevoked = useObservable(useApp().troubles).some(
+    (each) => each.kind === "access ended" && each.why === "revoked",
+  );
+  const isRemoved = useObservable(useSpace().isRemoved);
+  return (
+    <p className="channel-readers" data-removed={isRemoved || undefined}>
+      {isRemoved
+        ? isRevoked
+          ? t("This device has lost access. You can still read earlier messages.")
+          : t("You were removed. You can still read earlier messages.")
+        : t("You have read-only access. Only owners and editors can write.")}
+    </p>
+  );
+}
