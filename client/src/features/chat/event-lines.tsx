@@ -8,6 +8,7 @@ import type { Space } from "../../runtime/api/space.ts";
 import { useMaybeObservable, useObservable, useShown } from "../../ui/observable.ts";
 import { formatDay, sameDay } from "../../ui/time-text.ts";
 import { useApp, useSpace } from "../common/app-context.ts";
+import { dayKey } from "./rows.ts";
 
 /** Lets a reopened channel show its lines at once, so that its messages do not move. */
 const lastRead = new WeakMap<Space, readonly SpaceEvent[]>();
@@ -43,20 +44,27 @@ export function useSpaceEvents(channel: OpenChannel): ReturnType<typeof placeEve
     app.shown.then(() => readEvents(space)).then(setEvents, () => {});
   }, [app, space, isFirst, names, renames]);
   const messages = useObservable(channel.messages);
+  const hasOlder = useObservable(channel.hasOlder);
   const hasNewer = useObservable(channel.hasNewer);
   return useMemo(() => {
     if (!isFirst || !events?.length) return undefined;
-    const stamped = messages.map(({ key }) => ({
-      key,
-      lamport: stampOfName(channel.nameOf(key) ?? "")?.lamport ?? Infinity,
-    }));
+    const stamped = messages.map(({ key, atMs }, at) => {
+      const includes = (otherMs: number): boolean => sameDay(otherMs, atMs);
+      const before = messages[at - 1];
+      const opensDay = before === undefined ? !hasOlder : !includes(before.atMs);
+      return {
+        key,
+        lamport: stampOfName(channel.nameOf(key) ?? "")?.lamport ?? Infinity,
+        day: opensDay ? { key: dayKey(key), includes } : undefined,
+      };
+    });
     return placeEvents(events, stamped, hasNewer);
-  }, [channel, isFirst, events, messages, hasNewer]);
+  }, [channel, isFirst, events, messages, hasOlder, hasNewer]);
 }
 
 interface EventLinesProps {
   readonly events: readonly SpaceEvent[] | undefined;
-  /** The time of the message above. An event of another day names its day. */
+  /** The time of the message or separator above. An event of another day names its day. */
   readonly afterMs: number;
   readonly nowMs: number;
 }

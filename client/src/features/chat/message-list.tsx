@@ -399,19 +399,22 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
             switch (row.kind) {
               case "day":
                 return (
-                  <div key={row.key} className="log-day">
-                    {/* Not a tab stop, because the whole list is one. Keyboard users have the channel's menu. */}
-                    <BareButton
-                      className="log-day-button"
-                      excludeFromTabOrder
-                      onPress={() =>
-                        show({ kind: "day", space, channel: channel.id, atMs: row.atMs })
-                      }
-                    >
-                      {formatDay(row.atMs, nowMs)}
-                      <span className="visually-hidden">. {t("Jump to date")}</span>
-                    </BareButton>
-                  </div>
+                  <Fragment key={row.key}>
+                    <div className="log-day">
+                      {/* Not a tab stop, because the whole list is one. Keyboard users have the channel's menu. */}
+                      <BareButton
+                        className="log-day-button"
+                        excludeFromTabOrder
+                        onPress={() =>
+                          show({ kind: "day", space, channel: channel.id, atMs: row.atMs })
+                        }
+                      >
+                        {formatDay(row.atMs, nowMs)}
+                        <span className="visually-hidden">. {t("Jump to date")}</span>
+                      </BareButton>
+                    </div>
+                    <EventLines events={events?.get(row.key)} afterMs={row.atMs} nowMs={nowMs} />
+                  </Fragment>
                 );
               case "unread":
                 return (

@@ -22,6 +22,10 @@ export type Row =
 /** A longer pause between an author's messages starts a new group. */
 export const groupPauseMsMax = 5 * 60_000;
 
+/** The key of the day's separator above a message. */
+// Untranslated: a key.
+export const dayKey = (message: string): string => `day ${message}`;
+
 export interface RetentionChange {
   readonly atMs: number;
   /** True if the change turned disappearing messages off. */
@@ -44,8 +48,7 @@ export function rowsOf(
   for (const [at, message] of messages.entries()) {
     const newDay = before === undefined || !sameDay(before.atMs, message.atMs);
     const unread = message.key === firstUnread;
-    // Untranslated: a key.
-    if (newDay) rows.push({ kind: "day", key: `day ${message.key}`, atMs: message.atMs });
+    if (newDay) rows.push({ kind: "day", key: dayKey(message.key), atMs: message.atMs });
     if (at === setBefore) rows.push(line);
     if (unread) rows.push({ kind: "unread", key: "unread" });
     const isAfterSeparator = newDay || unread || at === setBefore;

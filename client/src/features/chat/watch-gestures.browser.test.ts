@@ -55,6 +55,18 @@ it("a swipe replies once, and puts the message back", () => {
   expect(isTap()).toBe(false);
 });
 
+it("in a right-to-left layout, only a swipe to the left replies, and the message follows it", () => {
+  row.parentElement!.dir = "rtl";
+  drag([100, 50], [[200, 50]]);
+  drag([innerWidth - 5, 50], [[innerWidth - 120, 50]]);
+  expect(done).toEqual([]);
+  fire("pointerdown", [200, 50]);
+  fire("pointermove", [140, 50]);
+  expect(row.style.translate).toBe("-60px");
+  fire("pointerup", [140, 50]);
+  expect(done).toEqual(["swipe plums"]);
+});
+
 it("a long press shows the actions although the finger trembles, and is not also a tap", () => {
   drag([100, 50], [[103, 54]]);
   expect(done).toEqual(["hold plums"]);

@@ -1,5 +1,4 @@
 /** Recognises a swipe and a long press on the messages of a list, with listeners on the list alone. */
-import { direction } from "../../language/t.ts";
 
 export interface GestureHandlers {
   /** Returns what a gesture on the message with this key does. Undefined if it does nothing. */
@@ -31,7 +30,6 @@ interface Press {
 
 /** Returns a function that stops watching. The list needs `touch-action: pan-y`. */
 export function watchGestures(list: HTMLElement, handlers: GestureHandlers): () => void {
-  const forward = direction === "rtl" ? -1 : 1;
   let press: Press | undefined;
   /** The current touch has been a gesture, so it must not also be a tap. */
   let isConsumed = false;
@@ -61,6 +59,7 @@ export function watchGestures(list: HTMLElement, handlers: GestureHandlers): () 
   const onMove = ({ pointerId, clientX, clientY }: PointerEvent): void => {
     if (press?.start.pointerId !== pointerId) return;
     const { row, key, start } = press;
+    const forward = list.matches(":dir(rtl)") ? -1 : 1;
     const alongPx = (clientX - start.clientX) * forward;
     const acrossPx = Math.abs(clientY - start.clientY);
     if (press.onSwiped === undefined) {

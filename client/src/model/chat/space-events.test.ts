@@ -16,3 +16,26 @@ it.each([
     ).toEqual(expected);
   },
 );
+
+it("a system notice follows the separator of its own day, and precedes that of a later day", () => {
+  const dayOf = (number: number) => ({
+    key: `day ${number}`,
+    includes: (atMs: number) => atMs === number,
+  });
+  const dated = [
+    { key: "monday's", lamport: 3, day: dayOf(1) },
+    { key: "wednesday's", lamport: 7, day: dayOf(3) },
+  ];
+  const joins = [
+    { lamport: 1, atMs: 0 },
+    { lamport: 2, atMs: 1 },
+    { lamport: 4, atMs: 2 },
+    { lamport: 5, atMs: 3 },
+  ].map((join) => ({ ...join, name: "Ben" }));
+  expect([...placeEvents(joins, dated, false).keys()]).toEqual([
+    undefined,
+    "day 1",
+    "monday's",
+    "day 3",
+  ]);
+});

@@ -9,13 +9,20 @@ export interface SpaceEvent {
   readonly renamedTo?: string;
 }
 
+interface PlacedMessage {
+  readonly key: string;
+  readonly lamport: number;
+  /** Set if a day's separator stands above the message. */
+  readonly day?: { readonly key: string; readonly includes: (atMs: number) => boolean } | undefined;
+}
+
 /**
- * Groups events by the key of the message that they follow, or undefined before the first. Lamport
- * time decides, because clocks differ and a reader's join has no time.
+ * Groups events by the key of the message or separator that they follow, or undefined before the
+ * first. Lamport time decides, because clocks differ and a reader's join has no time.
  */
 export function placeEvents(
   events: readonly SpaceEvent[],
-  messages: readonly { readonly key: string; readonly lamport: number }[],
+  messages: readonly PlacedMessage[],
   hasNewer: boolean,
 ): ReadonlyMap<string | undefined, readonly SpaceEvent[]> {
   const placed = new Map<string | undefined, SpaceEvent[]>();
@@ -23,7 +30,9 @@ export function placeEvents(
   for (const event of events.toSorted((a, b) => a.lamport - b.lamport)) {
     while ((messages[next]?.lamport ?? Infinity) <= event.lamport) next++;
     if (next === messages.length && hasNewer) break;
-    getOrInsert(placed, messages[next - 1]?.key, () => []).push(event);
+    const day = messages[next]?.day;
+    const isOnDay = event.atMs === undefined ? next === 0 : day?.includes(event.atMs);
+    getOrInsert(placed, day && isOnDay ? day.key : messages[next - 1]?.key, () => []).push(event);
   }
   return placed;
 }
