@@ -45,6 +45,8 @@ test("two members chat, see a read receipt and matching safety numbers, and then
   await expect(ben.page.getByText("Ana removed you from “Garden”")).toBeVisible();
   await expect(ana.page.getByRole("button", { name: "Restore access for Ben" })).toBeVisible();
 
+  await ben.page.keyboard.press("Escape");
+  await ben.page.getByRole("button", { name: "Close members" }).click();
   await ben.page.setViewportSize({ width: 390, height: 780 });
   const statements = ben.page.getByText(/removed|access ended/).filter({ visible: true });
   await expect(statements).toHaveText([/^Ana removed you/]);
