@@ -21,17 +21,15 @@ const shapeOf = (text: string): string =>
  */
 export function withTypedBold(text: string, before = ""): string {
   const shape = shapeOf(text);
-  const candidates = [...text.matchAll(starred).take(candidatesMax)];
+  const candidates = [...text.matchAll(starred)].slice(0, candidatesMax);
+  const kept = new Set(Array.from(before.matchAll(starred), ([, words]) => words));
   let converted = text;
   // From the end, so that the earlier offsets stay valid.
   for (const { index, 1: words = "" } of candidates.toReversed()) {
+    if (kept.has(words)) continue;
     const italic = `*${words}*`;
-    if (isItalicIn(before, italic)) continue;
     const next = `${converted.slice(0, index)}*${italic}*${converted.slice(index + italic.length)}`;
     if (shapeOf(next) === shape) converted = next;
   }
   return converted;
 }
-
-const isItalicIn = (text: string, italic: string): boolean =>
-  text.matchAll(starred).some(([, words]) => `*${words}*` === italic);
