@@ -1,12 +1,11 @@
 /** The bar above the main content that shows errors and notices, which are never pop-ups. */
 import { useEffect, useState, type ReactNode } from "react";
-import { MonitorSmartphone, X } from "lucide-react";
+import { X } from "lucide-react";
 import { t } from "../../language/t.ts";
 import type { Trouble } from "../../runtime/api/app.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { mayOfferNotifications } from "../common/notification-offer.ts";
 import { useApp, useSpace, useAppNavigation } from "../common/app-context.ts";
-import { attempt } from "../../ui/attempt.ts";
 import { isElsewhere } from "../../ui/attention.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { afterFrames } from "../../ui/frames.ts";
@@ -15,11 +14,7 @@ import { useMaybeObservable, useObservable, useShown } from "../../ui/observable
 import { Shape } from "../../ui/shape.tsx";
 import { waitingUpdate } from "../common/updates.ts";
 import { BarLine } from "../common/bar-line.tsx";
-import {
-  furtherDevicesWords,
-  storageCaution,
-  troubleWords,
-} from "../../runtime/api/problem-text.ts";
+import { storageCaution, troubleWords } from "../../runtime/api/problem-text.ts";
 import "./troubles-bar.css";
 
 /** The maximum number of problems shown at once. Only the newest of each kind is considered. */
@@ -43,6 +38,7 @@ export function ProblemsBar({
   const isLeft = useMaybeObservable(space.isLeftElsewhere);
   const isOpenLeft = useMaybeObservable(open?.isLeftElsewhere);
   const left = isLeft ? space : isOpenLeft ? open : undefined;
+  const hasNewDevices = useObservable(space.furtherDevices).length > 0;
   const ending = useObservable(space.ending);
   const departure = <Meanwhile>{(left || ending) && <DepartureLine left={left} />}</Meanwhile>;
   // The other notices are for members, and would crowd the one that says who removed the user.
@@ -52,7 +48,7 @@ export function ProblemsBar({
       {departure}
       <ElsewhereLine />
       <Meanwhile>{open && hasRevoked && <RevocationLine space={open} />}</Meanwhile>
-      {isTalking && <NewDevicesLine />}
+      <Meanwhile>{isTalking && hasNewDevices && <NewDevicesLine />}</Meanwhile>
       {waiting && !isRefused && (
         <p className="trouble trouble-calm">
           <Shape of="clock" />
@@ -163,36 +159,7 @@ function NotifyLine() {
   );
 }
 
-/**
- * Announces members' new devices until it is dismissed. It appears above every channel and
- * conversation, because a device that only reads would not show up in any of them.
- */
-function NewDevicesLine() {
-  const { show } = useAppNavigation();
-  const space = useSpace();
-  const members = useObservable(space.furtherDevices);
-  if (members.length === 0) return null;
-  const { title, advice } = furtherDevicesWords(members);
-  return (
-    <BarLine>
-      <MonitorSmartphone size={16} aria-hidden />
-      <span className="trouble-words">
-        <b>{title}</b> {advice}
-      </span>
-      {members.some(({ isMe }) => isMe) && (
-        <Button size="small" onPress={() => show({ kind: "settings", section: "devices" })}>
-          {t("Your devices")}
-        </Button>
-      )}
-      <IconButton
-        label={t("Close")}
-        onPress={() => attempt(space.knowDevices(), t("That could not be saved."))}
-      >
-        <X aria-hidden />
-      </IconButton>
-    </BarLine>
-  );
-}
+const NewDevicesLine = later(async () => (await import("./new-devices-line.tsx")).NewDevicesLine);
 
 export interface ProblemListProps {
   readonly hasDetails: boolean;
