@@ -114,6 +114,8 @@ export default defineConfig({
             },
             // The chat list shares this with the palette, and must not wait for all dialogs.
             { name: "space-filter", test: /unread[\\/]space-filter\.tsx$/ },
+            // Likewise for a channel's menu.
+            { name: "channel-actions", test: /channels[\\/]channel-gestures\.ts$/ },
             { name: "dialogs", test: /app[\\/]dialogs\.tsx$/ },
           ],
         },

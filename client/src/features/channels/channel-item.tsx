@@ -4,11 +4,12 @@ import { memo, type ReactNode } from "react";
 import { t } from "../../language/t.ts";
 import type { ChannelRow, ConversationRow } from "../../runtime/api/chat.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
+import { attempt } from "../../ui/attempt.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { levelKey, levelOf } from "../../model/settings/notify-settings.ts";
-import { channelActions, type ChannelTarget } from "./channel-gestures.ts";
-import { ChannelOptions } from "./channel-menu.tsx";
+import type { ChannelTarget } from "./channel-gestures.ts";
+import { ChannelOptions } from "./channel-options.tsx";
 import { pathOf, type Place } from "../../model/places/place.ts";
 import { Unread } from "../unread/unread.tsx";
 
@@ -91,7 +92,8 @@ export const ChatItem = memo(function ChatItem({
   const notify = levelOf(useObservable(ways.app.setting(levelKey(tag, id))));
   const { name, unread, wanted } = shown;
   const pinned = isPinned(shown);
-  const act = (gesture: "describe" | "archive"): void => {
+  const act = async (gesture: "describe" | "archive"): Promise<void> => {
+    const { channelActions } = await import("./channel-gestures.ts");
     const space = ways.app.space(tag);
     const channel = space?.channels.get().find((each) => each.id === id);
     if (space && channel) channelActions(ways, space, channel, isCurrent)[gesture]?.();
@@ -103,8 +105,8 @@ export const ChatItem = memo(function ChatItem({
         href={`#${pathOf({ kind: "channel", space: tag, channel: id })}`}
         {...(isCurrent && { "aria-current": "page" as const })}
         onKeyDown={({ key, repeat }) => {
-          if (key === "F2") act("describe");
-          else if (key === "Delete" && !repeat) act("archive");
+          const gesture = key === "F2" ? "describe" : key === "Delete" && !repeat && "archive";
+          if (gesture) attempt(act(gesture), t("It could not be opened. Please try again."));
         }}
       >
         {conversation === undefined ? (

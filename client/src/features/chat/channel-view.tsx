@@ -7,7 +7,7 @@ import type { Message, OpenChannel } from "../../runtime/api/chat.ts";
 import { BackArrow } from "../common/back-arrow.tsx";
 import { isArchivedOrLeft } from "../common/archived-or-left.ts";
 import { ConversationIcon } from "../channels/channel-item.tsx";
-import { ChannelMenu } from "../channels/channel-menu.tsx";
+import { ChannelMenu } from "../channels/channel-options.tsx";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { useMayWrite } from "../common/may-write.ts";
 import { usePhone } from "../../ui/media.ts";
