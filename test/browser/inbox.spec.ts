@@ -30,7 +30,11 @@ test("Chats, Unread and search cover a family and a club", async ({ browser, rel
   await choose("New space");
   await tab.createSpace("Family");
   await expect(tab.editor).toBeVisible();
-  await chatsTab.click();
+  await page.goBack();
+  await expect(switcher).toContainText("Family");
+  await page.getByRole("button", { name: "New channel" }).click();
+  await expect(page.getByRole("dialog")).toContainText(/Space: .?Family/);
+  await page.keyboard.press("Escape");
   await ana.tab.openChannel();
   await ana.tab.say("@Ben training is cancelled");
   await expect(rows).toHaveText([/Rowing club.*is cancelled.*1 unread/, /Family.*No messages/]);
@@ -57,6 +61,7 @@ test("Chats, Unread and search cover a family and a club", async ({ browser, rel
   await expect(found).toHaveAttribute("aria-selected", "true");
   await page.keyboard.press("Enter");
   await expect(tab.message("training is cancelled")).toBeVisible();
+  await expect(page.locator(".bar-words")).toHaveText("generalRowing club");
   await page.goBack();
   await expect(switcher).toContainText("Family");
   await expect(chosen).toHaveText("All spaces");

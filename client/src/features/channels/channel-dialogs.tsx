@@ -9,6 +9,7 @@ import { Dialog } from "../../ui/dialog.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { isArchivedOrLeft } from "../common/archived-or-left.ts";
 import { MemberPicker } from "./member-picker.tsx";
+import { SpaceHint } from "./space-hint.tsx";
 import { Form } from "../../ui/form.tsx";
 import { useFormDraft } from "../../ui/form-draft.ts";
 import { SubmitAction } from "../../ui/dialog-actions.tsx";
@@ -64,6 +65,7 @@ export function NewChannelDialog({ onClose }: CloseProps) {
             onChange={(next) => audience.change({ chosen: next })}
           />
         )}
+        <SpaceHint />
       </ChannelForm>
     </Dialog>
   );

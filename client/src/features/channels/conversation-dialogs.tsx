@@ -11,6 +11,7 @@ import { pendingMembersWarning } from "./pending-members-text.ts";
 import { chatListPlace } from "../common/chat-list-place.ts";
 import { focusChannels } from "./focus-channels.ts";
 import { MemberPicker } from "./member-picker.tsx";
+import { SpaceHint } from "./space-hint.tsx";
 import { Form } from "../../ui/form.tsx";
 import { SubmitAction } from "../../ui/dialog-actions.tsx";
 import { useAction } from "../../ui/use-action.ts";
@@ -70,6 +71,7 @@ export function ConverseDialog({
           if (chosen.size !== 0 && !isBlocked) run();
         }}
       >
+        <SpaceHint />
         <MemberPicker
           label={known === undefined ? t("Chat with") : t("Members")}
           chosen={chosen}

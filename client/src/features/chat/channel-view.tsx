@@ -52,11 +52,15 @@ const DesertedLine = later(async () => (await import("./deserted-line.tsx")).Des
 
 export function ChannelView({ id }: { readonly id: DocumentId }) {
   const space = useSpace();
-  const { show, side, setSide } = useAppNavigation();
+  const { app, show, side, setSide } = useAppNavigation();
   const phone = usePhone();
   const mayChange = useMayPost(id);
   const channels = useObservable(space.channels);
   const members = useShown(space.members, ({ length }) => length);
+  // A phone has no sidebar to tell two spaces' #general apart.
+  const workspace = useShown(app.spaces, (spaces) =>
+    spaces.length > 1 ? spaces.find(({ tag }) => tag === (space.within ?? space.tag))?.name : "",
+  );
   const row = channels.find((channel) => channel.id === id);
   const name = row?.name;
   const isUnlisted = useIsUnlisted(space.channels, id);
@@ -138,20 +142,25 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
           <h1 className="bar-title">
             <bdi>{name ?? t("Channel")}</bdi>
           </h1>
-          {row?.topic !== undefined && !mayChange && (
-            <span className="truncated bar-topic">
-              <bdi>{row.topic}</bdi>
-            </span>
-          )}
-          {row?.topic !== undefined && mayChange && (
-            <BareButton
-              className="truncated bar-topic"
-              aria-label={t("Topic: {topic}", { topic: row.topic })}
-              onPress={() => show({ kind: "channel", channel: id, space: space.tag })}
-            >
-              <bdi>{row.topic}</bdi>
-            </BareButton>
-          )}
+          <div className="bar-subtitle">
+            {phone && workspace && (
+              <bdi className="truncated bar-topic bar-workspace">{workspace}</bdi>
+            )}
+            {row?.topic !== undefined && !mayChange && (
+              <span className="truncated bar-topic">
+                <bdi>{row.topic}</bdi>
+              </span>
+            )}
+            {row?.topic !== undefined && mayChange && (
+              <BareButton
+                className="truncated bar-topic"
+                aria-label={t("Topic: {topic}", { topic: row.topic })}
+                onPress={() => show({ kind: "channel", channel: id, space: space.tag })}
+              >
+                <bdi>{row.topic}</bdi>
+              </BareButton>
+            )}
+          </div>
         </div>
         <span className="bar-space" />
         {openChannel && <Pinned channel={openChannel} seek={seek} />}

@@ -2,6 +2,7 @@
 import { t } from "../../language/t.ts";
 import { useAppNavigation } from "../common/app-context.ts";
 import { shortcuts } from "../../ui/keys.ts";
+import { isPhone } from "../../ui/media.ts";
 import { LinkDevice } from "../devices/link-device.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { JoinForm } from "../invites/join-form.tsx";
@@ -20,6 +21,8 @@ export function NewSpaceDialog({ onClose }: CloseProps) {
         <SpaceForm
           onFounded={({ space, welcome }) => {
             onClose();
+            // Back must lead to the new space's list, or its Invite would be the previous space's.
+            if (isPhone()) go({ kind: "space", space, list: undefined });
             go(
               welcome === undefined
                 ? { kind: "space", space, list: undefined }
