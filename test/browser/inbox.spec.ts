@@ -73,6 +73,11 @@ test("Chats, Unread and search cover a family and a club", async ({ browser, rel
   await expect(switcher).toContainText("Rowing club");
   await expect(chosen).toBeFocused();
   await expect(rows).toHaveText([/is cancelled/]);
+  // Without the service worker, the sync panel's code must load before going offline.
+  await tab.syncPill.click();
+  await expect(page.getByText("Nothing is waiting.")).toBeVisible();
+  await expect(page.getByText("Verify convergence")).toBeAttached();
+  await page.goBack();
   await rows.click();
   await context.setOffline(true);
   await tab.say("Running late");
@@ -81,6 +86,17 @@ test("Chats, Unread and search cover a family and a club", async ({ browser, rel
   await expect(chosen).toContainText("Rowing club");
   await expect(rows).toHaveText([/Waiting.*Draft: half a draft/]);
   expect(await faultsOf(page)).toEqual([]);
+
+  // The family's sync panel must not say that everything is sent.
+  await filter.getByRole("button", { name: "Family" }).click();
+  await expect(tab.syncPill).toHaveText("Offline, 1 change saved on this device");
+  await tab.syncPill.click();
+  await expect(tab.outbox).toContainText(/\(1\).*Rowing club.*1 change saved/);
+  await expect(page.getByText("Nothing is waiting.")).toBeHidden();
+  await tab.outbox.getByRole("button", { name: /^Open .?Rowing club/ }).click();
+  await expect(tab.outbox).toContainText("Running late");
+  await page.goBack();
+  await filter.getByRole("button", { name: "Rowing club" }).click();
   await context.setOffline(false);
   await expect(rows).toHaveText([/Draft: half a draft/]);
   await expect(rows).not.toContainText("Waiting");

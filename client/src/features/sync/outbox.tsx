@@ -20,6 +20,7 @@ import { showNotice } from "../../ui/notices.tsx";
 import { useMaybeObservable, useNow, useObservable } from "../../ui/observable.ts";
 import { Shape } from "../../ui/shape.tsx";
 import { useTitles } from "../common/titles.ts";
+import { OtherOutboxLine, unsentCount, useOtherOutboxes } from "./other-outboxes.tsx";
 import {
   asideOf,
   groupsOf,
@@ -43,23 +44,23 @@ export function Outbox() {
   const { app } = useAppNavigation();
   const space = useSpace();
   const outbox = useObservable(space.outbox);
-  const { sendsFiles, filesStand, waiting, hasIgnoredChanges, isLeftElsewhere } = useObservable(
-    space.sync,
-  );
+  const sync = useObservable(space.sync);
+  const { sendsFiles, filesStand, hasIgnoredChanges, isLeftElsewhere } = sync;
+  const others = useOtherOutboxes();
   const isRemoved = useObservable(space.isRemoved);
   const storage = useObservable(app.storage);
   const caution = storageCaution(storage);
   const titleOf = useTitles(space);
   const heading = useRef<HTMLHeadingElement>(null);
   const shown = linesOf(outbox).slice(0, shownMax);
-  // `waiting` can exceed the listed items. While the list is empty, it counts only changes that are
-  // about to be delivered, so ignore it.
-  const count = outbox.length === 0 ? Number(sendsFiles) : Math.max(outbox.length, waiting);
+  const count = unsentCount(outbox.length, sync);
+  const total = others.reduce((sum, other) => sum + other.count, count);
+  const isAllSent = !hasIgnoredChanges && !isRemoved && !isLeftElsewhere && others.length === 0;
   const more = shown.reduce((rest, line) => rest - line.count, count);
   return (
     <section className="panel-section" aria-label={t("Only on this device")}>
       <h3 ref={heading} className="panel-heading" tabIndex={-1}>
-        {t("Only on this device ({count})", { count })}
+        {t("Only on this device ({count})", { count: total })}
       </h3>
       {(hasIgnoredChanges || isRemoved) && (
         <p className="sync-line">
@@ -74,7 +75,7 @@ export function Outbox() {
         </p>
       )}
       {outbox.length === 0 ? (
-        <p className="panel-quiet" hidden={hasIgnoredChanges || isRemoved || isLeftElsewhere}>
+        <p className="panel-quiet" hidden={!isAllSent}>
           {sendsFiles
             ? t("All changes are sent. Some files are still waiting to upload.")
             : t("Nothing is waiting. All your changes have been sent.")}
@@ -108,6 +109,9 @@ export function Outbox() {
       {filesStand && (filesStand !== "offline" || outbox.length === 0) && (
         <FileReason stands={filesStand} heading={heading} />
       )}
+      {others.map((other) => (
+        <OtherOutboxLine key={other.tag} {...other} />
+      ))}
     </section>
   );
 }

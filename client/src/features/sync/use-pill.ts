@@ -5,6 +5,7 @@ import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { online } from "../../ui/media.ts";
 import { useObservable } from "../../ui/observable.ts";
 import { heldSteady } from "../common/held-steady.ts";
+import { useInboxSpaces } from "../common/use-inbox.ts";
 import { pillRules, pillState, type PillState, troublesOf } from "./pill-state.ts";
 
 export function usePill(): PillState {
@@ -23,5 +24,18 @@ export function usePill(): PillState {
       ),
     [app, space],
   );
-  return useObservable(pill);
+  const state = useObservable(pill);
+  // The chat list below shows all spaces, so "nothing waiting" must hold for all of them.
+  const isOffline = state.kind === "offline";
+  const spaces = useInboxSpaces();
+  const waitingElsewhere = useObservable(
+    useMemo(() => {
+      const others = spaces.filter(({ tag }) => isOffline && tag !== space.tag);
+      return derived(
+        others.map(({ sync }) => sync),
+        (...all) => all.reduce((sum, { waiting }) => sum + waiting, 0),
+      );
+    }, [spaces, space, isOffline]),
+  );
+  return isOffline ? { ...state, waiting: state.waiting + waitingElsewhere } : state;
 }
