@@ -112,7 +112,7 @@ it("names a space that cannot be searched, and still searches the others", async
   expect(found?.failedSpaces.map(({ tag }) => tag)).toEqual([ben.space.tag]);
 });
 
-it.each(["left", "removed", "put away"] as const)(
+it.each(["left", "put away"] as const)(
   "drops a space from the list, Unread and search once it is %s",
   async (how) => {
     const { ana, ben, home } = await twoSpaces();
@@ -121,20 +121,31 @@ it.each(["left", "removed", "put away"] as const)(
     await expectRows("Garden/general: Plums (1 unread)", dinner);
     await expectFound(home, "plums", "Garden: Plums");
     if (how === "left") await ben.tab.app.leave(ben.space.tag);
-    else if (how === "put away") await ben.tab.app.putAway(ben.space.tag);
-    else await ana.space.removeMember(ben.space.core.me);
+    else await ben.tab.app.putAway(ben.space.tag);
     await expectRows(dinner);
     expect(newsIn(inboxOf(home))).toEqual([]);
     await expectFound(home, "plums");
   },
 );
 
-it("lists a removed member's chats while their space is the open one", async () => {
-  const { ana, ben } = await twoSpaces();
+it("keeps a removed member's unsent message in the list, and shows nothing newer", async () => {
+  const { ana, ben, home } = await twoSpaces();
+  await ben.tab.app.setOffline(true);
+  await ben.channel.post("Running late");
   await ana.space.removeMember(ben.space.core.me);
+  await ana.channel.post("Running without Ben");
+  await ben.tab.app.setOffline(false);
   await expect.poll(() => ben.space.isRemoved.get(), eventually).toBe(true);
-  const expectRows = await listOf(ben);
-  await expectRows(dinner, "Garden/general: -");
+  const expectRows = await listOf(home);
+  await expectRows("Garden/general: Running late (failed)", dinner);
+  await expectFound(home, "without");
+});
+
+it("finds a message by the other spelling of an umlaut", async () => {
+  const { ana, home } = await twoSpaces();
+  await ana.channel.post("Herr Mueller wohnt in Köln");
+  await expectFound(home, "müller", "Garden: Herr Mueller wohnt in Köln");
+  await expectFound(home, "koeln", "Garden: Herr Mueller wohnt in Köln");
 });
 
 it("shows nothing of another space's private channel, deleted message or blocked member", async () => {

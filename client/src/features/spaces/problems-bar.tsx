@@ -182,6 +182,9 @@ export function ProblemList({ hasDetails, children }: ProblemListProps) {
     // The end of a guest link is announced above its note.
     const isRemoval = trouble.kind === "access ended" && trouble.why === "removed";
     if (isRemoval && app.space(trouble.space)?.guestNote?.get() !== undefined) continue;
+    // Removal from a space also ends its private channels. Only the first is announced.
+    const within = isRemoval ? app.space(trouble.space)?.within : undefined;
+    if (troubles.some((each) => each.kind === "access ended" && each.space === within)) continue;
     newestByKind.set(trouble.kind, trouble);
   }
   // A fork that the user must repair takes priority over newer forks.

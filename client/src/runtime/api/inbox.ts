@@ -6,7 +6,7 @@ import type { ChannelNews } from "./chat.ts";
 import type { Space } from "./space.ts";
 
 /** The parts of a space that tell whether the user still takes part in its chats. */
-export type InboxSpace = Pick<Space, "tag" | "isRemoved" | "isLeftElsewhere" | "guestNote">;
+export type InboxSpace = Pick<Space, "tag" | "isLeftElsewhere" | "guestNote">;
 
 export interface SpaceNews {
   readonly space: Space;
@@ -20,7 +20,8 @@ const hasSameItems = (a: readonly unknown[], b: readonly unknown[]): boolean =>
 
 /**
  * The user's spaces, in the order of `App.spaces`. A guest link's note, and a space that the user
- * has left or was removed from, are included only while they are the `current` space.
+ * has left, are included only while they are the `current` space. A space that removed the user
+ * stays, because it can have unsent messages and its direct conversations continue.
  */
 export function inboxSpaces<Listed extends InboxSpace>(
   app: Pick<App, "spaces"> & { space(tag: SpaceTag): Listed | undefined },
@@ -32,9 +33,8 @@ export function inboxSpaces<Listed extends InboxSpace>(
     hasSameItems,
   );
   const included = each(all, (space) =>
-    derived(
-      [space.isRemoved, space.isLeftElsewhere ?? unset, space.guestNote ?? unset],
-      (...reasons) => (space.tag === current || !reasons.some(Boolean) ? [space] : []),
+    derived([space.isLeftElsewhere ?? unset, space.guestNote ?? unset], (...reasons) =>
+      space.tag === current || !reasons.some(Boolean) ? [space] : [],
     ),
   );
   return derived([included], (spaces) => spaces.flat(), hasSameItems);
