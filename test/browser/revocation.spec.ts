@@ -204,6 +204,8 @@ test("a phone revoked using the recovery passphrase can be erased, and then rega
   await laptop.page.close();
 
   await expect(phone.page.getByText("This device was revoked")).toBeVisible();
+  await expect(await phone.openOutbox()).toContainText("just before this device was revoked");
+  await phone.syncPill.click();
   await phone.openSettings("Devices and recovery");
   await press(phone, "Erase this device …");
   await press(phone, "Erase and start over");

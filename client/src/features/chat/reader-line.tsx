@@ -2,12 +2,11 @@
 import type { ReactNode } from "react";
 import { t } from "../../language/t.ts";
 import { useObservable } from "../../ui/observable.ts";
-import { useApp, useSpace } from "../common/app-context.ts";
+import { useSpace } from "../common/app-context.ts";
+import { useIsRevoked } from "../common/use-is-revoked.ts";
 
 export function ReaderLine(): ReactNode {
-  const isRevoked = useObservable(useApp().troubles).some(
-    (each) => each.kind === "access ended" && each.why === "revoked",
-  );
+  const isRevoked = useIsRevoked();
   const isRemoved = useObservable(useSpace().isRemoved);
   return (
     <p className="channel-readers" data-removed={isRemoved || undefined}>

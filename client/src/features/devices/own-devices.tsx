@@ -3,6 +3,7 @@ import { type ReactNode, useEffect, useState } from "react";
 import { t } from "../../language/t.ts";
 import type { Observable } from "../../platform/observable.ts";
 import { useAppNavigation } from "../common/app-context.ts";
+import { useIsRevoked } from "../common/use-is-revoked.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
 import { Disclosure } from "../../ui/disclosure.tsx";
@@ -30,9 +31,7 @@ export function OwnDevices({ children }: { readonly children?: ReactNode }): Rea
   }, [app]);
   const devices = useMaybeObservable(source) ?? [];
   const custody = useObservable(app.custody);
-  const isRevoked = useObservable(app.troubles).some(
-    (each) => each.kind === "access ended" && each.why === "revoked",
-  );
+  const isRevoked = useIsRevoked();
   if (isRevoked) return <RevokedHere />;
   return (
     <>

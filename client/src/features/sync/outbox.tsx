@@ -13,6 +13,7 @@ import type { Space } from "../../runtime/api/space.ts";
 import type { OutboxItem, TakenBack } from "../../runtime/api/sync.ts";
 import { faultWords, storageCaution } from "../../runtime/api/problem-text.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
+import { useIsRevoked } from "../common/use-is-revoked.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
 import { Fleeting } from "../../ui/fleeting.tsx";
@@ -48,6 +49,7 @@ export function Outbox() {
   const { sendsFiles, filesStand, hasIgnoredChanges, isLeftElsewhere } = sync;
   const others = useOtherOutboxes();
   const isRemoved = useObservable(space.isRemoved);
+  const isRevoked = useIsRevoked();
   const storage = useObservable(app.storage);
   const caution = storageCaution(storage);
   const titleOf = useTitles(space);
@@ -66,11 +68,13 @@ export function Outbox() {
         <p className="sync-line">
           <Shape of="alert" />
           <span className="sync-words">
-            {isRemoved
-              ? t("Others may not see changes that you made just before you were removed.")
-              : t(
-                  "Others may not see your last changes, because an owner made you a reader before receiving them. They will appear if you become an editor again.",
-                )}
+            {isRevoked
+              ? t("Others may not see changes that you made just before this device was revoked.")
+              : isRemoved
+                ? t("Others may not see changes that you made just before you were removed.")
+                : t(
+                    "Others may not see your last changes, because an owner made you a reader before receiving them. They will appear if you become an editor again.",
+                  )}
           </span>
         </p>
       )}
