@@ -70,7 +70,7 @@ export function ListFilter({ list, isFiltered }: ListFilterProps): ReactNode {
   const choose = (tag: SpaceTag | undefined): void => {
     const filter = tag && { space: tag, isFiltered: true };
     go({ kind: "space", space: current, list, ...filter }, { replace: true });
-    // The screen of another space is rendered anew, without the button that has the focus.
+    // Switching spaces remounts the screen, which removes the focused button.
     if (tag !== undefined && tag !== current)
       focusWhenFree(() => document.querySelector('.space-choice[aria-pressed="true"]'));
   };
