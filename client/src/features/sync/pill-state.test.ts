@@ -10,6 +10,9 @@ import {
   pillState,
   pillText,
   troublesOf,
+  isCalm,
+  pillLabel,
+  withWaitingElsewhere,
 } from "./pill-state.ts";
 import { steady } from "../common/steady.ts";
 
@@ -174,4 +177,18 @@ it("shows a small change in the sync backlog after two seconds, and a large one 
   expect(few.shown).toEqual(syncing(5));
   expect(steady(few, syncing(6), now + 2_000, pillRules).shown).toEqual(syncing(6));
   expect(steady(few, syncing(500), now + 1, pillRules).shown).toEqual(syncing(500));
+});
+
+it.each([
+  [{ kind: "equal", devices: 1 }, "Up to date", "2 changes saved on this device"],
+  [{ kind: "alone" }, "Up to date", "2 changes saved on this device"],
+  [
+    { kind: "offline", waiting: 0, byChoice: false },
+    "Offline, nothing waiting",
+    "Offline, 2 changes saved on this device",
+  ],
+] as const)("%o counts the unsent changes of other spaces", (state, allSent, waiting) => {
+  expect(pillLabel(withWaitingElsewhere(state, 0), 0)).toBe(allSent);
+  expect(pillLabel(withWaitingElsewhere(state, 2), 0)).toBe(waiting);
+  expect(isCalm(withWaitingElsewhere(state, 2))).toBe(false);
 });

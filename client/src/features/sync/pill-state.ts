@@ -15,8 +15,9 @@ export type PillState =
   | { readonly kind: "offline"; readonly waiting: number; readonly byChoice: boolean }
   | { readonly kind: "retrying"; readonly retryAtMs: number | undefined; readonly waiting: number }
   | { readonly kind: "syncing"; readonly left: number; readonly devices: number }
-  | { readonly kind: "equal"; readonly devices: number }
-  | { readonly kind: "alone" };
+  /** `elsewhere` counts the unsent changes of the user's other spaces. */
+  | { readonly kind: "equal"; readonly devices: number; readonly elsewhere?: number }
+  | { readonly kind: "alone"; readonly elsewhere?: number };
 
 export function pillState(
   sync: Pick<
@@ -60,6 +61,17 @@ export function pillState(
   return devices > 0 ? { kind: "equal", devices } : { kind: "alone" };
 }
 
+/** Whether the state's text can say that nothing is unsent. */
+export const mayClaimAllSent = ({ kind }: PillState): boolean =>
+  kind === "offline" || kind === "equal" || kind === "alone";
+
+/** Adds the unsent changes of other spaces, whose chats are in the list below the pill. */
+export function withWaitingElsewhere(state: PillState, count: number): PillState {
+  if (count === 0) return state;
+  if (state.kind === "offline") return { ...state, waiting: state.waiting + count };
+  return state.kind === "equal" || state.kind === "alone" ? { ...state, elsewhere: count } : state;
+}
+
 /** Returns the problems that concern a space: its own and the device's. */
 export const troublesOf = (space: SpaceTag, troubles: readonly Trouble[]): readonly Trouble[] =>
   troubles.filter((trouble) => !("space" in trouble) || trouble.space === space);
@@ -94,14 +106,16 @@ export function pillText(state: PillState, nowMs: number): string {
 }
 
 /** The text for everyday screens. The sync panel shows `pillText`, which counts devices. */
-export const pillLabel = (state: PillState, nowMs: number): string =>
-  state.kind === "equal" || state.kind === "alone" ? t("Up to date") : pillText(state, nowMs);
+export function pillLabel(state: PillState, nowMs: number): string {
+  if (state.kind !== "equal" && state.kind !== "alone") return pillText(state, nowMs);
+  return state.elsewhere ? savedLocallyText(state.elsewhere) : t("Up to date");
+}
 
 /** Whether nothing is wrong or held up. Every start begins by connecting. */
 export const isCalm = (state: PillState): boolean =>
   state.kind === "retrying"
     ? state.waiting === 0
-    : state.kind !== "trouble" && state.kind !== "offline";
+    : state.kind !== "trouble" && state.kind !== "offline" && !("elsewhere" in state);
 
 /** Returns a second line if the main text does not mention the unsent changes. */
 export function pillAside(state: PillState): string | undefined {

@@ -54,7 +54,7 @@ function Pill() {
         aria-expanded={isOpen}
         onPress={() => setSide(isOpen ? undefined : { kind: "sync" })}
       >
-        <Shape of={shapes[state.kind]} />
+        <Shape of={"elsewhere" in state ? "clock" : shapes[state.kind]} />
         <span className={isIcon ? "visually-hidden" : "pill-words"}>
           {pillLabel(state, nowMs)}
           {aside !== undefined && <span className="pill-aside">{aside}</span>}

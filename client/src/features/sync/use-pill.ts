@@ -6,7 +6,14 @@ import { online } from "../../ui/media.ts";
 import { useObservable } from "../../ui/observable.ts";
 import { heldSteady } from "../common/held-steady.ts";
 import { useInboxSpaces } from "../common/use-inbox.ts";
-import { pillRules, pillState, type PillState, troublesOf } from "./pill-state.ts";
+import {
+  mayClaimAllSent,
+  pillRules,
+  pillState,
+  type PillState,
+  troublesOf,
+  withWaitingElsewhere,
+} from "./pill-state.ts";
 
 export function usePill(): PillState {
   const { app } = useAppNavigation();
@@ -25,17 +32,17 @@ export function usePill(): PillState {
     [app, space],
   );
   const state = useObservable(pill);
-  // The chat list below shows all spaces, so "nothing waiting" must hold for all of them.
-  const isOffline = state.kind === "offline";
+  // Not while connecting, so that the other spaces' status does not delay the first paint.
+  const countsOthers = mayClaimAllSent(state);
   const spaces = useInboxSpaces();
   const waitingElsewhere = useObservable(
     useMemo(() => {
-      const others = spaces.filter(({ tag }) => isOffline && tag !== space.tag);
+      const others = spaces.filter(({ tag }) => countsOthers && tag !== space.tag);
       return derived(
         others.map(({ sync }) => sync),
         (...all) => all.reduce((sum, { waiting }) => sum + waiting, 0),
       );
-    }, [spaces, space, isOffline]),
+    }, [spaces, space, countsOthers]),
   );
-  return isOffline ? { ...state, waiting: state.waiting + waitingElsewhere } : state;
+  return withWaitingElsewhere(state, waitingElsewhere);
 }
