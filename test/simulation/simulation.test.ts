@@ -16,6 +16,7 @@ const mistrustMix: Mix = { ...opaqueMix, forks: 0, equivocators: 1, twoVersions:
 const calmMix: Mix = { ...opaqueMix, long: 0, forks: 0, equivocators: 0, twoVersions: 0 };
 /** Directly connected devices heal forks before a relay sees them. */
 const healingMix: Mix = { ...usualMix, lonelyDamage: 0, documents: 0, forks: 1, peers: 1 };
+const agedMix: Mix = { ...usualMix, aged: 1 };
 
 /**
  * Seeds that found a bug, with its description. They reproduce it only while the simulator makes
@@ -96,6 +97,8 @@ const pinned: readonly (readonly [number, string, Mix])[] = [
   ],
   [333, "a second fork of the own log healed a minute later", { ...usualMix, copies: 1 }],
   [912_346_443, "a former leader received entries that were stored and corrupted", usualMix],
+  [146_454_317, "a log whose only entry was refused counted towards the log limit", agedMix],
+  [146_457_669, "refused logs filled the log limit, and kept out a member's first entry", agedMix],
 ];
 
 async function expectGreen(seed: number, mix: Mix = usualMix): Promise<void> {

@@ -564,14 +564,8 @@ export class Exchange implements SessionOwner, IntakeHost {
     return this.#branches.within(run);
   }
 
-  async admitsBranch(run: VerifiedRun, source: RunSource): Promise<boolean> {
-    const admitted = await this.#branches.admit(
-      run,
-      source instanceof Session ? source : undefined,
-    );
-    const isKnown = admitted || this.holdings.head(run.replica) !== undefined;
-    if (!isKnown) this.#publicKeys.delete(run.replica);
-    return admitted;
+  admitsBranch(run: VerifiedRun, source: RunSource): Promise<boolean> {
+    return this.#branches.admit(run, source instanceof Session ? source : undefined);
   }
 
   onListed(session: Session, listed: Listed): void {
@@ -649,6 +643,11 @@ export class Exchange implements SessionOwner, IntakeHost {
     // An append reads old entries only if another tab has stored more than `holdings` says.
     this.#reloader.reload(signerOf(this.holdings.head(error.replica) ?? error));
     this.compare();
+  }
+
+  /** A new log whose first run was dropped must stop counting towards the limit on logs. */
+  onLogIdle(replica: ReplicaId): void {
+    this.#publicKeys.delete(replica);
   }
 
   onIdle(): void {

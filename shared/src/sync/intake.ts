@@ -44,6 +44,8 @@ export interface IntakeHost {
   splitElsewhere(signer: ReplicaId): void;
   /** A commit failed. The batch is discarded, and none of it is acknowledged. */
   onStoreFailed(error: unknown): void;
+  /** Called when every received run of this log has been committed or dropped. */
+  onLogIdle(replica: ReplicaId): void;
   /** Called when nothing is being verified or committed any more. */
   onIdle(): void;
   /** The branch (a log split off after conflicting entries) that this run continues into. */
@@ -194,6 +196,7 @@ export class Intake {
         // Once everything is committed, `holdings` has all the state that is needed.
         if (log.committing > 0) return;
         this.#logs.delete(replica);
+        this.#options.host.onLogIdle(replica);
         if (!this.busy) this.#options.host.onIdle();
         return;
       }
