@@ -1,5 +1,6 @@
 /** Runs fixed seeds of the app workload, ten of them long, and prints what they covered. */
 import { afterAll, expect, it } from "vitest";
+import { excessExcuses } from "./excuses.ts";
 import { neverEffective, sumOf, type Tally } from "./tally.ts";
 import { AppThread } from "./thread.ts";
 
@@ -24,4 +25,9 @@ it("exercises every action at least once across the fixed seeds", () => {
   process.stdout.write(`${JSON.stringify(total, undefined, 2)}\n`);
   expect(tallies).toHaveLength(seeds.length);
   expect(neverEffective(total)).toEqual([]);
+});
+
+it("applies only the listed excuses across the fixed seeds, and none more often than listed", () => {
+  expect(tallies).toHaveLength(seeds.length);
+  expect(excessExcuses(sumOf(tallies).excused)).toEqual([]);
 });

@@ -9,6 +9,7 @@ import { PeerHub } from "../../support/peer-hub.ts";
 import { serveStorage } from "../../support/relay-storage-routes.ts";
 import type { Kernel } from "../../support/virtual/kernel.ts";
 import { Device, type Profile } from "./device.ts";
+import type { Excuse } from "./excuses.ts";
 import { Model, type Person } from "./model/model.ts";
 import { Network } from "./network.ts";
 import type { AppOptions } from "./options.ts";
@@ -85,7 +86,7 @@ export class Simulation {
   }
 
   /** Call it wherever a check lets something pass that it would otherwise report. */
-  excuse(reason: string): void {
+  excuse(reason: Excuse): void {
     increment(this.tally.excused, reason);
   }
 

@@ -1,4 +1,5 @@
 /** Counts the outcomes that the model leaves open. The other checks only require agreement on them. */
+import type { Excuse } from "../excuses.ts";
 import type { Act } from "../model/history.ts";
 import type { Register } from "../model/register.ts";
 import { counts, isLinkOpen, isUnrevoked, lineCounts, publishes, reads } from "../model/rules.ts";
@@ -22,19 +23,18 @@ export function countRaces(sim: Simulation): void {
   for (const act of model.documentEdits.values())
     countWrite(act, counts(model, act, model.workspace, "editor"));
 
-  const countValues = (what: string, registers: readonly Register<unknown>[]): void => {
-    for (const { final } of registers)
-      if (new Set(final).size > 1) sim.excuse(`${what} depends on a race`);
+  const countValues = (excuse: Excuse, registers: readonly Register<unknown>[]): void => {
+    for (const { final } of registers) if (new Set(final).size > 1) sim.excuse(excuse);
   };
   countValues(
-    "a deletion",
+    "a deletion depends on a race",
     [...model.messages, ...model.notes].map(({ isDeleted }) => isDeleted),
   );
   countValues(
-    "a role",
+    "a role depends on a race",
     model.people.map((person) => model.workspace.roleOf(person)),
   );
-  countValues("an edit, pin, setting or the trash", [
+  countValues("an edit, pin, setting or the trash depends on a race", [
     ...model.messages.flatMap(({ edit, isPinned }) => [edit, isPinned]),
     ...model.channels.flatMap(({ topic, isAnnouncementOnly }) => [topic, isAnnouncementOnly]),
     ...model.notes.map(({ isTrashed }) => isTrashed),

@@ -1,0 +1,40 @@
+/**
+ * Every case in which a check accepts either outcome, with how often it applies in the fixed seeds.
+ * README.md names the race behind each. A count may only grow with a new action, which changes the
+ * seeds' steps.
+ */
+export const excuseLimits = {
+  "a deletion depends on a race": 24,
+  "a device ended before it uploaded a file": 0,
+  "a deleted note has a moved or guest copy on the device": 0,
+  "a guest link may have closed": 3,
+  "a lost device's snapshot has deleted text": 0,
+  "a member stays because another has not received a conversation": 1,
+  "a new device has accepted a removed member's late change": 0,
+  "a new reader's device shows changes that it cannot send": 1,
+  "a person may or may not have a conversation, private notes or a guest copy": 21,
+  "a refusal depends on what the device has received": 4,
+  "a role depends on a race": 0,
+  "a tab or device ended before a write was safe": 4,
+  "a task's announcement has arrived but is not unread": 2,
+  "a void ruling may have ended group conversations and guest links": 3,
+  "a warning offers text that was never sent": 0,
+  "a write was concurrent with a change of its author's rights": 137,
+  "an awaited member lacks a conversation's keys": 0,
+  "an edit of a deleted note may never have been applied": 3,
+  "an edit, pin, setting or the trash depends on a race": 9,
+  "an export is refused while the device is not in sync": 0,
+  "no owner is left to invite a final reader": 0,
+} as const;
+
+export type Excuse = keyof typeof excuseLimits;
+
+/** Describes each excuse that is not listed, or applied more often than listed. */
+export function excessExcuses(counts: Readonly<Record<string, number>>): string[] {
+  const limits = new Map<string, number>(Object.entries(excuseLimits));
+  return Object.entries(counts).flatMap(([excuse, count]) => {
+    const limit = limits.get(excuse);
+    if (limit === undefined) return `${excuse}: not listed`;
+    return count > limit ? `${excuse}: ${count} times instead of ${limit}` : [];
+  });
+}
