@@ -10,6 +10,7 @@ import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { LogStore } from "@skein/shared/log/store.ts";
 import type { Write } from "./books.ts";
 import { Prng } from "@skein/shared/simulated/prng.ts";
+import { healingDeadline } from "./healing.ts";
 import type { SimDevice } from "./sim-device.ts";
 import type { SimTab } from "./sim-tab.ts";
 import type { World } from "./world.ts";
@@ -49,11 +50,12 @@ export async function letSomeGo({ ground, devices }: World): Promise<void> {
 
 /** Checks the state once all devices have erased expired messages. */
 export async function checkGone(
-  { ground, books, devices, relays }: World,
+  world: World,
   shownBy: (device: SimDevice) => Promise<readonly string[]>,
 ): Promise<void> {
+  const { ground, books, devices, relays } = world;
   for (const device of devices) await letGo(ground, device, laterMs);
-  for (const { leader } of devices) await whileTimePasses(ground, tellRelays(leader));
+  for (const { leader } of devices) await whileTimePasses(ground, tellRelays(world, leader));
   const { tag } = ground.space;
   const bodyIn = async (store: LogStore, { device: { replica }, entry = 0 }: Write) => {
     const head = (await store.heads(tag)).find((each) => each.replica === replica);
@@ -105,9 +107,10 @@ async function letGo(ground: World["ground"], device: SimDevice, inMs: number): 
   return count;
 }
 
-/** Retries, because a connection may just have ended. */
-async function tellRelays(leader: SimTab | undefined): Promise<void> {
-  for (let tries = 0; tries < 10; tries++) {
+/** Retries, because a device that converged through its peers may still be waiting to reconnect. */
+async function tellRelays(world: World, leader: SimTab | undefined): Promise<void> {
+  const isOverdue = healingDeadline(world);
+  while (!isOverdue()) {
     if (leader === undefined || (await leader.orderDrops())) return;
     await leader.actor.delay(5_000);
   }

@@ -99,6 +99,7 @@ const pinned: readonly (readonly [number, string, Mix])[] = [
   [912_346_443, "a former leader received entries that were stored and corrupted", usualMix],
   [146_454_317, "a log whose only entry was refused counted towards the log limit", agedMix],
   [146_457_669, "refused logs filled the log limit, and kept out a member's first entry", agedMix],
+  [484_987_710, "a relay was checked for expired messages before their author was back", agedMix],
 ];
 
 async function expectGreen(seed: number, mix: Mix = usualMix): Promise<void> {
