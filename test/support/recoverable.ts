@@ -9,7 +9,7 @@ import { decodeManifest } from "@skein/shared/device/snapshot/manifest.ts";
 import { SnapshotStore } from "@skein/shared/device/snapshot/stored-snapshots.ts";
 import type { DeviceStore } from "@skein/shared/device/store.ts";
 import { deviceStores } from "@skein/shared/device/stores.ts";
-import type { BlobId, ReplicaId } from "@skein/shared/id/id.ts";
+import type { BlobId } from "@skein/shared/id/id.ts";
 import type { LogStore } from "@skein/shared/log/store.ts";
 import type { RelayStore } from "@skein/server/store/store.ts";
 
@@ -36,20 +36,14 @@ export async function recoverableOnDevice(core: EngineCore): Promise<string> {
   return textIn([rows, opened]);
 }
 
-/** @param without replicas whose published snapshots and histories are left out. */
-export const recoverableAtRelay = async (
-  core: EngineCore,
-  store: RelayStore,
-  without: readonly ReplicaId[] = [],
-): Promise<string> =>
-  asText(...(await decrypted(core, store, (id) => store.blob(core.tag, id), [], without)));
+export const recoverableAtRelay = async (core: EngineCore, store: RelayStore): Promise<string> =>
+  asText(...(await decrypted(core, store, (id) => store.blob(core.tag, id), [])));
 
 async function decrypted(
   { keyring, tag, device }: EngineCore,
   logs: LogStore,
   getBlob: GetBlob,
   manifests: (Uint8Array | undefined)[],
-  without: readonly ReplicaId[] = [],
 ): Promise<Uint8Array[]> {
   const found: Uint8Array[] = [];
   const store = {
@@ -69,8 +63,7 @@ async function decrypted(
   };
   const board = new RegisterValues(keyring);
   await board.know([{ kind: "snapshot" }, { kind: "past" }]);
-  for (const register of await logs.registers(tag))
-    if (!without.includes(register.replica)) await board.take(register);
+  for (const register of await logs.registers(tag)) await board.take(register);
   for (const { published } of board.notices.values()) {
     if (published !== undefined) manifests.push(...(await open(published.root)));
   }

@@ -1,9 +1,14 @@
-/** Adds the HTTP routes `usage`, `keep` and `reclaim` to a relay of an `AppWorld`. */
+/** Adds the HTTP routes `usage`, `keep`, `drop` and `reclaim` to a relay of an `AppWorld`. */
 import type { ServerResponse } from "node:http";
+import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { Reader } from "@skein/shared/bytes/reader.ts";
 import { Writer } from "@skein/shared/bytes/writer.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { verifyBlobDrop } from "@skein/shared/log/blob-drop.ts";
 import { readBlobIds, writeBlobIds } from "@skein/shared/log/blob.ts";
+import { isRefusal } from "@skein/shared/log/refusal.ts";
+import { parseAccessCertificate } from "@skein/shared/protocol/access-certificate.ts";
+import { relaySuite } from "@skein/server/base/suite.ts";
 import { SpaceStorage } from "@skein/server/http/space-storage.ts";
 import { relayLimits } from "@skein/server/limits/limits.ts";
 import type { AppWorld, RelayHost } from "./app-world.ts";
@@ -15,7 +20,8 @@ export function serveStorage(world: AppWorld, relay: RelayHost, limits = relayLi
     const [, tag, route] = /\/blobs\/(\w+)\/(\w+)$/.exec(address) ?? [];
     if (tag === undefined) return others(address, init);
     // Devices then transfer their blobs in frames.
-    if (!["keep", "usage", "reclaim"].includes(route ?? "")) throw new TypeError("Failed to fetch");
+    if (!["keep", "drop", "usage", "reclaim"].includes(route ?? ""))
+      throw new TypeError("Failed to fetch");
     const [space, { store }] = [tag as SpaceTag, relay];
     const body = new Uint8Array(await new Response(init.body).arrayBuffer());
     if (route === "keep") {
@@ -25,6 +31,14 @@ export function serveStorage(world: AppWorld, relay: RelayHost, limits = relayLi
         now() + limits.leaseMs,
       );
       return new Response(writeBlobIds(new Writer(), lacking).finish());
+    }
+    if (route === "drop") {
+      const certificate = parseAccessCertificate((await store.certificate(space))!.bytes);
+      if (isMalformed(certificate)) throw certificate;
+      const blobs = await verifyBlobDrop(relaySuite(), space, certificate.adminKey, body);
+      if (isRefusal(blobs)) return new Response(undefined, { status: 403 });
+      await store.dropBlobs(space, blobs, now() + limits.leaseMs);
+      return new Response(undefined, { status: 204 });
     }
     let status = 0;
     let text: string | undefined;

@@ -30,7 +30,7 @@ import {
   laterSharing,
   type Sharing,
 } from "./register-values.ts";
-import { decodeNotice, noNotice, type SnapshotNotice } from "./snapshot/notice.ts";
+import { decodeNotice, noNotice, type Published, type SnapshotNotice } from "./snapshot/notice.ts";
 import { isAddressed } from "../log/addressed.ts";
 
 /** The subject of a register. Its name on the wire is opaque without the space's keys. */
@@ -241,6 +241,15 @@ export class RegisterValues {
         replica,
         this.hasVoice(replica) ? notice : { ...noNotice, wants: notice.wants },
       ]),
+    );
+  }
+
+  /** The snapshot that each replica has published, whether or not it still has a voice. */
+  get snapshots(): ReadonlyMap<ReplicaId, Published> {
+    return new Map(
+      [...this.#notices].flatMap(([replica, { notice }]) =>
+        notice.published === undefined ? [] : [[replica, notice.published]],
+      ),
     );
   }
 

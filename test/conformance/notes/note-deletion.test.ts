@@ -36,6 +36,7 @@ import { conversationOf, idle, newcomer } from "../../support/chatting.ts";
 import { PeerHub } from "../../support/peer-hub.ts";
 import { planText } from "../../support/program-documents.ts";
 import { asText, recoverableAtRelay, recoverableOnDevice } from "../../support/recoverable.ts";
+import { serveStorage } from "../../support/relay-storage-routes.ts";
 import { alsoOn } from "../../support/second-device.ts";
 
 let world: AppWorld;
@@ -744,7 +745,8 @@ it("erases a deleted note from snapshots, and a new member who never saw the not
   expect(verdicts.filter(({ agrees }) => !agrees)).toEqual([]);
 }, 60_000);
 
-it("a deleted note is erased from the snapshot of a member who is now read-only, once a newer snapshot is verified", async () => {
+it("a deleted note is erased from the snapshot of a member who is now read-only", async () => {
+  serveStorage(world, relay);
   world.snapshots = { ...eager, publishEntries: 40 };
   const [ana] = await talking(world, "Ana", "Cleo");
   const note = await noteOf(ana, "Contacts", secret);
@@ -758,36 +760,23 @@ it("a deleted note is erased from the snapshot of a member who is now read-only,
   await ana.space.setRole(ben.space.core.me, "reader");
   await expect.poll(() => ben.space.core.mayOnlyRead, eventually).toBe(true);
   await destroy(ana, note);
-  await expect.poll(() => recoverableOnDevice(ana.space.core), eventually).not.toContain(secret);
-  expect(await recoverableAtRelay(ana.space.core, relay.store)).toContain(secret);
-
-  for (let count = 0; count < 20; count++) await ana.channel.post("filler");
   await expectReadable([ana, ben], ["filler", secret], ["filler"]);
 }, 60_000);
 
-it("an owner who joined from a snapshot erases a note's entries at the relay, and publishes a new snapshot", async () => {
+it("an owner who joined from a snapshot erases a note at the relay, also from an absent device's snapshot and history", async () => {
+  serveStorage(world, relay);
   const { ana, ben, note } = await withSnapshot();
   const { core } = ben.space;
   await ana.space.setRole(core.me, "owner");
   await vi.waitFor(() => expect(core.record.get().seeds.role).toBe("owner"), eventually);
   await goOffline(ana);
   await destroy(ben, note);
-  await vi.waitFor(
-    () => expect(core.board.notices.get(core.replica)?.published).toBeDefined(),
-    eventually,
-  );
-  // Ana's snapshot and history stay at the relay while she is away.
-  const logsOnly = {
-    heads: relay.store.heads.bind(relay.store),
-    read: relay.store.read.bind(relay.store),
-    hashes: relay.store.hashes.bind(relay.store),
-    registers: async () => [],
-  };
-  await vi.waitFor(
-    async () => {
-      const all = await recoverableAtRelay(core, logsOnly as unknown as typeof relay.store);
-      expect([all.includes("filler"), all.includes(secret)]).toEqual([true, false]);
-    },
-    { ...eventually, interval: 200 },
-  );
+  await expectReadable([ben], ["filler", secret], ["filler"]);
+
+  world.snapshots = { ...eager, worthEntries: 5 };
+  const cleo = await newcomer(world, "Cleo", ben);
+  const heads = await cleo.space.core.device.store.heads(core.tag);
+  expect(heads.some(({ from }) => from > 1)).toBe(true);
+  await ana.tab.app.setOffline(false);
+  await expectReadable([ana, ben, cleo], ["filler", secret], ["filler"]);
 }, 60_000);

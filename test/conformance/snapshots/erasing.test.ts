@@ -21,6 +21,7 @@ import {
 } from "../../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../../support/app-world.ts";
 import { asText, recoverableAtRelay, recoverableOnDevice } from "../../support/recoverable.ts";
+import { serveStorage } from "../../support/relay-storage-routes.ts";
 import { alsoOn } from "../../support/second-device.ts";
 
 let world: AppWorld;
@@ -209,3 +210,22 @@ it("replaces snapshots that contain a deleted message, and devices that never sa
   const verdicts = [ben, fromLogs].flatMap((each) => notice(each)?.verdicts ?? []);
   expect(verdicts.filter(({ agrees }) => !agrees)).toEqual([]);
 }, 60_000);
+
+it("an owner replaces an absent member's snapshot that contains a deleted message", async () => {
+  const eager = { ...snapshotPolicy, idleAfterMs: 100, spreadMs: 0, againAfterMs: 100 };
+  serveStorage(world, relay);
+  world.snapshots = eager;
+  const [ana] = await talking(world, "Ana");
+  world.snapshots = { ...eager, publishEntries: 12 };
+  const ben = await newcomer("Ben", ana);
+  await ana.channel.post("swordfish");
+  await keyOf(ben, "swordfish");
+  for (let count = 0; count < 12; count++) await ana.channel.post("filler");
+  const { board } = ana.space.core;
+  await expect.poll(() => board.snapshots.has(ben.space.core.replica), eventually).toBe(true);
+  ben.tab.close();
+
+  await remove(ana, "swordfish");
+  await recovers([ana], ["filler", "swordfish"], ["filler"]);
+  expect(board.snapshots.has(ana.space.core.replica)).toBe(true);
+});

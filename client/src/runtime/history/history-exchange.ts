@@ -28,11 +28,12 @@ import type { HeldNoteHistory } from "@skein/shared/device/register-topics.ts";
 import type { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
 import type { SharedHistoryRef } from "@skein/shared/device/register-values.ts";
 import { Records } from "@skein/shared/device/records.ts";
-import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
+import type { BlobId, DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import { ownFirst } from "@skein/shared/log/branch.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { lackingAt } from "../blobs/file-keeper.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
+import { deleteBlobs } from "../relays/delete-blobs.ts";
 import { lacksHistory, historyToShare, mergeSharedHistory } from "./shared-versions.ts";
 
 export interface HistoryExchangeOptions {
@@ -132,7 +133,7 @@ export class HistoryExchange {
         return onHandedOn();
       }
       const packs = await this.#packsAt(index);
-      if (packs.some(({ notes }) => notes.some(({ note }) => this.#isErased(note)))) {
+      if (this.#hasErased(packs)) {
         await this.#publish();
         // Nothing was left to publish, or the relay had no room.
         if (desk.handedOn.index === index) desk.setHandedOn({ index: undefined });
@@ -140,6 +141,30 @@ export class HistoryExchange {
       }
       const lacking = await lackingAt(relay, [index, ...packs.map(({ object }) => object)]);
       if (packs.length === 0 || (lacking !== undefined && lacking.size > 0)) await this.#publish();
+    });
+  }
+
+  /**
+   * Lets an owner replace other devices' histories that have an erased note, because their
+   * publishers may never return. Deleting an index is enough, as it has the keys of the packs.
+   */
+  deleteErased(): Promise<void> {
+    return this.#enqueue(async () => {
+      const { core } = this.#options;
+      const relay = this.#relay();
+      if (relay === undefined || core.record.get().seeds.role !== "owner") return;
+      if (core.rules.deletions.erased.get().size === 0) return;
+      const indexes: BlobId[] = [];
+      for (const [replica, { index }] of core.board.pasts) {
+        if (replica === core.replica || index === undefined) continue;
+        if (this.#hasErased(await this.#packsAt(index))) indexes.push(...index.chunks);
+      }
+      if (indexes.length === 0) return;
+      // They may have the only earlier versions of other notes.
+      await this.#take();
+      await this.#publish();
+      // After a failure, the next connection repeats this.
+      if (!this.#isClosed && !relay.isClosed) await deleteBlobs(core, indexes);
     });
   }
 
@@ -160,6 +185,10 @@ export class HistoryExchange {
 
   #isErased(note: DocumentId): boolean {
     return this.#options.core.rules.deletions.erased.get().has(note);
+  }
+
+  #hasErased(packs: readonly HistoryPack[]): boolean {
+    return packs.some(({ notes }) => notes.some(({ note }) => this.#isErased(note)));
   }
 
   get #progressKey(): string {

@@ -79,6 +79,7 @@ export class LeaderHistories {
     if (updated.length === 0) return;
     for (const [replica, { number }] of updated) this.#seen.set(replica, number);
     this.#run((exchange) => exchange.take());
+    this.#run((exchange) => exchange.deleteErased());
   }
 
   #run(job: (exchange: HistoryExchange) => Promise<void>): void {

@@ -18,6 +18,8 @@ export interface RelayStorage {
   renew(blobs: readonly BlobId[]): Promise<"complete" | "incomplete" | "unreachable">;
   /** False if the relay refused, or did not finish. */
   reclaim(request: ReclaimRequest): Promise<boolean>;
+  /** Submits an owner's command to delete blobs. False if the relay refused it. */
+  drop(command: Uint8Array<ArrayBuffer>): Promise<boolean>;
 }
 
 export async function relayStorage({ device, tag, record }: EngineCore): Promise<RelayStorage> {
@@ -78,6 +80,9 @@ export async function relayStorage({ device, tag, record }: EngineCore): Promise
         if (response?.status !== 202) return response?.status === 204;
       }
       return false;
+    },
+    async drop(command) {
+      return (await send("drop", { method: "POST", body: command }))?.status === 204;
     },
   };
 }

@@ -141,6 +141,10 @@ export class EngineSnapshots {
           applyRebase(core, rebased);
         },
         order: (number, snapshot, rows) => this.#orderPruning(number, snapshot, rows),
+        deleteBlobs: async (ids) => {
+          const loaded = await import("../relays/delete-blobs.ts").catch(() => undefined);
+          return (await loaded?.deleteBlobs(core, ids)) === true;
+        },
         onArrived: (author, witnesses) => {
           this.#arrived = { author, witnesses };
           content.onArrived?.();

@@ -9,7 +9,7 @@ import type { Keyring } from "../../crypto/keyring.ts";
 import type { EntrySealer } from "../../crypto/seal.ts";
 import type { ObjectRef } from "../../crypto/sealed-object.ts";
 import type { Env } from "../../env.ts";
-import type { DocumentId, RegisterName, ReplicaId } from "../../id/id.ts";
+import type { BlobId, DocumentId, RegisterName, ReplicaId } from "../../id/id.ts";
 import { DamagedEntries } from "../../log/damage.ts";
 import { knownDocument } from "../../log/known-document.ts";
 import type { LogHead, Split, StoredRegister } from "../../log/store.ts";
@@ -92,6 +92,7 @@ export interface KeeperHost {
   firstChannel?(): DocumentId | undefined;
   /** Signs a prune order as an owner, and sends it to every connected relay. */
   order(number: number, snapshot: Uint8Array, rows: readonly TruncationRow[]): Promise<boolean>;
+  readonly deleteBlobs?: SnapshotMaintenanceHost["deleteBlobs"];
   /** A snapshot by `author`, confirmed by `witnesses` other members, was installed. */
   onArrived(author: ReplicaId, witnesses: number): void;
   /** Reports the number of snapshot parts still pending. */
@@ -372,6 +373,10 @@ export class SnapshotCoordinator implements SnapshotBootstrapHost, SnapshotMaint
 
   order(number: number, snapshot: Uint8Array, rows: readonly TruncationRow[]): Promise<boolean> {
     return this.#options.host.order(number, snapshot, rows);
+  }
+
+  deleteBlobs(ids: readonly BlobId[]): Promise<boolean> | undefined {
+    return this.#options.host.deleteBlobs?.(ids);
   }
 
   async checkpointPorts(): Promise<CheckpointPorts> {

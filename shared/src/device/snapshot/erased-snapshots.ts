@@ -4,6 +4,7 @@ import { dominates } from "../../clock/version-vector.ts";
 import { type DoneErasure, hasErasedPart, predatesErasure } from "./erasures.ts";
 import { erasedIn } from "./local-checkpoints.ts";
 import { decodeManifest, type Manifest, vectorOf } from "./manifest.ts";
+import { deleteOthers } from "./others-snapshots.ts";
 import type { StaleSnapshotsOptions } from "./stale-snapshots.ts";
 
 /** False if it has to run again. */
@@ -12,25 +13,26 @@ export async function replaceErased(
   erasures: readonly DoneErasure[],
 ): Promise<boolean> {
   const canReplay = (await options.host.canReplay?.()) ?? true;
-  const isReplaced = await replaceOwn(options, erasures, canReplay);
+  const isStale = (manifest: Manifest): boolean =>
+    predatesErasure(manifest, erasures) || hasErasedPart(manifest, erasedIn(options.host));
+  const isReplaced = await replaceOwn(options, isStale, canReplay);
   // Without a replay, nothing else deletes the chunks of a discarded checkpoint.
   if (!canReplay && !options.isClosed()) await options.checkpoints.sweep();
   if (!isReplaced) return false;
-  return !canReplay || !(await isEveryOfferStale(options)) || options.publish();
+  return !canReplay || !options.host.isOwner || deleteOthers(options, isStale);
 }
 
 /** The new notice removes the old key from the relay. */
 async function replaceOwn(
   options: StaleSnapshotsOptions,
-  erasures: readonly DoneErasure[],
+  isStale: (manifest: Manifest) => boolean,
   canReplay: boolean,
 ): Promise<boolean> {
   const { desk, shelf, suite, space, host, checkpoints } = options;
   const ifStale = (bytes: Uint8Array | undefined): Manifest | undefined => {
     const manifest = bytes && decodeManifest(suite, space, bytes);
     if (manifest === undefined || isMalformed(manifest)) return undefined;
-    const isStale = predatesErasure(manifest, erasures) || hasErasedPart(manifest, erasedIn(host));
-    return isStale ? manifest : undefined;
+    return isStale(manifest) ? manifest : undefined;
   };
   if (ifStale(await shelf.checkpoint())) {
     if (!canReplay) await shelf.keep(undefined);
@@ -59,17 +61,4 @@ async function isCovered(options: StaleSnapshotsOptions, own: Manifest): Promise
     if (dominates(vectorOf(manifest), vectorOf(own))) return true;
   }
   return false;
-}
-
-/** Their publishers may stay away, so an owner publishes one without the erased notes. */
-async function isEveryOfferStale(options: StaleSnapshotsOptions): Promise<boolean> {
-  const { host, source } = options;
-  let isStale = false;
-  for (const offer of host.isOwner && erasedIn(host).size > 0 ? options.offers() : []) {
-    const manifest = await source.manifest(offer);
-    if (manifest === undefined || manifest === "void") continue;
-    isStale = hasErasedPart(manifest, erasedIn(host));
-    if (!isStale) break;
-  }
-  return isStale;
 }

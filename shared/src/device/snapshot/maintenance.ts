@@ -10,7 +10,7 @@ import type { OpId } from "../../crdt/crdt.ts";
 import type { ObjectRef } from "../../crypto/sealed-object.ts";
 import type { Suite } from "../../crypto/suite.ts";
 import type { Env } from "../../env.ts";
-import type { ReplicaId, SpaceTag } from "../../id/id.ts";
+import type { BlobId, ReplicaId, SpaceTag } from "../../id/id.ts";
 import type { TruncationRow } from "../../log/truncation.ts";
 import type { Session } from "../../sync/session.ts";
 import type { RegisterValues } from "../register-topics.ts";
@@ -55,6 +55,8 @@ export interface SnapshotMaintenanceHost {
   checkpointPorts(): Promise<CheckpointPorts>;
   /** Signs a prune order and sends it to every connected relay. */
   order(number: number, snapshot: Uint8Array, rows: readonly TruncationRow[]): Promise<boolean>;
+  /** Has the relay delete blobs, as an owner. False if it has not. */
+  deleteBlobs?(ids: readonly BlobId[]): Promise<boolean> | undefined;
   /** Called after publishing or renewing, so that related data can be published or renewed too. */
   onKept(job: "published" | "renewed"): void;
   onTrouble(trouble: SnapshotMaintenanceProblem): void;
@@ -134,6 +136,9 @@ export class SnapshotMaintenance {
     this.#stale = new StaleSnapshots({
       ...common,
       checkpoints,
+      leases: this.#leases,
+      manifests: new WeakMap(),
+      connected: () => this.#connected(),
       publish: () => this.#publishing.publish(),
       withdraw: () => this.withdraw(),
     });

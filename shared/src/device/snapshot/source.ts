@@ -55,10 +55,13 @@ export class SnapshotSource {
   }
 
   /** Fetches a snapshot's list of parts. Returns "void" if it is not what its author announced. */
-  async manifest({ root, digest, entries }: Published): Promise<Manifest | "void" | undefined> {
+  async manifest(
+    { root, digest, entries }: Published,
+    shouldStore = true,
+  ): Promise<Manifest | "void" | undefined> {
     const { suite, space } = this.#options;
     if (root.size > manifestBytesMax) return "void";
-    const plain = await this.object(root);
+    const plain = await this.object(root, shouldStore);
     if (!(plain instanceof Uint8Array)) return plain;
     const manifest = decodeManifest(suite, space, plain);
     // An inflated count would stop other devices from publishing a snapshot that is needed.

@@ -1,12 +1,19 @@
 /** Withdraws or replaces snapshots that hold erased content, or a log since split in two. */
 import { isMalformed } from "../../bytes/malformed.ts";
-import { decodeManifest } from "./manifest.ts";
-import type { Offer } from "./notice.ts";
+import type { Session } from "../../sync/session.ts";
+import type { Leases } from "./leases.ts";
+import { decodeManifest, type Manifest } from "./manifest.ts";
+import type { Offer, Published } from "./notice.ts";
 import { erasedIn, type LocalCheckpoints } from "./local-checkpoints.ts";
 import type { SnapshotMaintenanceOptions } from "./maintenance.ts";
 
 export interface StaleSnapshotsOptions extends SnapshotMaintenanceOptions {
   readonly checkpoints: LocalCheckpoints;
+  readonly leases: Leases;
+  /** The manifests that were already downloaded. */
+  readonly manifests: WeakMap<Published, Manifest | "void">;
+  /** The sessions with relays. */
+  readonly connected: () => Session[];
   isClosed(): boolean;
   offers(): Offer[];
   publish(): Promise<boolean>;
@@ -18,13 +25,20 @@ export class StaleSnapshots {
   /** Counts the events that may have outdated the published snapshot, and how many were checked. */
   #splits = 1;
   #splitsChecked = 0;
+  #publishedChecked = "";
 
   constructor(options: StaleSnapshotsOptions) {
     this.#options = options;
   }
 
   get isDue(): boolean {
-    return this.#splitsChecked < this.#splits;
+    return this.#splitsChecked < this.#splits || this.#publishedChecked !== this.#published;
+  }
+
+  /** Identifies the snapshots that an owner must check. Any of them can predate an erasure. */
+  get #published(): string {
+    const { board, host } = this.#options;
+    return host.isOwner ? [...board.snapshots.values()].map(({ root }) => root.chunks).join() : "";
   }
 
   checkAgain(): void {
@@ -34,7 +48,7 @@ export class StaleSnapshots {
   /** Withdraws a snapshot whose logs were split since, and replaces those with erased content. */
   async check(): Promise<boolean> {
     const { desk, shelf, suite, space, host, checkpoints } = this.#options;
-    const splits = this.#splits;
+    const [splits, published] = [this.#splits, this.#published];
     const held = desk.notice.published && (await shelf.held());
     const manifest = held && decodeManifest(suite, space, held.manifest);
     const isKnown = manifest !== undefined && !isMalformed(manifest);
@@ -45,6 +59,7 @@ export class StaleSnapshots {
       if (!(await loaded?.replaceErased(this.#options, erasures))) return false;
     }
     this.#splitsChecked = splits;
+    this.#publishedChecked = published;
     return true;
   }
 }

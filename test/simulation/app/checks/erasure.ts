@@ -1,5 +1,4 @@
 /** Deleted text cannot be recovered from a reader's disk or from the relay, even with the keys. */
-import type { SpaceCore } from "@skein/client/runtime/app-core/space-core.ts";
 import { recoverableAtRelay, recoverableOnDevice } from "../../../support/recoverable.ts";
 import type { Audience, Model, Note } from "../model/model.ts";
 import { endsTrue, lineCounts } from "../model/rules.ts";
@@ -22,24 +21,13 @@ export async function checkErasure(sim: Simulation, survey: Survey): Promise<voi
       const onDisk = [await recoverableOnDevice(core), ...device.browser.marks.values()].join();
       const atRelay = index === 0 ? await recoverableAtRelay(core, sim.relay.store) : "";
       for (const { token, hasCopy } of deleted) {
-        if (atRelay.includes(token)) await reportAtRelay(sim, core, token);
+        if (atRelay.includes(token)) sim.fail("deleted text stays at the relay", token);
         if (!onDisk.includes(token)) continue;
         if (hasCopy) sim.excuse("a deleted note has a moved or guest copy on the device");
         else sim.fail("deleted text stays on a device", `${token} on ${device.name}`);
       }
     }
   }
-}
-
-/** Only its publisher can replace a snapshot. A lost device's stays until its lease ends. */
-async function reportAtRelay(sim: Simulation, core: SpaceCore, token: string): Promise<void> {
-  const lost = [...core.membership.get().members.values()]
-    .flatMap(({ replicas }) => replicas)
-    .filter(({ device }) => sim.devices.some(({ id, isLost }) => isLost && id === device))
-    .map(({ replica }) => replica);
-  if ((await recoverableAtRelay(core, sim.relay.store, lost)).includes(token))
-    sim.fail("deleted text stays at the relay", token);
-  else sim.excuse("a lost device's snapshot has deleted text");
 }
 
 const deletedMessages = ({ model }: Simulation, audience: Audience): Deleted[] =>
