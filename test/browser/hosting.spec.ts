@@ -134,7 +134,7 @@ test("no data is lost when a private relay is wiped, restored, migrated and move
   const list = ben.tab.page.getByRole("list", { name: "Recovery words" }).getByRole("listitem");
   await expect(list).toHaveCount(12);
   const words = (await list.allInnerTexts()).join(" ");
-  await press(ben.tab, "Done");
+  await press(ben.tab, "Not now");
 
   await admin(data, "backup", backup);
   await ana.tab.page.goto(old.origin);

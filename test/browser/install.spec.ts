@@ -25,14 +25,22 @@ test("Safari users see a warning and instructions for installing the app", async
   await page.getByRole("button", { name: "Show the words" }).tap();
   const words = page.getByRole("list", { name: "Recovery words" }).getByRole("listitem");
   await expect(words).toHaveCount(12);
+  const copy = (await words.allInnerTexts()).join(" ");
+  await page.getByRole("button", { name: "I wrote them down" }).tap();
+  await page.getByLabel("Your recovery words").fill(copy);
+  await page.getByRole("button", { name: "Confirm the words" }).tap();
+  await expect(page.getByRole("dialog")).toHaveCount(0);
   await expect(page.getByText("This is your only device")).toHaveCount(0);
+  await tab.openSettings("Devices and recovery");
+  await page.getByRole("button", { name: "Recovery words", exact: true }).tap();
+  await expect(page.getByText("This device does not store your recovery words")).toBeVisible();
 
   const homeScreen = await browser.newContext(iPhone);
   await homeScreen.addInitScript(() => Object.assign(navigator, { standalone: true }));
   const { page: installed } = await openTab(homeScreen, relay.origin);
   await expect(installed.getByText("has its own storage")).toBeVisible();
   await installed.getByRole("button", { name: "I use Skein on another device" }).tap();
-  await installed.getByRole("textbox").fill((await words.allInnerTexts()).join(" "));
+  await installed.getByRole("textbox").fill(copy);
   await installed.keyboard.press("Enter");
   await expect(installed.getByText("These are recovery words, not a one-time code")).toBeVisible();
   await installed.getByRole("button", { name: "Use recovery words" }).tap();

@@ -103,8 +103,9 @@ for (const way of ["from the first device", "with only the recovery words"]) {
     await ben.page.goto("about:blank");
 
     let ana = laptop;
+    let words: string | undefined;
     if (way === "with only the recovery words") {
-      const words = await readWords(laptop);
+      words = await readWords(laptop);
       await laptop.page.close();
       ana = await open();
       await recoverWith(ana, words);
@@ -118,7 +119,7 @@ for (const way of ["from the first device", "with only the recovery words"]) {
       .getByRole("paragraph")
       .filter({ hasText: "old-phone." });
     await expect(row).toContainText("Can be fully revoked");
-    await revokeOther(ana, undefined, "old-phone.");
+    await revokeOther(ana, words, "old-phone.");
     const progress = ana.page.getByRole("list", { name: "Revocation progress" });
     await expect(progress).toContainText("Waiting for an owner to open Skein: Ben");
     expect(await faultsOf(ana.page)).toEqual([]);

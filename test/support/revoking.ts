@@ -20,9 +20,9 @@ export function ignoreRevocations({ space }: Person, ...more: readonly SpaceCore
   }
 }
 
-export async function revoke({ app }: Tab, lost: Person): Promise<void> {
+export async function revoke({ app }: Tab, lost: Person, words?: string): Promise<void> {
   const manager = await app.deviceManager();
-  expect(await manager.revoke(deviceOf(lost))).toBe("revoked");
+  expect(await manager.revoke(deviceOf(lost), words)).toBe("revoked");
 }
 
 /** @param expected Maps each space's name to its state and whom it awaits, as in `owner Ana`. */

@@ -17,11 +17,7 @@ async function digits({ state }: Linking): Promise<string> {
 }
 
 /** Opens a tab in a new browser and links it to the identity of `tab`. */
-export async function linked(
-  tab: Tab,
-  browser: Browser,
-  options: LinkOptions = { revocable: true },
-): Promise<Tab> {
+export async function linked(tab: Tab, browser: Browser, options?: LinkOptions): Promise<Tab> {
   const other = await browser.tab();
   const here = await begun(tab, undefined, options);
   const there = await begun(other, here.shown?.link);
@@ -32,6 +28,12 @@ export async function linked(
     await vi.waitFor(() => expect(state.get().kind).toBe("linked"), eventually);
   }
   return other;
+}
+
+/** Makes a linked or recovered device store the words, as the dialog "Protect words" can. */
+export async function storeWords({ app }: Tab, words: string | undefined): Promise<void> {
+  const protection = { here: { kind: "words" }, removesElsewhere: false } as const;
+  expect(await (await app.deviceManager()).protect(words ?? "", protection)).toBe(true);
 }
 
 /** Returns the same person on a second device that has fully synced the space. */

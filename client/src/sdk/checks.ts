@@ -107,7 +107,7 @@ export const baseSpaceSignatures: Signatures<FullBrowserSpace> = {
   onPresence: { listener: callback },
   setRole: { member: text, role },
   removeMember: { member: text, options: options({ endInvites: flag }) },
-  leave: { options: wait },
+  leave: { options: options({ words: text, signal }) },
   connect: { name: label, doc: object, options: options({ connect: flag, awareness }) },
   documents: { options: wait },
   onDocuments: { listener: callback },

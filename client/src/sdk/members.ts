@@ -69,13 +69,17 @@ export function membersFacade(
     setRole: (member, role) => manage(member, role, (id) => space.setRole(id, role)),
     removeMember: (member, options) =>
       manage(member, undefined, (id) => space.removeMember(id, options)),
-    leave: ({ signal } = {}) =>
+    leave: ({ signal, words } = {}) =>
       life.run(async (ended) => {
         const parts = [space, ...(inner?.get() ?? [])];
         if (core.record.get().left === undefined)
           await life.write(async () => {
             await life.flush();
-            await inTurn(() => app.leave(space.tag));
+            await inTurn(async () => {
+              if (space.ownership.get().primary === core.me)
+                await (await import("./tools/hand-over.ts")).handOver(app, space, words);
+              await app.leave(space.tag);
+            });
           });
         while (parts.some((part) => app.space(part.tag) === part)) await pause(pollMs, ended);
       }, signal),

@@ -9,7 +9,7 @@ export interface DeviceTools<Space> {
   findOrCreateSpace(name: string, options?: CreateSpaceOptions): Promise<Space>;
   /**
    * Twelve words that give full access to this person's present and future spaces. Waits until the relay
-   * has the spaces' encrypted keys.
+   * has the spaces' encrypted keys. Only the person's first device stores them.
    */
   recoveryWords(options?: WaitOptions): Promise<string>;
   /**
@@ -21,14 +21,14 @@ export interface DeviceTools<Space> {
   forgetRecoveryWords(words: string): Promise<void>;
   /** This person's devices, starting with this one. */
   devices(): Promise<readonly DeviceInfo[]>;
-  /** Permanent, and needs the relay. Pass `words` if this device has forgotten them. */
+  /** Permanent, and needs the relay. Pass `words` if this device does not store them. */
   revokeDevice(
     device: string,
     options?: WaitOptions & { readonly words?: string | undefined },
   ): Promise<Revocation>;
   /**
    * Closes the device, and deletes its keys and data. Unless `force` is set, it rejects and deletes nothing
-   * if saved changes cannot be sent within ten seconds.
+   * if saved changes cannot be sent within ten seconds, or if it has spaces and `recoveryWords` was never called.
    */
   erase(options?: { readonly force?: boolean | undefined }): Promise<void>;
 }

@@ -82,8 +82,11 @@ export interface FullBrowserSpace extends SpaceTools, SpaceDocuments {
     member: string,
     options?: { readonly endInvites?: boolean | undefined },
   ): Promise<void>;
-  /** Waits until a relay or peer knows, and deletes the space from this device. */
-  leave(options?: WaitOptions): Promise<void>;
+  /**
+   * Waits until a relay or peer knows, and deletes the space from this device. A primary owner hands
+   * the role over, which needs `words` on a device that does not store them.
+   */
+  leave(options?: WaitOptions & { readonly words?: string | undefined }): Promise<void>;
 }
 
 /** A space in Node, which also has chat, notes and events. Channels and notes are addressed by id or name. */

@@ -25,7 +25,8 @@ export async function showWords(tab: DeviceTab): Promise<string> {
   const items = tab.page.getByRole("list", { name: "Recovery words" }).getByRole("listitem");
   await expect(items).toHaveCount(12);
   const words = await items.allTextContents();
-  await press(tab, "Done");
+  // A device that offers to confirm the words has no "Done".
+  await press(tab, /^(Done|Not now)$/);
   return words.join(" ");
 }
 

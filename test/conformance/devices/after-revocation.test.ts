@@ -177,7 +177,7 @@ it("other members are still alerted to a user's new device if that device revoke
   await ana.tab.app.setOffline(true);
   const tab = await world.browser("new").tab();
   await tab.app.link(words);
-  await revoke(tab, ana);
+  await revoke(tab, ana, words);
   await expect.poll(() => ben.space.hasRevokedDevices.get(), eventually).toBe(true);
   expect(ben.space.furtherDevices.get()).toMatchObject([{ name: "Ana" }]);
 });

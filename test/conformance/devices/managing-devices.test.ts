@@ -6,6 +6,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { outKey } from "@skein/client/runtime/api/devices.ts";
 import { type SpaceRecord, SpaceRecords } from "@skein/client/runtime/core/space-records.ts";
+import { identityRecords } from "@skein/client/runtime/core/identity.ts";
 import { custodyKey, forgetKey } from "@skein/client/runtime/devices/device-requests.ts";
 import { goneKey } from "@skein/client/runtime/devices/signed-out.ts";
 import { PersonalSettings } from "@skein/client/runtime/core/settings.ts";
@@ -33,7 +34,7 @@ import { directMessage, untilAt, untilHas, untilSays, wipe } from "../../support
 import { untilIdle } from "../../support/idle.ts";
 import { asText, recoverableOnDevice } from "../../support/recoverable.ts";
 import { untilProgress } from "../../support/revoking.ts";
-import { alsoOn, linked } from "../../support/second-device.ts";
+import { alsoOn, linked, storeWords } from "../../support/second-device.ts";
 
 const cheap = { passphrase: "four cups of tea", cost: { memoryKib: 64, passes: 1, lanes: 1 } };
 const strangersWords = `${"abandon ".repeat(11)}about`;
@@ -107,7 +108,77 @@ async function recovered(): Promise<Person> {
   return { browser, tab, space: await untilHas(tab, ana.space) };
 }
 
+async function managing(): Promise<Person> {
+  const device = await recovered();
+  await storeWords(device.tab, words);
+  return device;
+}
+
 describe("the recovery seed", () => {
+  it("is never shown on a recovered device, which deletes it once it has caught up", async () => {
+    const browser = world.browser("Ana’s new laptop");
+    browser.online.set(false);
+    const offline = await browser.tab();
+    await offline.app.link(words);
+    expect(await offline.app.recoveryWords()).toBeUndefined();
+    expect(await offline.app.link()).toEqual({ kind: "refusal", reason: "not from here" });
+    await revoke(ana, phone);
+    offline.close();
+    browser.online.set(true);
+    const tab = await browser.tab();
+    const laptop = { browser, tab, space: await untilHas(tab, ana.space) };
+    await untilSetting(ana, custodyKey(idOf(laptop)), "none");
+    expect(await storesSeed(laptop)).toBe(false);
+    await untilPersonal(laptop, { seeds: { role: "editor" } });
+
+    const copy = await copyOf(laptop);
+    await revoke(ana, laptop);
+    await untilProgress(ana.tab, laptop, { Garden: "done" });
+    await ana.channel.post("Secret plan");
+    await untilSays(ben.space, ["Before", "Secret plan"]);
+    expect((await readableWith(copy, relay.store)).match(/Before|Secret \w+/g)).toEqual(["Before"]);
+  });
+
+  it("is deleted where release 0.5.0 kept it after a recovery, but not after a restored backup", async () => {
+    const browser = world.browser("restored");
+    const tab = await browser.tab();
+    await tab.app.restore((await ana.tab.app.backUp(cheap)).file, cheap);
+    const devices = [await managing(), { browser, tab, space: await untilHas(tab, ana.space) }];
+    const upgraded: Person[] = [];
+    for (const device of devices) {
+      await identityRecords(device.space.core.device.kv).update("identity", (held) => {
+        const { isSeedTemporary: _omitted, ...released } = held!;
+        return released;
+      });
+      device.tab.close();
+      const next = await device.browser.tab();
+      upgraded.push({ ...device, tab: next, space: await untilHas(next, ana.space) });
+    }
+    expect(upgraded.map((each) => each.tab.app.custody.get())).toEqual(["none", "words"]);
+    await expect
+      .poll(() => Promise.all(upgraded.map(storesSeed)), eventually)
+      .toEqual([false, true]);
+  });
+
+  it("restores a user who confirmed the words before their first connection", async () => {
+    const browser = world.browser("Cleo");
+    browser.online.set(false);
+    const tab = await browser.tab();
+    await tab.app.introduce("Cleo");
+    const own = (await tab.app.recoveryWords()) ?? "";
+    await (
+      await managerOf({ tab })
+    ).protect(own, { here: { kind: "none" }, removesElsewhere: true });
+    const orchard = spaceOf(tab, await tab.app.createSpace("Orchard"));
+    browser.online.set(true);
+    await untilAt(orchard, relay);
+    await untilIdle(browser);
+    tab.close();
+    const next = await world.browser("Cleo’s new laptop").tab();
+    await next.app.link(own);
+    expect((await untilHas(next, orchard)).tag).toBe(orchard.tag);
+  });
+
   it("is not stored on a linked device, which needs the recovery words to link or back up", async () => {
     const { app } = phone.tab;
     await untilPersonal(phone, { seeds: { role: "editor" } });
@@ -127,19 +198,21 @@ describe("the recovery seed", () => {
     expect([await storesSeed(ana), await storesSeed(phone)]).toEqual([true, false]);
   });
 
-  it("is copied to a device linked with default options, which can then create backups and link more devices", async () => {
-    const second = await linked(ana.tab, world.browser("second"), {});
+  it("is stored on a linked device only on request, which can then create backups and link more devices", async () => {
+    const second = await linked(ana.tab, world.browser("second"));
     await untilHas(second, ana.space);
+    expect(await second.app.recoveryWords()).toBeUndefined();
+    await storeWords(second, words);
     expect(await second.app.recoveryWords()).toBe(words);
     expect((await second.app.backUp(cheap)).damaged).toEqual([]);
-    await untilHas(await linked(second, world.browser("third"), {}), ana.space);
+    await untilHas(await linked(second, world.browser("third")), ana.space);
     await second.app.setSetting(outKey(idOf(phone)), "1");
     const { former } = await managerOf(ana);
     await expect.poll(() => former.get(), eventually).toMatchObject([{ device: idOf(phone) }]);
   });
 
   it("is deleted from other devices only after the recovery words are typed, and can be kept under a passphrase", async () => {
-    const old = await recovered();
+    const old = await managing();
     await phone.tab.app.setSetting(forgetKey(idOf(old)), "1");
     const manager = await managerOf(ana);
     const protection = { here: { kind: "passphrase", ...cheap }, removesElsewhere: true } as const;
@@ -230,7 +303,7 @@ describe("the personal space (a user's settings and list of spaces, synced betwe
 
   it("is flagged as unsafe after two concurrent device revocations, and syncs new spaces again once a revocation is repeated", async () => {
     const tablet = await alsoOn(world, ana, "tablet");
-    const [laptop, desktop] = [await recovered(), await alsoOn(world, ana, "desktop")];
+    const [laptop, desktop] = [await managing(), await alsoOn(world, ana, "desktop")];
     await untilIdle(ana.browser, tablet.browser, laptop.browser, desktop.browser);
     const copies = [await copyOf(phone), await copyOf(tablet)];
     for (const { tab } of [phone, tablet]) tab.close();
@@ -384,7 +457,7 @@ describe("a stolen device", () => {
       const tab = await world.browser("new").tab();
       await tab.app.link(words);
       await untilSetting({ tab }, "motto", "Hidden");
-      await revoke({ tab }, phone);
+      await revoke({ tab }, phone, words);
       expect(tab.app.spaces.get()).toEqual([]);
       await (await managerOf({ tab })).restoreSpace(idOf(phone), ana.space.tag);
       await untilSays(await untilHas(tab, ana.space), ["Before"]);

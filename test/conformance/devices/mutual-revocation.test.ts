@@ -8,7 +8,7 @@ import { eventually, type Person, talking } from "../../support/app-people.ts";
 import { AppWorld } from "../../support/app-world.ts";
 import { untilHas } from "../../support/hosting.ts";
 import { untilIdle } from "../../support/idle.ts";
-import { linked } from "../../support/second-device.ts";
+import { linked, storeWords } from "../../support/second-device.ts";
 
 let world: AppWorld;
 let first: Person;
@@ -17,10 +17,10 @@ beforeEach(async () => {
   world = new AppWorld();
   world.relay();
   [first] = await talking(world, "Ana");
-  // Linked as by 0.2.0, so nobody has seen the words.
   const browser = world.browser("second");
-  const tab = await linked(first.tab, browser, {});
+  const tab = await linked(first.tab, browser);
   second = { browser, tab, space: await untilHas(tab, first.space) };
+  await storeWords(tab, await first.tab.app.recoveryWords());
   await untilIdle(first.browser, browser);
 });
 afterEach(() => {

@@ -349,7 +349,7 @@ it("the recovery words alone can revoke the only device, and recover every key a
   };
 
   const first = await recover("first");
-  await revoke(first.tab, lost);
+  await revoke(first.tab, lost, words);
   await untilProgress(first.tab, lost, { Garden: "done", "Conversation with Ben": "done" });
   await idle(first, ben);
   for (const each of tags) {

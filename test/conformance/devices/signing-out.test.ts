@@ -16,7 +16,7 @@ import {
 } from "../../support/app-people.ts";
 import { AppWorld, type Browser, type Tab } from "../../support/app-world.ts";
 import { untilIdle } from "../../support/idle.ts";
-import { alsoOn, linked } from "../../support/second-device.ts";
+import { alsoOn, linked, storeWords } from "../../support/second-device.ts";
 import { type LockedDoor, outKey } from "@skein/client/runtime/api/devices.ts";
 
 let world: AppWorld;
@@ -113,7 +113,8 @@ it.each([0, 1])(
     if (others > 0) await linked(tab, world.browser("Ana’s phone"));
     const onLocked = vi.fn<() => void>();
     const away = world.browser("Ana’s second");
-    await linked(tab, away, {}).then(async (first) => {
+    await linked(tab, away).then(async (first) => {
+      await storeWords(first, await tab.app.recoveryWords());
       await untilIdle(browser, away);
       first.close();
     });

@@ -155,7 +155,7 @@ describe.each(runtimes)("%s", (runtime) => {
 
     const page = await sdk.open();
     await page.recover(words!);
-    expect(await page.revokeDevice(device)).toEqual({ pendingSpaces: [] });
+    expect(await page.revokeDevice(device, { words })).toEqual({ pendingSpaces: [] });
     expect(page.spaces()).toHaveLength(1);
     await page.close();
     await expect((await sdk.open()).join(link)).rejects.toMatchObject({ code: "invite-refused" });
@@ -213,7 +213,8 @@ describe.each(runtimes)("%s", (runtime) => {
     const { ana, space, words } = await person();
     const phone = await sdk.open();
     await phone.recover(words);
-    for (const device of [phone, ana]) await device.forgetRecoveryWords(words);
+    expect(phone.app.engine.account.current.seed).toBeUndefined();
+    await ana.forgetRecoveryWords(words);
     await expect(phone.recoveryWords()).rejects.toMatchObject({ code: "not-found" });
     await sleep(2_000);
     const [own, other] = await ana.devices();
@@ -271,6 +272,29 @@ describe.each(runtimes)("%s", (runtime) => {
     await next.recover(words);
     expect(await read(next.space())).toBe("one two");
     expect(await next.devices()).toMatchObject([{ state: "online" }, { state: "erased" }]);
+  });
+
+  it("erase() keeps the only keys to a space until the recovery words were fetched", async () => {
+    const ana = await sdk.open();
+    const space = await ana.createSpace("Studio");
+    await expect(ana.erase()).rejects.toThrow("only keys");
+    await write(space, "one");
+    const words = await ana.recoveryWords();
+    await ana.erase();
+    const [recovered] = await (await sdk.open()).recover(words);
+    expect(await read(recovered!)).toBe("one");
+  });
+
+  it("a primary owner needs the words to leave from a recovered device, and hands the role over", async () => {
+    const [ana, ben, phone] = [await sdk.open(), await sdk.open(), await sdk.open()];
+    await ben.join(await (await ana.createSpace("Studio", { ranked: true })).invite());
+    const words = await ana.recoveryWords();
+    await phone.recover(words);
+    await expect(phone.space().leave()).rejects.toThrow("`words`");
+    await phone.space().leave({ words });
+    await sleep(2_000);
+    const { ownership, core } = ben.app.space(ben.app.spaces.get()[0]!.tag)!;
+    expect(ownership.get().primary).toBe(core.me);
   });
 
   it("erase() fails while changes are unsent, unless `force` is set", async () => {

@@ -22,6 +22,7 @@ describe.each(runtimes)("%s", (runtime) => {
     const ana = await (await sdk.open()).createSpace("Studio");
     const ben = await sdk.open();
     await (await ben.join(await ana.invite())).sync();
+    await ben.recoveryWords();
     return { ana, ben };
   }
 

@@ -20,7 +20,7 @@ export class Device {
   readonly browser: Browser;
   /** Empty while the browser is closed. */
   tabs: Tab[];
-  /** It stores the recovery words. */
+  /** The user links and revokes from it, and types the recovery words if it lacks them. */
   isManaging = false;
   /** It will never be switched on again. */
   isLost = false;

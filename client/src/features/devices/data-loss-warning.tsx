@@ -1,4 +1,4 @@
-/** Warns that Safari erases unused sites, and asks users to save recovery words that only one device stores. */
+/** Warns that Safari erases unused sites, and asks users to save the recovery words that this device stores. */
 import { useEffect, useState } from "react";
 import { X } from "lucide-react";
 import { t } from "../../language/t.ts";
@@ -6,11 +6,12 @@ import type { Observable } from "../../platform/observable.ts";
 import type { OwnDevice } from "../../runtime/api/devices.ts";
 import { rich } from "../../ui/rich.tsx";
 import { Button, IconButton } from "../../ui/button.tsx";
-import { useMaybeObservable, useObservable } from "../../ui/observable.ts";
+import { useMaybeObservable } from "../../ui/observable.ts";
 import { Shape } from "../../ui/shape.tsx";
 import { useAppNavigation } from "../common/app-context.ts";
 import { BarLine } from "../common/bar-line.tsx";
-import { installation, recoverySeenKey } from "./installation.ts";
+import { installation } from "./installation.ts";
+import { useAreWordsUnsaved } from "./words-reminder.ts";
 
 const dayMs = 86_400_000;
 
@@ -20,17 +21,17 @@ export function DataLossWarning() {
   const [isInstallDue, postponeInstall] = useReminder("install", 0, 30);
   // Other browsers do not erase data, so the reminder waits a day there.
   const [areWordsDue, postponeWords] = useReminder("recovery", isWebKit ? 0 : 1, 5);
-  const hasSeenWords = useObservable(app.setting(recoverySeenKey)) === "1";
+  const isToSave = useAreWordsUnsaved() && areWordsDue;
   const [source, setSource] = useState<Observable<readonly OwnDevice[]>>();
   useEffect(() => {
-    if (areWordsDue && !hasSeenWords) app.ownDevices().then(setSource, () => {});
-  }, [app, areWordsDue, hasSeenWords]);
+    if (isToSave) app.ownDevices().then(setSource, () => {});
+  }, [app, isToSave]);
   const devices = useMaybeObservable(source)?.filter(({ isTold }) => !isTold) ?? [];
   const isOnlyDevice = devices.length === 1;
-  const hasOnlyCopy = devices.filter(({ custody = "words" }) => custody === "words").length === 1;
+  const storesWords = devices.some(({ isThis, custody }) => isThis && custody === "words");
 
   const isToInstall = isWebKit && !isInstalled && isInstallDue;
-  if (!isToInstall && (!areWordsDue || hasSeenWords || !(isOnlyDevice || hasOnlyCopy))) return null;
+  if (!isToInstall && !(isToSave && (isOnlyDevice || storesWords))) return null;
   return (
     <BarLine>
       <Shape of="alert" />
@@ -46,7 +47,7 @@ export function DataLossWarning() {
                 { b: <b /> },
               )
             : rich(
-                "<b>You have only one managing device.</b> Save your recovery words in case you lose it.",
+                "<b>This device stores your recovery words.</b> Save them, so that you can revoke it if you lose it.",
                 { b: <b /> },
               )}
       </span>

@@ -1,8 +1,5 @@
 import { t } from "../../language/t.ts";
 
-/** The personal setting that is "1" once the user has looked at their recovery words. */
-export const recoverySeenKey = "recovery/seen";
-
 export interface Installation {
   /** Safari's storage rules apply, as in every browser on iOS. */
   readonly isWebKit: boolean;

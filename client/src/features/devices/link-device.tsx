@@ -77,7 +77,7 @@ function LinkingFlow({
   const begin = (linkOrWords: string | undefined) => {
     setBusy(true);
     setProblem(undefined);
-    follow(app.link(linkOrWords, { secret, revocable: true }));
+    follow(app.link(linkOrWords, { secret }));
   };
   useEffect(() => {
     isUnmounted.current = false;
@@ -88,7 +88,7 @@ function LinkingFlow({
   }, []);
   const shows = !isNew && link === undefined;
   useEffect(() => {
-    if (shows) follow(app.link(undefined, { secret, revocable: true }));
+    if (shows) follow(app.link(undefined, { secret }));
   }, [shows, follow, app, secret]);
 
   if (linking !== undefined) {

@@ -12,6 +12,7 @@ import { Form, FormError } from "../../ui/form.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { useAppNavigation } from "../common/app-context.ts";
 import { mixUpText, wrongRecoveryWordsText } from "./linking-text.ts";
+import { endWordsReminder } from "./words-reminder.ts";
 
 const charactersMin = 12;
 const options = [
@@ -40,7 +41,10 @@ export function ProtectDialog({ onClose }: { readonly onClose: () => void }): Re
     app
       .deviceManager()
       .then((manager) => manager.protect(words, { here, removesElsewhere }))
-      .then((isSaved) => (isSaved ? back() : setState("wrong")))
+      .then(async (isSaved) => {
+        if (isSaved && kind === "words") await endWordsReminder(app);
+        return isSaved ? back() : setState("wrong");
+      })
       .catch(() => setState("failed"));
   };
   return (

@@ -10,7 +10,8 @@ import { Dialog } from "../../ui/dialog.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { DoneAction } from "../../ui/dialog-actions.tsx";
 import { Unlocked } from "./unlocked.tsx";
-import { recoverySeenKey } from "./installation.ts";
+import { ConfirmWords } from "./confirm-words.tsx";
+import { endWordsReminder, useAreWordsUnsaved } from "./words-reminder.ts";
 import { FormError } from "../../ui/form.tsx";
 import "./recovery-words.css";
 
@@ -22,9 +23,12 @@ type Shown =
 export function RecoveryWords({ onClose }: { readonly onClose: () => void }) {
   const app = useApp();
   const [shown, setShown] = useState<Shown>({ kind: "asking" });
+  const [isConfirming, setConfirming] = useState(false);
+  const custody = useObservable(app.custody);
+  const isToConfirm = useAreWordsUnsaved() && shown.kind === "words";
   const show = (secret: string | undefined) => {
     // If this is not saved, the reminder just appears again.
-    app.setSetting(recoverySeenKey, "1").catch(() => {});
+    if (custody === "keys") endWordsReminder(app).catch(() => {});
     app.recoveryWords(secret).then(
       (words) =>
         setShown(
@@ -33,13 +37,20 @@ export function RecoveryWords({ onClose }: { readonly onClose: () => void }) {
       () => setShown({ kind: "none" }),
     );
   };
-  if (useObservable(app.custody) === "none") {
+  if (isConfirming) {
+    return (
+      <Dialog title={t("Recovery words")} onClose={onClose}>
+        <ConfirmWords onBack={() => setConfirming(false)} onConfirmed={onClose} />
+      </Dialog>
+    );
+  }
+  if (custody === "none") {
     return (
       <Dialog title={t("Recovery words")} onClose={onClose}>
         <div className="dialog-content">
           <p>
             {t(
-              "This device does not store your recovery words, so that you can revoke it if it is lost. View them on a managing device, usually the one you set up first.",
+              "This device does not store your recovery words, so that you can revoke it if it is lost. If you have not written them down yet, view them on the device that you set up first.",
             )}
           </p>
           <DoneAction onPress={onClose} />
@@ -92,9 +103,20 @@ export function RecoveryWords({ onClose }: { readonly onClose: () => void }) {
                   {t("Show the words")}
                 </Button>
               )}
-              <Button look={shown.kind === "asking" ? "quiet" : "primary"} onPress={onClose}>
-                {shown.kind === "asking" ? t("Not now") : t("Done")}
-              </Button>
+              {shown.kind === "asking" || isToConfirm ? (
+                <Button look="quiet" onPress={onClose}>
+                  {t("Not now")}
+                </Button>
+              ) : (
+                <Button look="primary" onPress={onClose}>
+                  {t("Done")}
+                </Button>
+              )}
+              {isToConfirm && (
+                <Button look="primary" onPress={() => setConfirming(true)}>
+                  {t("I wrote them down")}
+                </Button>
+              )}
             </div>
           </div>
         )}

@@ -4,13 +4,12 @@ import { t } from "../../language/t.ts";
 import { Button } from "../../ui/button.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { useAppNavigation } from "../common/app-context.ts";
-import { recoverySeenKey } from "./installation.ts";
+import { useAreWordsUnsaved } from "./words-reminder.ts";
 
 export function SaveWordsPrompt(): ReactNode {
   const { app, show } = useAppNavigation();
   const custody = useObservable(app.custody);
-  const hasSeenWords = useObservable(app.setting(recoverySeenKey)) === "1";
-  if (custody !== "words" || hasSeenWords) return null;
+  if (!useAreWordsUnsaved() || custody !== "words") return null;
   return (
     <>
       <p className="panel-quiet">

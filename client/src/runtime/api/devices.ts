@@ -38,11 +38,6 @@ export interface Linking {
 export interface LinkOptions {
   /** The recovery words (the user's master secret), or the passphrase that protects them. */
   readonly secret?: string | undefined;
-  /**
-   * Withholds the recovery words, so that the new device can be fully revoked. Otherwise it gets
-   * them if this device stores them unprotected.
-   */
-  readonly revocable?: boolean;
 }
 
 export type LinkingRefusal =

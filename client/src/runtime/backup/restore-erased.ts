@@ -51,6 +51,7 @@ export async function restoreErased(
         device: storeKeys(suite, me.device),
         deviceCertificate: me.deviceCertificate,
         isFurther: true,
+        isSeedTemporary: me.isSeedTemporary,
       });
       for (const [tag, record] of spaces) spaceRecords(kv).put(tx, tag, record);
     });

@@ -30,6 +30,8 @@ export interface OwnIdentity {
   readonly seed: Uint8Array<ArrayBuffer> | undefined;
   /** The seed encrypted with a passphrase, in the format of a backup file. */
   readonly sealedSeed?: Uint8Array<ArrayBuffer> | undefined;
+  /** The seed only serves a recovery that has not finished (finish-recovery.ts). */
+  readonly isSeedTemporary: boolean;
   readonly member: Identity | undefined;
   readonly memberKeys: IdentityKeys;
   /** This is not the user's first device. */
@@ -54,6 +56,8 @@ export interface StoredIdentity {
   readonly name: string;
   readonly seed?: Uint8Array<ArrayBuffer>;
   readonly sealedSeed?: Uint8Array<ArrayBuffer>;
+  /** Releases up to 0.5.0 omit it, also after a recovery. */
+  readonly isSeedTemporary?: boolean;
   /** Always present in schema version 1. Identities created since then omit it. */
   readonly member?: StoredKeys;
   readonly device: StoredKeys;
@@ -62,7 +66,7 @@ export interface StoredIdentity {
 }
 
 export function custodyOf(me: OwnIdentity | undefined): Custody {
-  if (me?.seed !== undefined) return "words";
+  if (me?.seed !== undefined && !me.isSeedTemporary) return "words";
   if (me?.sealedSeed !== undefined) return "passphrase";
   return me?.member === undefined ? "none" : "keys";
 }
@@ -114,6 +118,7 @@ export async function restoreIdentity(
     name,
     seed,
     sealedSeed,
+    isSeedTemporary: stored.isSeedTemporary ?? false,
     member,
     device,
     deviceCertificate,

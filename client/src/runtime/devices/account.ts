@@ -22,6 +22,7 @@ const isMissingIdentityProblem = ({ kind }: Trouble): boolean =>
 const changeable = (me: OwnIdentity | undefined): unknown => [
   me?.name,
   custodyOf(me),
+  me?.isSeedTemporary,
   me?.sealedSeed?.join(),
 ];
 
@@ -29,7 +30,7 @@ export class Account {
   readonly identity = new Cell<OwnIdentity | undefined>(undefined);
   readonly me: Observable<Me | undefined>;
   readonly custody: Observable<Custody> = derived([this.identity], custodyOf);
-  readonly record: IdentityRecord;
+  readonly #record: IdentityRecord;
   readonly #device: EngineDevice;
   readonly #held: EngineDirectory;
   readonly #link: EngineLink;
@@ -45,7 +46,7 @@ export class Account {
     this.#held = held;
     this.#link = link;
     this.#storage = storage;
-    this.record = new IdentityRecord(device.kv, device.suite);
+    this.#record = new IdentityRecord(device.kv, device.suite);
     this.me = derived(
       [this.identity],
       (identity) =>
@@ -70,7 +71,7 @@ export class Account {
   async introduce(name: string): Promise<void> {
     assertName(name);
     const { newPerson } = await import("./first-setup.ts");
-    const identity = await this.record.add(await newPerson(this.#device, name));
+    const identity = await this.#record.add(await newPerson(this.#device, name));
     this.identity.set(identity);
     this.#storage.rememberKept();
     this.#device.troubles.over(isMissingIdentityProblem);
@@ -82,7 +83,7 @@ export class Account {
   /** Adopts a name that is already in the personal settings. */
   async called(name: string): Promise<void> {
     if (name === this.current.name) return;
-    const identity = await this.record.rename(name);
+    const identity = await this.#record.rename(name);
     if (identity === undefined)
       // Untranslated: an error for developers.
       throw new Error("The user cannot be renamed before this device has an identity.");
@@ -104,7 +105,7 @@ export class Account {
   }
 
   async #seed(secret: string | undefined): Promise<OwnIdentity["seed"]> {
-    if (secret === undefined) return this.current.seed;
+    if (secret === undefined) return this.custody.get() === "words" ? this.current.seed : undefined;
     return (await import("./custody.ts")).unlockSeed(this.#device, this.current, secret);
   }
 
@@ -138,7 +139,7 @@ export class Account {
 
   async link(
     carried?: string,
-    { secret, revocable = false }: LinkOptions = {},
+    { secret }: LinkOptions = {},
   ): Promise<Linking | LinkingRefusal | "restored"> {
     const { beginLinking } = await import("./linking.ts");
     const identity = this.identity.get() && (await this.unlocked(secret));
@@ -148,7 +149,6 @@ export class Account {
         identity,
         personal: identity && personalSpace(this.#held)[0].record.get(),
         settings: this.#held.personal.get(),
-        revocable: revocable || this.custody.get() !== "words",
         onLinked: () => this.linked(),
       },
       carried,
@@ -164,9 +164,17 @@ export class Account {
     this.#device.tabs.post({ kind: "records" });
   }
 
+  /** Undefined until the user has entered a name. */
+  async readIdentity(): Promise<OwnIdentity | undefined> {
+    const identity = await this.#record.read();
+    if (custodyOf(identity) !== "words" || identity?.isFurther !== true) return identity;
+    await (await import("./custody.ts")).markEarlierRecovery(this.#device);
+    return this.#record.read();
+  }
+
   /** Reloads the identity and the spaces that belong to it. */
   async readRecords(): Promise<void> {
-    const [identity, records] = await Promise.all([this.record.read(), this.#held.records()]);
+    const [identity, records] = await Promise.all([this.readIdentity(), this.#held.records()]);
     const before = this.identity.get();
     if (identity !== undefined && !sameValue(changeable(identity), changeable(before)))
       this.identity.set(identity);

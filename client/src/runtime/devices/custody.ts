@@ -9,8 +9,12 @@ import { CannotOpen, openSealedFile, SealingFile } from "../../model/backup/seal
 import type { Protection } from "../api/devices.ts";
 import type { EngineDevice } from "../core/engine-device.ts";
 import { identityRecords, type OwnIdentity, type StoredIdentity } from "../core/identity.ts";
+import { spaceRecords } from "../core/space-records.ts";
 
 type Seed = Uint8Array<ArrayBuffer>;
+
+// Untranslated: a placeholder until the real name arrives in the personal space.
+export const recoveredName = "Me";
 
 /** Undefined unless these are this person's recovery words. */
 export async function seedOfWords(
@@ -69,7 +73,23 @@ export async function replaceSeed(
   await identityRecords(kv).update("identity", (held) => {
     if (held === undefined) return undefined;
     const { seed: _seed, sealedSeed: _sealedSeed, ...rest } = held;
-    return { ...rest, ...next };
+    return { ...rest, ...next, isSeedTemporary: false };
   });
   tabs.post({ kind: "records" });
+}
+
+/**
+ * Marks the seed as temporary if an earlier release stored it after a recovery. Such a device
+ * founded its personal space under the placeholder name. A device that was linked or restored from
+ * a backup may hold the only copy of the words.
+ */
+export async function markEarlierRecovery({ kv }: EngineDevice): Promise<void> {
+  const identities = identityRecords(kv);
+  if ((await identities.get("identity"))?.isSeedTemporary !== undefined) return;
+  const wasRecovered = (await spaceRecords(kv).all()).some(
+    ({ value: { kind, admission, name } }) =>
+      kind === "personal" && admission.kind === "founder" && name === recoveredName,
+  );
+  if (wasRecovered)
+    await identities.update("identity", (held) => held && { isSeedTemporary: true, ...held });
 }

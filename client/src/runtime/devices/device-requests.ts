@@ -70,7 +70,9 @@ export async function updateCustody(
     await (await import("./custody.ts")).replaceSeed(device, {});
     await reload();
   }
-  const [key, custody] = [custodyKey(deviceId), custodyOf(identity())];
+  const key = custodyKey(deviceId);
+  // A thief could extract a temporary seed too.
+  const custody = identity().isSeedTemporary ? "words" : custodyOf(identity());
   const isCurrent = [personal.get(key).get(), published.get(personal)].includes(custody);
   if (isRevoked || (isCurrent && authorOf(personal, key) === deviceId)) return;
   await personal.set(key, custody);

@@ -25,7 +25,7 @@ import { type NewSpace, spaceOfSecret } from "@skein/shared/space/new-space.ts";
 import { type RelayOrigin, relayName, relayOrigin } from "../../transport/address.ts";
 import { Meeting } from "../../transport/meeting.ts";
 import { newPerson } from "./first-setup.ts";
-import { memberOf } from "./custody.ts";
+import { memberOf, recoveredName } from "./custody.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import { type EngineDevice, schedulerOf } from "../core/engine-device.ts";
 import {
@@ -51,8 +51,6 @@ export interface LinkingPlace {
    */
   readonly personal: SpaceRecord | undefined;
   readonly settings?: PersonalSettings | undefined;
-  /** Withholds the seed (the recovery words) from the new device, so that it can be revoked. */
-  readonly revocable?: boolean;
   /** Called once this device has stored its identity. */
   readonly onLinked: () => Promise<void>;
 }
@@ -231,7 +229,7 @@ const askAgainMs = 10_000;
 const tryAgainMs = 2_000;
 
 async function partyOf(
-  { device, identity, personal, settings, revocable, onLinked }: LinkingPlace,
+  { device, identity, personal, settings, onLinked }: LinkingPlace,
   options: LinkingOptions,
 ): Promise<LinkingHost | LinkingGuest> {
   const { suite } = device;
@@ -241,13 +239,12 @@ async function partyOf(
       ...options,
       device: own,
       keep: async (grant) => {
-        const { name, seed, deviceCertificate } = grant;
+        const { name, deviceCertificate } = grant;
         const stored: StoredIdentity = {
           name,
           deviceCertificate,
           device: storeKeys(suite, own),
           isFurther: true,
-          ...(seed && { seed: seed.slice() }),
         };
         await keep(device, stored, grant.personal);
         await onLinked();
@@ -262,13 +259,12 @@ async function partyOf(
     ...options,
     member: memberKeys,
     grant: async (keys) => {
-      const seed = revocable === true ? undefined : identity.seed;
       const opens = keysOf(settings?.core.record.get() ?? personal);
       return {
         deviceCertificate: await makeDeviceCertificate(suite, member, keys),
-        seed,
+        seed: undefined,
         name,
-        personal: seed ? opens : { ...opens, seeds: seedsForRole(opens.seeds, "editor") },
+        personal: { ...opens, seeds: seedsForRole(opens.seeds, "editor") },
       };
     },
   });
@@ -311,15 +307,13 @@ async function keep(
 
 /** Creates a device identity from the recovery words. No other device is needed. */
 async function restore({ device, onLinked }: LinkingPlace, seed: Uint8Array<ArrayBuffer>) {
-  // Untranslated: a placeholder until the real name arrives in the personal space.
-  // Untranslated: a placeholder until the real name arrives in the personal space.
-  const stored = await newPerson(device, "Me", seed);
+  const stored = await newPerson(device, recoveredName, seed);
   await identityRecords(device.kv).update("identity", (held) => {
     if (held !== undefined && !equalBytes(held.seed ?? new Uint8Array(), seed)) {
       // Untranslated: an error for developers.
       throw new Error("This device was set up with another identity in the meantime.");
     }
-    return held ?? { ...stored, isFurther: true };
+    return held ?? { ...stored, isFurther: true, isSeedTemporary: true };
   });
   await onLinked();
 }

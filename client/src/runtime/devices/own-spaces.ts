@@ -28,6 +28,7 @@ import { publishDeviceInfo } from "./own-devices.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import { cancelForgedSignOuts, mustSignOut, updateCustody } from "./device-requests.ts";
 import { detachSpace } from "./detach-space.ts";
+import { finishRecovery } from "./finish-recovery.ts";
 import { updateAdminKey } from "./personal-keys.ts";
 import { reopenSpace, retainSpace } from "./retained-spaces.ts";
 import { mayListKeys } from "./safe-listing.ts";
@@ -74,6 +75,7 @@ export class OwnSpaces {
   /** Spaces whose keys wait to be listed. */
   readonly #withheld = new Set<SpaceTag>();
   #unfollowSettings: () => void = () => {};
+  #isFinishingRecovery = false;
   #closed = false;
 
   constructor(device: EngineDevice, cores: Observable<readonly EngineCore[]>, host: OwnSpacesHost) {
@@ -149,6 +151,7 @@ export class OwnSpaces {
     // This device was revoked.
     if (!personal.core.mayWrite) return;
     const me = this.#host.me();
+    if (me.isSeedTemporary && !this.#isFinishingRecovery) void this.#finishRecovery(personal.core);
     await cancelForgedSignOuts(personal, me.deviceId);
     // A `staleCopy` starts from the same old state on every run. Parallel ones would fork the log
     // over this every day.
@@ -175,6 +178,20 @@ export class OwnSpaces {
       forget: () => this.#host.forget(),
       isClosed: () => this.#closed,
     });
+  }
+
+  async #finishRecovery(personal: EngineCore): Promise<void> {
+    this.#isFinishingRecovery = true;
+    try {
+      if (await finishRecovery(personal, this.#cores, this.#host.status, () => this.#closed)) {
+        await this.#reload();
+        this.#check.request();
+      }
+      this.#device.troubles.storage("recovery", undefined);
+    } catch (error) {
+      this.#device.troubles.storage("recovery", error);
+    }
+    this.#isFinishingRecovery = false;
   }
 
   async #compareSpaces(personal: PersonalSettings, isOut: boolean): Promise<void> {

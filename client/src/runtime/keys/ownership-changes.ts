@@ -51,9 +51,13 @@ export async function namePrimary(
  * Names a successor for a primary owner who leaves without choosing one. Does nothing on a device
  * without the user's member key, which must sign the change.
  */
-export async function handOverToSenior(core: EngineCore): Promise<void> {
+export async function handOverToSenior(core: EngineCore, secret?: string): Promise<void> {
   const { seed, member } = core.identity();
-  if (core.hasLeft || core.record.get().seeds.role !== "owner" || (seed ?? member) === undefined)
+  if (
+    core.hasLeft ||
+    core.record.get().seeds.role !== "owner" ||
+    (secret ?? seed ?? member) === undefined
+  )
     return;
   await untilOwnApplied(core);
   const others = [...core.membership.get().members.values()].filter(
@@ -62,7 +66,7 @@ export async function handOverToSenior(core: EngineCore): Promise<void> {
   const successor = others.find(({ role }) => role === "owner") ?? others[0];
   if (successor === undefined) return;
   if (successor.role !== "owner") await setRole(core, successor.id, "owner");
-  await namePrimary(core, successor.id);
+  await namePrimary(core, successor.id, secret);
 }
 
 async function prepareAsOwner(core: EngineCore): Promise<void> {

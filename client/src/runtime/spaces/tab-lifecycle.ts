@@ -51,7 +51,7 @@ export class TabLifecycle {
     let isChanged = false;
     const stopNoting = device.tabs.on("records", () => (isChanged = true));
     const [identity, records, settings] = await Promise.all([
-      account.record.read(),
+      account.readIdentity(),
       held.records(),
       settingsRecord.read(),
     ]);

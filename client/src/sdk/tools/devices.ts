@@ -10,7 +10,7 @@ import type { DeviceInfo, Revocation } from "../tool-types.ts";
 import type { DeviceContext } from "./context.ts";
 import { openListedSpaces } from "./listed-spaces.ts";
 import { checkNotRevoked, personalOf, startIfPossible, untilAtRelay } from "./personal-space.ts";
-import { checkOwnWords } from "./recovery.ts";
+import { checkMayManage } from "./recovery.ts";
 import { isDisconnected, isRemoved, isSent, poll } from "./waits.ts";
 
 const rotatedWithinMs = 30_000;
@@ -61,12 +61,7 @@ export async function revokeDevice(
   const { account, held } = app.engine;
   const personal = await personalOf(app);
   checkNotRevoked(personal);
-  if (words !== undefined) await checkOwnWords(app, words);
-  else if (account.current.seed === undefined)
-    throw new SkeinError(
-      "invalid-input",
-      "This device does not store the recovery words. Pass them as `words`.",
-    );
+  await checkMayManage(app, words);
   // Opening them first lets the next start finish the revocation, if this one is interrupted.
   await openListedSpaces(app, personal);
   if ((await (await account.manager()).revoke(id, words)) === "offline")

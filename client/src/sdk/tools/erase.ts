@@ -25,6 +25,7 @@ export async function erase(context: DeviceContext, force: boolean): Promise<voi
   const app = await life.run(() => startIfPossible(context));
   if (app !== undefined && !force) {
     await life.run((signal) => untilAllSent(app, life, signal));
+    checkRecoverable(app);
   }
   // After a concurrent `close` or `erase`, the storage may belong to a new device.
   life.checkOpen();
@@ -37,6 +38,16 @@ export async function erase(context: DeviceContext, force: boolean): Promise<voi
     );
   }
   await context.erase();
+}
+
+/** A copy from a credential never has the only keys. */
+function checkRecoverable({ engine: { held, device }, spaces }: SdkApp): void {
+  if (usesRecovery(held) || device.platform.staleCopy) return;
+  if (spaces.get().some(({ tag }) => held.core(tag)?.record.get().removed === undefined))
+    throw new SkeinError(
+      "refused",
+      "This device has the only keys to its spaces. Save `recoveryWords()` or leave them first, or discard the keys with `erase({ force: true })`.",
+    );
 }
 
 /** Stores the edits that are only in memory. Throws if a document cannot be saved. */

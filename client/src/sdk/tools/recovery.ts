@@ -18,6 +18,8 @@ import {
 } from "./personal-space.ts";
 import { isCurrent, isDisconnected, isSent, poll, statusOf } from "./waits.ts";
 
+const seedDeletedWithinMs = 10_000;
+
 export async function recoveryWords(
   { start, life, options, defaultName }: DeviceContext,
   signal: AbortSignal,
@@ -82,6 +84,8 @@ export async function recover<Space extends FullBrowserSpace>(
   // A space may name a relay that is gone. The caller then needs it for `moveTo`.
   for (const { core } of spacesOf(app))
     await poll(() => isCurrent(app, core) || isDisconnected(app, core), signal);
+  // A program may close right away, which would leave the seed in its folder until the next start.
+  await poll(() => !app.engine.account.current.isSeedTemporary, signal, seedDeletedWithinMs);
   return facade.spaces();
 }
 
@@ -96,7 +100,17 @@ export async function forgetRecoveryWords({ start }: DeviceContext, words: strin
   ).protect(words, { here: { kind: "none" }, removesElsewhere: false });
 }
 
-export async function checkOwnWords(app: SdkApp, words: string): Promise<void> {
+/** Rejects unless `words` are this person's, or are omitted on a device that stores them. */
+export async function checkMayManage(app: SdkApp, words: string | undefined): Promise<void> {
+  if (words !== undefined) return checkOwnWords(app, words);
+  if (!["words", "keys"].includes(app.engine.account.custody.get()))
+    throw new SkeinError(
+      "invalid-input",
+      "This device does not store the recovery words. Pass them as `words`.",
+    );
+}
+
+async function checkOwnWords(app: SdkApp, words: string): Promise<void> {
   if (!(await areOwnWords(app, words)))
     throw new SkeinError("invalid-input", "`words` are not this person's recovery words.");
 }

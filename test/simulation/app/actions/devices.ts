@@ -18,7 +18,7 @@ async function linkDevice(turn: Turn): Promise<Device> {
   const { sim } = turn;
   skipUnless(sim.devices.length < sim.devicesMax && sim.isConnected(turn.device));
   const profile = await sim.newProfile();
-  const here = asLinking(await turn.app.link(undefined, { revocable: true }));
+  const here = asLinking(await turn.app.link(undefined, { secret: turn.person.recoveryWords }));
   const sides = [here, asLinking(await profile.tab.app.link(here.shown?.link))];
   const untilBoth = (kind: string): Promise<void> =>
     sim.until("linking stalls", () => sides.every(({ state }) => state.get().kind === kind));
@@ -63,7 +63,10 @@ export const revocation: Feature = {
       if (turn.random.chance(0.25)) await createLink(turn);
       await turn.prepareRuling();
       const manager = await turn.app.deviceManager();
-      const result = await turn.attempt(manager.revoke(target.id), "yes");
+      const result = await turn.attempt(
+        manager.revoke(target.id, turn.person.recoveryWords),
+        "yes",
+      );
       if (result !== "revoked") throw new Refused(result, turn.reachesRelay);
       const act = turn.did(`revokes ${target.name}`);
       model.rulings.push(act);
@@ -75,6 +78,16 @@ export const revocation: Feature = {
 };
 
 export const recovery: Feature = {
+  confirmWords: {
+    weight: 0.5,
+    by: managers,
+    async run(turn) {
+      const manager = await turn.app.deviceManager();
+      const protection = { here: { kind: "none" }, removesElsewhere: true } as const;
+      await turn.attempt(manager.protect(turn.person.recoveryWords, protection), "yes");
+      turn.log("confirms the recovery words");
+    },
+  },
   recoverFromWords: {
     weight: 1,
     by: managers,
@@ -84,7 +97,10 @@ export const recovery: Feature = {
     weight: 0.5,
     by: managers,
     async run(turn) {
-      const { file } = await turn.attempt(turn.app.backUp(backup), "yes");
+      const { file } = await turn.attempt(
+        turn.app.backUp(backup, turn.person.recoveryWords),
+        "yes",
+      );
       turn.log("makes a backup");
       await replaceDevice(turn, ({ tab }) => tab.app.restore(file, backup));
     },

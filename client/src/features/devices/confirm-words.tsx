@@ -1,0 +1,58 @@
+/** Has the user type the recovery words from their copy, and then deletes them from all devices. */
+import { type ReactNode, useState } from "react";
+import { t } from "../../language/t.ts";
+import { Button } from "../../ui/button.tsx";
+import { TextField } from "../../ui/field.tsx";
+import { Form, FormError } from "../../ui/form.tsx";
+import { useApp } from "../common/app-context.ts";
+import { mixUpText, wrongRecoveryWordsText } from "./linking-text.ts";
+
+interface ConfirmWordsProps {
+  readonly onBack: () => void;
+  readonly onConfirmed: () => void;
+}
+
+export function ConfirmWords({ onBack, onConfirmed }: ConfirmWordsProps): ReactNode {
+  const app = useApp();
+  const [words, setWords] = useState("");
+  const [state, setState] = useState<"asking" | "busy" | "wrong" | "failed">("asking");
+  const confirm = (): void => {
+    if (state === "busy" || words === "") return;
+    setState("busy");
+    app
+      .deviceManager()
+      .then((manager) => manager.protect(words, { here: { kind: "none" }, removesElsewhere: true }))
+      .then((isSaved) => (isSaved ? onConfirmed() : setState("wrong")))
+      .catch(() => setState("failed"));
+  };
+  return (
+    <Form className="dialog-content" onSubmit={confirm}>
+      <p className="panel-quiet">
+        {t(
+          "Skein then deletes the words from your devices, so that you can revoke any that you lose. It asks for them to link, revoke, sign out or back up.",
+        )}
+      </p>
+      <TextField
+        label={t("Your recovery words")}
+        value={words}
+        onChange={setWords}
+        startsFocused
+        hint={t("Type them from your paper copy. It may be the only one afterwards.")}
+        problem={
+          state === "wrong" ? (mixUpText(words, "recovery") ?? wrongRecoveryWordsText) : undefined
+        }
+      />
+      {state === "failed" && (
+        <FormError>{t("That could not be saved. Please try again.")}</FormError>
+      )}
+      <div className="dialog-actions">
+        <Button look="quiet" onPress={onBack}>
+          {t("Show the words")}
+        </Button>
+        <Button submits look="primary" isBusy={state === "busy"} isDisabled={words === ""}>
+          {t("Confirm the words")}
+        </Button>
+      </div>
+    </Form>
+  );
+}
