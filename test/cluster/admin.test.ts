@@ -31,6 +31,7 @@ import {
   conversation,
   fillFolder,
   fillLargeFolder,
+  inviteCode,
   openRelayStore,
   team,
 } from "../support/filled-store.ts";
@@ -242,9 +243,28 @@ describe.each([
       deleted: [team, conversation],
     });
     await expect(admin(settings, "restore", folder)).rejects.toThrow("replaces everything");
-    await admin(settings, "restore", folder, "--yes");
+    await admin(settings, "restore", folder, "--yes", "--keep-links");
     expect(await contentOf(settings)).toEqual(original);
     expect(await contentOf({ SKEIN_DATA: folder })).toEqual(original);
+  });
+
+  test("a restore keeps the generated token, and reopens no link that was revoked after the backup", async () => {
+    const [settings, folder] = [await filled(), tempFolder()];
+    const [open, revoked] = [inviteCode(team, 1), inviteCode(team, 2)];
+    const before = await openRelayStore(settings);
+    await before.registry.initState("token", "three-cups-of-tea");
+    await admin(settings, "backup", folder);
+    await before.revokeInvite(team, open);
+    await before.close();
+
+    await admin(settings, "restore", folder, "--yes");
+    const store = await openRelayStore(settings);
+    onTestFinished(() => store.close());
+    expect(await store.registry.state("token")).toBe("three-cups-of-tea");
+    expect(await store.peekInvite(open, 0)).toEqual({ kind: "unknown" });
+    const invite = { expiresMs: 4e12, uses: 0, preview: Uint8Array.of(1), keys: Uint8Array.of(2) };
+    expect(await store.putInvite(team, { ...invite, codeHash: revoked }, 0)).toBe("revoked");
+    expect(await store.putInvite(team, { ...invite, codeHash: open }, 0)).toBe("kept");
   });
 });
 

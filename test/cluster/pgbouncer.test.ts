@@ -45,6 +45,6 @@ test("migrate, backup, delete and restore work through PgBouncer", async () => {
   await admin(settings, "migrate");
   await admin(settings, "backup", backup);
   await admin(settings, "delete", team, "--yes");
-  await admin(settings, "restore", backup, "--yes");
+  await admin(settings, "restore", backup, "--yes", "--keep-links");
   expect(await contentOf(settings)).toEqual(await contentOf(local));
 });

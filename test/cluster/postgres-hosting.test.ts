@@ -36,7 +36,7 @@ afterAll(async () => {
 });
 
 const at = (url: string) => ({ SKEIN_DATA: tempFolder(), SKEIN_DATABASE_URL: url });
-const restoreInto = (url: string) => admin(at(url), "restore", template, "--yes");
+const restoreInto = (url: string) => admin(at(url), "restore", template, "--yes", "--keep-links");
 const doc = (name: string) => readFileSync(join(import.meta.dirname, "../../docs", name), "utf8");
 
 async function newDatabase(): Promise<{ name: string; url: string }> {
@@ -160,7 +160,7 @@ describe("the server's timeouts", () => {
     await limit(name, "idle_session_timeout");
     const confirm = () => sleep(2 * limitMs);
     const context = { dataFolder: tempFolder(), databaseUrl: url, progress: () => {}, confirm };
-    expect((await restore(context, template)).json).toMatchObject({ blobs: 2 });
+    expect((await restore(context, template, true)).json).toMatchObject({ blobs: 2 });
   });
 
   test("a command that the server disconnects reports the server's reason", async () => {

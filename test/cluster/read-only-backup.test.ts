@@ -9,7 +9,7 @@ import { contentOf, fillFolder, openRelayStore, team } from "../support/filled-s
 const script = `
   import { adminMain } from "@skein/server/admin/cli.ts";
   if (process.getuid() === 0) process.setuid(65534);
-  process.exitCode = await adminMain(["restore", process.argv[1]], process);`;
+  process.exitCode = await adminMain(["restore", process.argv[1], "--keep-links"], process);`;
 
 function setModes(folder: string, mode: number): void {
   for (const path of [folder, ...globSync(join(folder, "**"))]) chmodSync(path, mode);

@@ -68,7 +68,7 @@ test("files survive migration into S3, to PostgreSQL, out of S3 and back in", as
   await expect(admin({ ...sqlite, SKEIN_DATA: tempFolder() }, "restore", backup)).rejects.toThrow(
     "takes them over",
   );
-  await admin(database, "restore", backup, "--yes");
+  await admin(database, "restore", backup, "--yes", "--keep-links");
   expect(await inTable()).toBe("2");
 
   const again = { ...database, ...newPrefix() };
@@ -113,7 +113,7 @@ test("after a restore from a copied data folder, the new database can use the fi
   let previous = sqlite;
   for (const SKEIN_DATA of [tempFolder(), tempFolder()]) {
     const restored = { ...sqlite, SKEIN_DATA };
-    await admin(restored, "restore", copy, "--yes");
+    await admin(restored, "restore", copy, "--yes", "--keep-links");
     expect(await contentOf(restored)).toEqual(original);
     await expect(runUpkeep(previous)).rejects.toThrow("another Skein database");
     previous = restored;

@@ -79,7 +79,8 @@ export async function fillFolder(folder: string): Promise<void> {
   database.close();
 }
 
-const inviteCode = (space: SpaceTag, value: number) => bytes(16, value + (space === team ? 0 : 8));
+export const inviteCode = (space: SpaceTag, value: number) =>
+  bytes(16, value + (space === team ? 0 : 8));
 
 /** Reads through the store's own methods, which share no SQL with `skein admin`. */
 export async function contentOf(settings: Settings) {

@@ -36,8 +36,8 @@ export interface AdminStore {
   state(name: StateName): Promise<string | undefined>;
   /** Atomically empties the store and marks it as an unfinished import. */
   beginImport(fingerprint: string): Promise<void>;
-  /** Atomically forgets the `lost` blobs, and replaces the mark with `state`. */
-  finishImport(lost: readonly CopyName[], state: StoreState): Promise<void>;
+  /** Atomically forgets the `lost` blobs and any unwanted open invites, and replaces the mark with `state`. */
+  finishImport(lost: readonly CopyName[], state: StoreState, keepsLinks: boolean): Promise<void>;
   sizes(): Promise<readonly SpaceSize[]>;
   /** Once this resolves, no relay adds anything to the space. */
   block(space: SpaceTag, nowMs: number): Promise<void>;

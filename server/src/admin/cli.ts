@@ -29,6 +29,7 @@ Options:
   --json           Print the result as JSON
   -y, --yes        Do not ask before deleting or replacing data
   --sponsored      delete: include the spaces that its members created on a private relay
+  --keep-links     restore: keep open invite links; safe if no relay has run since the backup
   --replace        migrate: discard what PostgreSQL already holds
 
 Run it as the relay's user or as root, with the relay's SKEIN_ variables.
@@ -40,11 +41,12 @@ const options = {
   json: { type: "boolean", default: false },
   yes: { type: "boolean", short: "y", default: false },
   sponsored: { type: "boolean", default: false },
+  "keep-links": { type: "boolean", default: false },
   replace: { type: "boolean", default: false },
   help: { type: "boolean", short: "h", default: false },
 } as const;
 
-type Flags = Readonly<Record<"sponsored" | "replace", boolean>>;
+type Flags = Readonly<Record<"sponsored" | "keep-links" | "replace", boolean>>;
 
 interface Command {
   readonly operand?: string;
@@ -60,7 +62,10 @@ const commands = new Map<string, Command>(
     },
     unblock: { operand: "SPACE", run: unblockSpace },
     backup: { operand: "FOLDER", run: (context, folder) => backup(context, resolve(folder)) },
-    restore: { operand: "FOLDER", run: (context, folder) => restore(context, resolve(folder)) },
+    restore: {
+      operand: "FOLDER",
+      run: (context, folder, flags) => restore(context, resolve(folder), flags["keep-links"]),
+    },
     migrate: { run: (context, _, flags) => migrate(context, flags.replace) },
   }),
 );

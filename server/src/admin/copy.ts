@@ -79,6 +79,8 @@ export interface CopyOptions {
   readonly source: AdminStore;
   readonly scanned: Scan;
   readonly target: AdminStore;
+  /** False leaves out the invites that are not revoked. */
+  readonly keepsLinks?: boolean;
   /** Runs once the copy is verified. Returns what the finished target records about itself. */
   readonly onVerified?: () => Promise<StoreState>;
   readonly progress: Progress;
@@ -86,7 +88,7 @@ export interface CopyOptions {
 
 /** Replaces the target's content, or resumes if it holds a part of this same source. */
 export async function copyStore(options: CopyOptions): Promise<CopyResult> {
-  const { source, scanned, target, onVerified, progress } = options;
+  const { source, scanned, target, keepsLinks = true, onVerified, progress } = options;
   const { fingerprint, rows } = scanned;
   if ((await target.state("import")) !== fingerprint) await target.beginImport(fingerprint);
   const resumedRows = await copyRows(options);
@@ -108,7 +110,9 @@ export async function copyStore(options: CopyOptions): Promise<CopyResult> {
         `that nothing else writes to ${target.location}, and try again.`,
     );
   }
-  await target.finishImport(lost, (await onVerified?.()) ?? {});
+  const token = await source.state("token");
+  const state = { ...(token !== undefined && { token }), ...(await onVerified?.()) };
+  await target.finishImport(lost, state, keepsLinks);
   return { rows, resumedRows, blobs: found, lostBlobs: lost.length };
 }
 

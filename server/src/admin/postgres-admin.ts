@@ -108,9 +108,10 @@ export class PostgresAdmin implements AdminStore {
     });
   }
 
-  finishImport(lost: readonly CopyName[], state: StoreState): Promise<void> {
+  finishImport(lost: readonly CopyName[], state: StoreState, keepsLinks: boolean): Promise<void> {
     return this.#connection.transact(async () => {
       await this.#query(`DELETE FROM skein.blobs WHERE copy = ANY ($1::text[])`, [texts(lost)]);
+      if (!keepsLinks) await this.#query(`DELETE FROM skein.invites WHERE NOT revoked`);
       await this.#replaceState(state);
     });
   }

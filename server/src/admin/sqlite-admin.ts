@@ -112,9 +112,14 @@ export class SqliteAdmin implements AdminStore {
     });
   }
 
-  async finishImport(lost: readonly CopyName[], state: StoreState): Promise<void> {
+  async finishImport(
+    lost: readonly CopyName[],
+    state: StoreState,
+    keepsLinks: boolean,
+  ): Promise<void> {
     this.#transact(() => {
       for (const copy of lost) this.#rows.run(`DELETE FROM blobs WHERE copy = ?`, copy);
+      if (!keepsLinks) this.#rows.run(`DELETE FROM invites WHERE revoked = 0`);
       this.#database.exec(recountUsage);
       this.#rows.run(`DELETE FROM store_state`);
       for (const pair of Object.entries(state)) {

@@ -67,8 +67,12 @@ export async function backup(context: Context, folder: string): Promise<Report> 
   return report(`Backed up to ${folder}`, result);
 }
 
-/** Also accepts a plain copy of a data folder, which has no manifest. */
-export function restore(context: Context, folder: string): Promise<Report> {
+/**
+ * Also accepts a plain copy of a data folder, which has no manifest.
+ * @param keepsLinks whether to restore open invites, although they may have been revoked or used
+ * up since the backup. Otherwise each returns when the device that created it connects.
+ */
+export function restore(context: Context, folder: string, keepsLinks = false): Promise<Report> {
   const { dataFolder, databaseUrl, bucket, progress } = context;
   return withStore(openSource(folder, bucket), async (source) => {
     const isSqlite = databaseUrl === undefined && existsSync(dataFolder);
@@ -84,11 +88,12 @@ export function restore(context: Context, folder: string): Promise<Report> {
         source,
         scanned,
         target,
+        keepsLinks,
         onVerified: () => activateTarget(context),
         progress,
       });
       if (databaseUrl === undefined) giveToOwner(dataFolder);
-      return report(`Restored ${folder} into ${target.location}`, result);
+      return report(`Restored ${folder} into ${target.location}`, result, keepsLinks);
     });
   });
 }
@@ -231,7 +236,7 @@ async function activateTarget({ bucket }: Context): Promise<StoreState> {
   return { imported, id, bucket: bucket.location };
 }
 
-function report(what: string, result: CopyResult): Report {
+function report(what: string, result: CopyResult, keepsLinks = true): Report {
   const { rows, resumedRows, blobs, lostBlobs } = result;
   const lines = [`${what}: ${plural(rows, "row")} and ${plural(blobs, "file chunk")}, verified.`];
   if (resumedRows > 0) lines.push(`Resumed after ${plural(resumedRows, "row")}.`);
@@ -240,6 +245,9 @@ function report(what: string, result: CopyResult): Report {
       `Warning: left out ${plural(lostBlobs, "file chunk")}, missing or corrupted in the source. ` +
         `Devices upload again what they still hold.`,
     );
+  }
+  if (!keepsLinks) {
+    lines.push("Each valid invite link works again once the device that created it connects.");
   }
   return { text: lines.join("\n"), json: result };
 }

@@ -9,7 +9,9 @@ export type StateName =
   /** Random. Ties the database to its S3 bucket. */
   | "id"
   /** Present once blobs are stored in S3. */
-  | "bucket";
+  | "bucket"
+  /** The token for creating spaces that a private relay generates if its operator sets none. */
+  | "token";
 
 /** `idle-expiry/N` is the Nth change of `SKEIN_IDLE_SPACE_DAYS`. */
 export type StateKey = StateName | `idle-expiry/${number}`;
