@@ -1,6 +1,6 @@
 /** `skein serve`: turns flags into settings and starts the relay. */
 import { Command, InvalidArgumentError } from "commander";
-import { describeAccess, help } from "../../server/src/base/config.ts";
+import { help } from "../../server/src/base/config.ts";
 import { unquote, InvalidSetting } from "../../server/src/base/setting-values.ts";
 import { type Setting, settings } from "../../server/src/base/settings.ts";
 
@@ -38,8 +38,6 @@ export async function serveMain(args: readonly string[]): Promise<void> {
 
   process.argv.length = 2;
   await import("../../server/src/main.ts");
-  // Standard output holds only the address, which programs read.
-  if (process.exitCode === 0) process.stderr.write(`${describeAccess(process.env)}\n`);
 }
 
 function checked({ parse, example }: Setting<unknown>, text: string): string {

@@ -24,12 +24,16 @@ import { SqliteStore } from "./store/sqlite/store.ts";
 import { StoreRefused } from "./store/store.ts";
 import type { Job } from "./base/sweeper.ts";
 import { systemEnv } from "./base/system-env.ts";
+import { newToken } from "./base/token.ts";
 
 /** Prints a message for the operator. Standard output is reserved for the address. */
 const printError = (message: string): void => void process.stderr.write(`${message}\n`);
 
 const exitFailure = 1;
 const exitUsage = 2;
+
+const privateNotice = "This relay is private: creating a space requires its token.";
+const publicNotice = "This relay is public: anyone who can reach it can create spaces.";
 
 tuneGc();
 
@@ -75,6 +79,7 @@ async function main(args: readonly string[]): Promise<number> {
     printError(store.message);
     return exitFailure;
   }
+  const spaceToken = await spaceTokenOf(config, store.registry);
   const { bus, newRate, metrics } = await openBus(config, log);
   let running: RunningRelay;
   try {
@@ -85,7 +90,7 @@ async function main(args: readonly string[]): Promise<number> {
       bytesMax: config.yjsBytesMax,
     };
     running = await serve({
-      config,
+      config: { ...config, spaceToken },
       store,
       yjs,
       bus,
@@ -105,7 +110,18 @@ async function main(args: readonly string[]): Promise<number> {
   }
   shutDownOnSignal(running, log);
   process.stdout.write(`Skein is at ${running.address}\n`);
+  if (spaceToken !== config.spaceToken) {
+    printError(`This relay is private. To create a space, enter its token: ${spaceToken}`);
+  } else if (!import.meta.main) {
+    printError(config.isPrivate ? privateNotice : publicNotice);
+  }
   return 0;
+}
+
+/** A generated token is stored in the database, so it lasts and all relays of a cluster share it. */
+async function spaceTokenOf(config: Config, registry: Registry): Promise<string | undefined> {
+  if (!config.isPrivate) return undefined;
+  return config.spaceToken ?? registry.initState("token", newToken());
 }
 
 /** Opens PostgreSQL or SQLite. Optional backends are imported on demand, for a faster start. */

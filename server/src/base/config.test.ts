@@ -324,3 +324,22 @@ describe("alternative ways to write a setting's value", () => {
     expect(readConfig(environment)).toMatchObject({ warnings: [expect.stringContaining(warning)] });
   });
 });
+
+test.each([
+  [{}, false],
+  [{ SKEIN_ORIGIN: "http://localhost:8787,http://[::1]:8787" }, false],
+  [{ SKEIN_HOST: "0.0.0.0" }, true],
+  [{ SKEIN_HOST: "192.0.2.1", SKEIN_ORIGIN: "http://localhost:8787" }, true],
+  [{ SKEIN_ORIGIN: "http://localhost:8787,https://skein.example" }, true],
+  [{ SKEIN_SPACE_TOKEN: "three-cups-of-tea" }, true],
+  [{ SKEIN_HOST: "0.0.0.0", SKEIN_OPEN: "on" }, false],
+])("with %j, creating a space requires a token: %s", (environment, isPrivate) => {
+  expect(valid(environment).isPrivate).toBe(isPrivate);
+});
+
+test("refuses an open relay that also has a token", () => {
+  expect(readConfig({ SKEIN_OPEN: "on", SKEIN_SPACE_TOKEN: "three-cups-of-tea" })).toEqual({
+    kind: "refused",
+    problems: [expect.stringContaining("SKEIN_OPEN=on")],
+  });
+});

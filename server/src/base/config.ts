@@ -54,7 +54,8 @@ export interface Config {
   readonly drainNoticeMs: number;
   /** Turns off rate limits, for benchmarks. */
   readonly isUnlimited: boolean;
-  /** The token required to create spaces. Without it, anyone can. */
+  /** Whether creating a space requires a token: `spaceToken`, or else a generated one. */
+  readonly isPrivate: boolean;
   readonly spaceToken: string | undefined;
   /** How many spaces may be created without the token by members of one space created with it. */
   readonly memberSpacesMax?: number | undefined;
@@ -94,9 +95,12 @@ export function readConfig(environment: Environment): ConfigVerdict {
   const origins = read(settings.origins);
   const pushContact = read(settings.pushContact);
   const push = pushConfig(read(settings.pushServices), pushContact, origins);
+  const [port, host] = [read(settings.port), read(settings.host)];
+  const spaceToken = read(settings.spaceToken);
+  const isOpen = read(settings.open) === "on";
   const config: Config = {
-    port: read(settings.port),
-    host: read(settings.host),
+    port,
+    host,
     dataFolder: read(settings.dataFolder),
     databaseUrl: read(settings.databaseUrl),
     redisUrl: read(settings.redisUrl),
@@ -124,7 +128,8 @@ export function readConfig(environment: Environment): ConfigVerdict {
     idleSpaceDays: read(settings.idleSpaceDays) || undefined,
     drainNoticeMs: read(settings.drainSeconds) * 1_000,
     isUnlimited: read(settings.limits) === "off",
-    spaceToken: read(settings.spaceToken),
+    isPrivate: spaceToken !== undefined || !(isOpen || isLocal(host, origins)),
+    spaceToken,
     memberSpacesMax: read(settings.memberSpacesMax),
     yjs: yjsAccess(read(settings.yjs), read(settings.yjsToken), problems),
     yjsBytesMax: read(settings.yjsBytesMax),
@@ -132,6 +137,9 @@ export function readConfig(environment: Environment): ConfigVerdict {
   };
   if (config.admin !== undefined && config.port > 0 && config.admin.port === config.port) {
     problems.push("SKEIN_ADMIN_PORT must differ from SKEIN_PORT");
+  }
+  if (isOpen && spaceToken !== undefined) {
+    problems.push("SKEIN_OPEN=on lets anyone create spaces, but SKEIN_SPACE_TOKEN is set too");
   }
   if (config.isUnlimited && !isLoopback(config.host)) {
     problems.push(
@@ -179,12 +187,9 @@ export function readConfig(environment: Environment): ConfigVerdict {
   return { kind: "valid", config, warnings };
 }
 
-/** Says who may create spaces, given valid settings. */
-export function describeAccess(environment: Environment): string {
-  return textOf(settings.spaceToken, environment) === ""
-    ? "This relay is public: anyone who can reach it can create spaces. Set SKEIN_SPACE_TOKEN to restrict that."
-    : "This relay is private: creating a space requires its token.";
-}
+/** Whether only this machine can use a relay with this host and these origins. */
+const isLocal = (host: string, origins: readonly string[] = []): boolean =>
+  isLoopback(host) && origins.every((origin) => isLoopback(new URL(origin).hostname));
 
 /** Tokens that look like protection but give none. */
 function tokenWarnings(environment: Environment, { yjs }: Config): string[] {
@@ -192,7 +197,7 @@ function tokenWarnings(environment: Environment, { yjs }: Config): string[] {
     .filter((row) => textOf(row, environment) === "")
     .flatMap(({ name }) => [name, `${name}_FILE`])
     .filter((name) => environment[name] !== undefined)
-    .map((name) => `${name} is empty, so no token is set.`);
+    .map((name) => `${name} is empty, so it is ignored.`);
   if (yjs.mode !== "token" && textOf(settings.yjsToken, environment) !== "") {
     warnings.push(
       `SKEIN_YJS_TOKEN is ignored because SKEIN_YJS is ${yjs.mode}. Set SKEIN_YJS=token to require it.`,

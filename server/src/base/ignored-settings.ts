@@ -24,11 +24,11 @@ export function unknownVariables(environment: Environment): string[] {
 /** Finds settings of a feature that is turned off. */
 export function unusedSettings(
   environment: Environment,
-  features: Partial<Record<"admin" | "spaceToken" | "push" | "s3" | "turn", unknown>>,
+  features: Partial<Record<"admin" | "isPrivate" | "push" | "s3" | "turn", unknown>>,
 ): string[] {
   const rules = [
     [settings.adminHost, features.admin, "SKEIN_ADMIN_PORT is not set"],
-    [settings.memberSpacesMax, features.spaceToken, "SKEIN_SPACE_TOKEN is not set"],
+    [settings.memberSpacesMax, features.isPrivate, "the relay is public"],
     [settings.pushServices, features.push, "SKEIN_PUSH is off"],
     [settings.pushContact, features.push, "SKEIN_PUSH is off"],
     [settings.s3Region, features.s3, "SKEIN_S3_BUCKET is not set"],
@@ -37,7 +37,7 @@ export function unusedSettings(
     [settings.turnSeconds, features.turn, "SKEIN_TURN is not set"],
   ] as const;
   return rules
-    .filter(([{ name }, feature]) => environment[name] && feature === undefined)
+    .filter(([{ name }, feature]) => environment[name] && !feature)
     .map(([{ name }, , reason]) => `${name} is ignored because ${reason}.`);
 }
 

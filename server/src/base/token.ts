@@ -1,5 +1,7 @@
-/** Compares a client's token with the configured one. */
-import { createHash, timingSafeEqual } from "node:crypto";
+/** Generates tokens, and compares a client's token with the relay's. */
+import { createHash, randomBytes, timingSafeEqual } from "node:crypto";
+
+export const newToken = (): string => randomBytes(16).toString("hex");
 
 /** Runs in constant time, so timing does not reveal how much of the token matched. */
 export const isSameToken = (shown: string, token: string): boolean =>

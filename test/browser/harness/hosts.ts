@@ -53,6 +53,7 @@ export async function startHosts({ environment, args }: HostsOptions = {}): Prom
   const coturn = starting.use(await Coturn.start({ host: server }));
   const settings = {
     SKEIN_HOST: "0.0.0.0",
+    SKEIN_OPEN: "on",
     SKEIN_TURN: coturn.urls.join(","),
     SKEIN_TURN_SECRET: coturn.secret,
     ...environment,

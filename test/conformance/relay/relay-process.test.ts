@@ -59,6 +59,38 @@ describe("relay startup", () => {
     expect([relay.stdout, port]).toEqual(["Skein is at https://skein.example:8443\n", 8443]);
   });
 
+  test("generates, prints and keeps a token if its origin is public, and still serves existing spaces", async () => {
+    const local = await start();
+    const existing = await TestSpace.found();
+    await enter(local.port, existing);
+    await local.relay.kill("SIGTERM");
+    const origins = `http://127.0.0.1:${local.port},http://localhost:${local.port},https://skein.example`;
+    const publish = async () => {
+      const settings = { SKEIN_PORT: String(local.port), SKEIN_ORIGIN: origins };
+      const { relay } = await start({ ...settings, SKEIN_DATA: local.folder });
+      await expect.poll(() => relay.stderr).toMatch(/private.* token: [\da-f]{32}\n$/);
+      return { relay, token: relay.stderr.trim().slice(-32) };
+    };
+    const first = await publish();
+    await first.relay.kill("SIGTERM");
+    const { token } = await publish();
+    expect(token).toBe(first.token);
+
+    await enter(local.port, existing);
+    const space = await TestSpace.found();
+    const stranger = await RelayClient.connect(local.port);
+    cleanups.push(() => stranger.close());
+    await stranger.greet();
+    expect(await stranger.enter(space)).not.toMatchObject({ type: "welcome" });
+    const created = await fetch(`http://localhost:${local.port}/spaces`, {
+      method: "POST",
+      headers: { Authorization: `Bearer ${token}` },
+      body: Buffer.from(space.founded.certificate),
+    });
+    expect(created.status).toBe(204);
+    await enter(local.port, space);
+  });
+
   test("lists all invalid settings and exits with 2", async () => {
     const [code, words] = await fails({ SKEIN_PORT: "x", SKEIN_LOG: "loud" });
     expect(code).toBe(2);
