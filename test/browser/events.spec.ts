@@ -142,7 +142,7 @@ test("members in Berlin and New York share a weekly event, and a closed app is r
     await expect(pair.ben.tab.message("Event moved")).toContainText("@Ben");
   });
 
-  await test.step("the event's calendar file imports once", async () => {
+  await test.step("the event's calendar file adds nothing, and another event imports once", async () => {
     const [download] = await Promise.all([
       ana.waitForEvent("download"),
       press(ana, "Add to my calendar"),
@@ -150,14 +150,19 @@ test("members in Berlin and New York share a weekly event, and a closed app is r
     const buffer = await readFile(await download.path());
     expect(buffer.toString()).toContain("DESCRIPTION:Bring scores");
     await openAgenda(ana);
-    for (const count of [1, 0]) {
+    const other = Buffer.from(buffer.toString().replaceAll(/^(UID|X-SKEIN-NOTE):/gmu, "$&other"));
+    for (const [file, count] of [
+      [buffer, 0],
+      [other, 1],
+      [other, 0],
+    ] as const) {
       await press(ana, "Import or export");
       await ana.getByRole("menuitem", { name: "Import calendar" }).click();
       const [picker] = await Promise.all([
         ana.waitForEvent("filechooser"),
         press(dialog, "Choose file"),
       ]);
-      await picker.setFiles({ name: "choir.ics", mimeType: "text/calendar", buffer });
+      await picker.setFiles({ name: "choir.ics", mimeType: "text/calendar", buffer: file });
       await expect(dialog).toContainText(`Events added: ${count}`);
       await press(dialog, "Done");
     }

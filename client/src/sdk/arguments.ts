@@ -124,6 +124,9 @@ export const spaceSignatures: Signatures<FullSpace> = {
   trashNote: { note: text },
   restoreNote: { note: text },
   createEvent: { event: fields({ title: label }, eventOptions) },
-  importCalendar: { text, options: optional(fields({}, { from: date, ...calendarOptions })) },
+  importCalendar: {
+    text,
+    options: optional(fields({}, { from: date, includePrivate: flag, ...calendarOptions })),
+  },
   events: { range: fields({ from: date, to: date }, { ...calendarOptions, signal }) },
 };

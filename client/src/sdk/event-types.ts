@@ -5,7 +5,8 @@ export interface SpaceCalendar {
   /** Creates the event's note. With `channel`, it also posts a card for the next occurrence. */
   createEvent(event: NewEvent): Promise<CreatedEvent>;
   /**
-   * Adds the events of an iCalendar (ICS) file that are not there yet, and notifies nobody.
+   * Adds the events of an iCalendar (ICS) file, and applies newer revisions of those that an earlier
+   * import added. Members' own changes stay. Only an event with a card announces its change.
    * Rejects with `invalid-input` if the text is no calendar or is too large.
    */
   importCalendar(text: string, options?: ImportCalendarOptions): Promise<ImportedCalendar>;
@@ -63,14 +64,20 @@ export interface CreatedEvent extends Note {
 export interface ImportCalendarOptions extends CalendarOptions {
   /** Events that ended before it are skipped. By default, now. */
   readonly from?: Date | undefined;
+  /** Also shares the events that the file marks as private or confidential. */
+  readonly includePrivate?: boolean | undefined;
 }
 
 export interface ImportedCalendar {
   readonly added: number;
-  /** Events that were there already. They are left unchanged. */
+  /** Events that the file changed or cancelled. */
+  readonly updated: number;
+  /** Events that were there already, in this revision or a newer one. */
   readonly known: number;
   /** Events that ended before `from`. */
   readonly past: number;
+  /** Events that were left out because the file marks them as private. */
+  readonly private: number;
   readonly failed: readonly { readonly title: string; readonly reason: string }[];
 }
 

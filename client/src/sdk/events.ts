@@ -46,11 +46,15 @@ export function eventsFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Sp
         });
       });
     },
-    importCalendar: (text, { from = new Date(), zone = ownZone(), channel } = {}) =>
+    importCalendar: (text, { from = new Date(), zone = ownZone(), channel, includePrivate } = {}) =>
       life.write(async () => {
         const home = await homeOf(channel);
         return change(home, life, async () =>
-          (await home.events()).importCalendar(text, { fromMs: from.getTime(), zone }),
+          (await home.events()).importCalendar(text, {
+            fromMs: from.getTime(),
+            zone,
+            includesPrivate: includePrivate,
+          }),
         ).catch((cause: unknown) => {
           if (!(cause instanceof CalendarError)) throw cause;
           throw new SkeinError("invalid-input", cause.message, { cause });

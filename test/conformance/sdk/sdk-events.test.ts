@@ -81,6 +81,16 @@ it("imports each event once, names bad ones, and stores pending writes when it c
   expect(await again.importCalendar(text, { from })).toMatchObject({ added: 1, known: 1 });
   const titles = (await again.events({ ...year, from })).map(({ title }) => title);
   expect(titles).toEqual(["Old", "Choir", "Fair"]);
+
+  const revised = calendarOf(
+    ["UID:fair", "SEQUENCE:1", "SUMMARY:Fair", "DTSTART;VALUE=DATE:20270313"],
+    ["UID:old", "SEQUENCE:1", "DTSTART:20200101T100000Z", "STATUS:CANCELLED"],
+    ["UID:doctor", "SUMMARY:Doctor", "CLASS:PRIVATE", "DTSTART:20271201T100000Z"],
+  );
+  expect(await again.importCalendar(revised, { from })).toMatchObject({ updated: 2, private: 1 });
+  expect(await again.events({ ...year, from })).toMatchObject([{ day: "2027-03-13" }, choir]);
+  const shared = await again.importCalendar(revised, { from, includePrivate: true });
+  expect(shared).toMatchObject({ added: 1, known: 2 });
 });
 
 it("rejects bad arguments and members who may not write, and changes nothing", async () => {

@@ -63,14 +63,18 @@ it("adds nothing from the space's own export", async () => {
   expect(space.tree.get().notes).toEqual(notes);
 });
 
-it("counts a lone override as known only if the space has it or its series", async () => {
+it("applies a lone override to its series, or else adds it once", async () => {
   const [{ space }] = await together(world, "Ana");
   const events = await space.events();
   const imported = (event: string) => events.importCalendar(calendarOf(event), options);
   const moved = (uid: string, day: string): string =>
     `UID:${uid}\nRECURRENCE-ID:${day}T150000Z\nDTSTART:${day}T180000Z`;
   await imported("UID:choir\nDTSTART:20270308T150000Z\nRRULE:FREQ=WEEKLY");
-  expect(await imported(moved("choir", "20270322"))).toMatchObject({ added: 0, known: 1 });
+  expect(await imported(moved("choir", "20270322"))).toMatchObject({ added: 0, updated: 1 });
+  expect(await imported(moved("choir", "20270322"))).toMatchObject({ updated: 0, known: 1 });
+  expect([...(await events.readAll()).values()]).toMatchObject([
+    { exceptions: { "2027-03-22": { start: "2027-03-22T19:00" } } },
+  ]);
   expect(await imported(moved("band", "20270322"))).toMatchObject({ added: 1, known: 0 });
   expect(await imported(moved("band", "20270329"))).toMatchObject({ added: 1, known: 0 });
   expect(await imported(moved("band", "20270322"))).toMatchObject({ added: 0, known: 1 });
@@ -79,7 +83,9 @@ it("counts a lone override as known only if the space has it or its series", asy
 it("completes an interrupted import in the same folder", async () => {
   const [{ space }] = await together(world, "Ana");
   const events = await space.events();
-  const text = calendarOf(...Array.from({ length: 130 }, (_, at) => `UID:${at}\nDTSTART:20270302`));
+  const text = calendarOf(
+    ...Array.from({ length: 130 }, (_, at) => `UID:e${at}\nDTSTART:20270302`),
+  );
   const interrupted = events.importCalendar(text, {
     ...options,
     onProgress: () => {

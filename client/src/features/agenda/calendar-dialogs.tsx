@@ -38,29 +38,39 @@ export function ImportDialog({ onClose }: DialogProps): ReactNode {
   const [hasPast, setHasPast] = useState(false);
   const [progress, setProgress] = useState<number>();
   const [problem, setProblem] = useState<string>();
-  const [result, setResult] = useState<{ file: File; report: CalendarImport }>();
+  const [result, setResult] = useState<{
+    file: File;
+    report: CalendarImport;
+    includesPrivate: boolean;
+  }>();
   const target = targets.find(({ value }) => value === chosen) ?? targets[0];
   if (target === undefined) return null;
-  const read = async (file: File, includesPast: boolean): Promise<CalendarImport> => {
+  const read = async (
+    file: File,
+    includesPast: boolean,
+    includesPrivate: boolean,
+  ): Promise<CalendarImport> => {
     if (file.size > calendarBytesMax) throw calendarTooLarge();
     const text = await decodeCalendar(new Uint8Array(await file.arrayBuffer()));
     const events = await (await spaceOf(app, target)).events();
     return events.importCalendar(text, {
       fromMs: includesPast ? -Infinity : new Date(clock.now()).setHours(0, 0, 0, 0),
       zone: ownZone(),
+      includesPrivate,
+      agenda: space,
       name: file.name.replace(/\.\w+$/u, ""),
       onProgress: (done, total) => setProgress(done / total),
     });
   };
-  const start = (file: File | undefined, includesPast: boolean): void => {
+  const start = (file: File | undefined, includesPast: boolean, includesPrivate = false): void => {
     if (file === undefined) return;
     setResult(undefined);
     setHasPast(includesPast);
     setProblem(undefined);
     setProgress(0);
-    read(file, includesPast)
+    read(file, includesPast, includesPrivate)
       .then(
-        (report) => setResult({ file, report }),
+        (report) => setResult({ file, report, includesPrivate }),
         (error: unknown) => setProblem(error instanceof CalendarError ? error.message : notSaved),
       )
       .finally(() => setProgress(undefined));
@@ -75,12 +85,13 @@ export function ImportDialog({ onClose }: DialogProps): ReactNode {
       {result ? (
         <Report
           report={result.report}
-          onIncludePast={() => start(result.file, true)}
+          onIncludePast={() => start(result.file, true, result.includesPrivate)}
+          onIncludePrivate={() => start(result.file, hasPast, true)}
           onClose={onClose}
         />
       ) : (
         <div className="dialog-content">
-          <p>{t("Choose an .ics file from another calendar app. Nobody is notified.")}</p>
+          <p>{t("Choose an .ics file from another calendar app.")}</p>
           <Choice
             label={t("Share with")}
             value={target.value}
@@ -109,22 +120,30 @@ export function ImportDialog({ onClose }: DialogProps): ReactNode {
 interface ReportProps extends DialogProps {
   readonly report: CalendarImport;
   readonly onIncludePast: () => void;
+  readonly onIncludePrivate: () => void;
 }
 
-function Report({ report, onIncludePast, onClose }: ReportProps): ReactNode {
-  const { added, known, past, failed } = report;
+function Report({ report, onIncludePast, onIncludePrivate, onClose }: ReportProps): ReactNode {
+  const { added, updated, known, past, failed } = report;
   const [countMax, setCountMax] = useState(failuresAtOnce);
   return (
     <div className="dialog-content">
       <div role="alert">
         <p>{t("Events added: {count}", { count: added })}</p>
+        {updated > 0 && <p>{t("Changed or cancelled: {count}", { count: updated })}</p>}
         {known > 0 && <p>{t("Already here, and left unchanged: {count}", { count: known })}</p>}
         {past > 0 && <p>{t("Past events skipped: {count}", { count: past })}</p>}
+        {report.private > 0 && (
+          <p>{t("Private events skipped: {count}", { count: report.private })}</p>
+        )}
         {failed.length > 0 && (
           <p>{t("Could not be imported: {count}", { count: failed.length })}</p>
         )}
       </div>
       {past > 0 && <Button onPress={onIncludePast}>{t("Include past events")}</Button>}
+      {report.private > 0 && (
+        <Button onPress={onIncludePrivate}>{t("Share private events too")}</Button>
+      )}
       {failed.slice(0, countMax).map(({ title, reason }, at) => (
         <p key={at} className="agenda-failure">
           <bdi>{shownTitle(title)}</bdi> <small>{reason}</small>

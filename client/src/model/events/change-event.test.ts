@@ -114,7 +114,7 @@ describe("properties", () => {
     for (const text of [yaml, frontMatterText(yaml)]) {
       const event = readEvent(text);
       expect(event.conflicts).toEqual({ when: ["2027-03-03/P1D", "2027-03-02/P1D"] });
-      const chosen = withValues(text, event, new Map([["when", "2027-03-02/P1D"]]));
+      const chosen = withValues(text, event, new Map([["when", ["2027-03-02/P1D"]]]));
       expect(readEvent(chosen)).toEqual({ when: { start: "2027-03-02", days: 1 } });
     }
   });

@@ -11,12 +11,12 @@ import { isOnlyEvent } from "./event-syntax.ts";
 export const plainLine = (text: string): Content =>
   text === "" ? [] : [new Text([{ text, marks: {} }])];
 
+export const descriptionLinesOf = (description: string): string[] =>
+  description.toWellFormed().split(/\r\n?|\n/u);
+
 export const eventContent = (event: CalendarEvent, description = ""): Content => [
   new Element("codeBlock", { language: propertiesLanguage }, plainLine(eventYaml(event))),
-  ...description
-    .toWellFormed()
-    .split(/\r\n?|\n/u)
-    .map((line) => new Element("paragraph", {}, plainLine(line))),
+  ...descriptionLinesOf(description).map((line) => new Element("paragraph", {}, plainLine(line))),
 ];
 
 export const eventIn = (fragment: Y.XmlFragment): CalendarEvent | undefined =>

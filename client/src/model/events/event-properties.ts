@@ -4,11 +4,14 @@ import { entriesIn, valuesIn, yamlOf } from "../note/properties.ts";
 import type { CalendarEvent, EventTime, Invitation, Schedule } from "./event.ts";
 import { eventPropertyOf, hasEventTime } from "./event-syntax.ts";
 import { dayOf, isDay, parseTime, timeText } from "./event-time.ts";
+import { recordsOf, recordText, withoutOlderImports } from "./import-record.ts";
 import { currentKey, formerSchedulesMax } from "./moved-keys.ts";
 
 /** Any editor can write properties, so these bound the work that one note causes. */
 export const eventPropertiesMax = 5_000;
 const entryUnitsMax = 10_000;
+/** The record of an import has eight characters for each property. */
+const recordUnitsMax = 50_000;
 const alternativesMax = 8;
 const partsMax = 200;
 /** Concurrent changes are appended, so only the last keys can belong to a former schedule. */
@@ -26,17 +29,27 @@ function valueOf(entry: string, name: string): string | undefined {
 }
 
 /** As in `frontMatterText`, the last of repeated keys applies, and the others can be comments. */
-function valuesOf(yaml: string): Values {
+function writtenValuesOf(yaml: string): Values {
   const values: Values = new Map();
   for (const entry of entriesIn(yaml).slice(0, eventPropertiesMax)) {
     const name = eventPropertyOf(entry);
-    if (name === undefined || entry.length > entryUnitsMax) continue;
+    const unitsMax = name === "imported" ? recordUnitsMax : entryUnitsMax;
+    if (name === undefined || entry.length > unitsMax) continue;
     const comments = entry.split("\n").filter((line) => line.startsWith(`# ${name}: `));
     const found = [entry, ...comments.map((line) => line.slice(2))]
       .flatMap((text) => valueOf(text, name) ?? [])
       .filter((value) => isValid(name, value));
     const all = [...new Set([...found, ...(values.get(name) ?? [])])];
     if (all.length > 0) values.set(name, all.slice(0, alternativesMax));
+  }
+  return values;
+}
+
+function valuesOf(yaml: string): Values {
+  const values = writtenValuesOf(yaml);
+  for (const [name, rest] of withoutOlderImports(values)) {
+    if (rest.length > 0) values.set(name, rest);
+    else values.delete(name);
   }
   return values;
 }
@@ -124,6 +137,7 @@ function eventOf(when: EventTime, written: Values): CalendarEvent {
     repeat: written.get("repeat")?.[0],
     place: written.get("place")?.[0],
     uid: written.get("uid")?.[0],
+    imported: written.get("imported"),
     isCancelled: written.get("cancelled")?.[0] === "true" || undefined,
     following: byKey("from", (value) => parseSchedule(value) ?? "cancelled", partsMax),
     formerSchedules: byKey("was", parseSchedule, formerSchedulesMax),
@@ -135,7 +149,9 @@ function eventOf(when: EventTime, written: Values): CalendarEvent {
     titles: byKey("title", String),
     invitations: invitations.length > 0 ? invitations : undefined,
     conflicts: recordOf(
-      values.filter(([name, all]) => all.length > 1 && !/^(?:poll|uid|cancelled|was)/u.test(name)),
+      values.filter(
+        ([name, all]) => all.length > 1 && !/^(?:poll|uid|imported|cancelled|was)/u.test(name),
+      ),
     ),
   };
   return { when, ...recordOf(Object.entries(optional)) };
@@ -172,6 +188,7 @@ export function propertiesOf(event: CalendarEvent): Map<string, string> {
     ["place", event.place],
     ["cancelled", event.isCancelled ? "true" : undefined],
     ["uid", event.uid],
+    ["imported", event.imported?.[0]],
     ...byKey("from", event.following, scheduleText, event.cancelledSchedules),
     ...byKey("was", event.formerSchedules, scheduleText),
     ...byKey("place from", event.followingPlaces, (place) => place || noPlace),
@@ -200,27 +217,39 @@ export function withEvent(yaml: string, before: CalendarEvent, after: CalendarEv
   // An outdated name could stop matching its occurrence.
   const outdated = [...outdatedNames(valuesOf(yaml), before).values()];
   const names = [...changed, ...outdated.filter((name) => !before.conflicts?.[name])];
-  return withValues(yaml, before, new Map(names.map((name) => [name, wanted.get(name)])));
+  const listOf = (value: string | undefined): string[] => (value === undefined ? [] : [value]);
+  return withValues(yaml, before, new Map(names.map((name) => [name, listOf(wanted.get(name))])));
 }
 
-/** Gives each named property one value, or removes it. */
+/** Drops what older imports left, which would otherwise hide a new value that equals one of theirs. */
+function settledImports(yaml: string): Map<string, string[]> {
+  const values = writtenValuesOf(yaml);
+  const [newest, ...older] = recordsOf(values.get("imported"));
+  if (newest === undefined || older.length === 0) return new Map();
+  return withoutOlderImports(values).set("imported", [recordText(newest)]);
+}
+
+/** Gives each named property these values, of which the first applies. */
 export function withValues(
   yaml: string,
   event: CalendarEvent,
-  values: ReadonlyMap<string, string | undefined>,
+  wanted: ReadonlyMap<string, readonly string[]>,
 ): string {
+  const values = new Map([...settledImports(yaml), ...wanted]);
   const unwritten = new Map(values);
   const outdated = outdatedNames(valuesOf(yaml), event);
   const lines = new Set(yaml.split("\n"));
   const take = (name: string): string[] => {
-    const value = unwritten.get(name);
+    const all = unwritten.get(name) ?? [];
     unwritten.delete(name);
-    if (value === undefined) return [];
+    return all.toReversed().map((value) => newLine(name, value));
+  };
+  const newLine = (name: string, value: string): string => {
     // The line must be stored as new text. Otherwise two members who each keep one of two rival
     // lines would together delete both.
     let line = lineOf(name, value);
     while (lines.has(line)) line = line.replace(": ", ":  ");
-    return [line];
+    return line;
   };
   const entries = entriesIn(yaml).flatMap((entry) => {
     const written = eventPropertyOf(entry) ?? "";

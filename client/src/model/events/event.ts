@@ -42,6 +42,8 @@ export interface CalendarEvent extends Schedule {
   readonly place?: string | undefined;
   /** Its id in the calendar that it was imported from. */
   readonly uid?: string | undefined;
+  /** The values of its `imported` property, which `recordsOf` reads. */
+  readonly imported?: readonly string[] | undefined;
   readonly isCancelled?: boolean | undefined;
   /** By day: what replaces the schedule from that day on. */
   readonly following?: Readonly<Record<string, Schedule | "cancelled">> | undefined;

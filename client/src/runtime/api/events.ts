@@ -2,6 +2,7 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { CalendarEvent, EventChange, Schedule } from "../../model/events/event.ts";
 import type { Observable } from "../../platform/observable.ts";
+import type { Space } from "./space.ts";
 import type { TaskList } from "./tasks.ts";
 
 export interface NewEvent extends Schedule {
@@ -20,10 +21,14 @@ export type EventResult = "saved" | "unannounced" | "gone" | "refused" | "overla
 
 export interface CalendarImport {
   readonly added: number;
-  /** Events that the space already has. They are left unchanged. */
+  /** Events that the file changed or cancelled. */
+  readonly updated: number;
+  /** Events that are already there in this revision or a newer one. */
   readonly known: number;
   /** Events that ended before `fromMs`. */
   readonly past: number;
+  /** Events that the file marks as private, which were left out. */
+  readonly private: number;
   /** Each event that could not be read, with a sentence that says why. */
   readonly failed: readonly { readonly title: string; readonly reason: string }[];
 }
@@ -34,6 +39,10 @@ export interface CalendarImportOptions {
   readonly zone: string;
   /** The folder's name, if the calendar has none. */
   readonly name?: string | undefined;
+  /** Shares the events that the file marks as private. Private notes always get them. */
+  readonly includesPrivate?: boolean | undefined;
+  /** An import into private notes skips the events that this space's agenda already shows. */
+  readonly agenda?: Space | undefined;
   readonly onProgress?: (done: number, total: number) => void;
 }
 
@@ -56,6 +65,6 @@ export interface SpaceEvents {
   change(note: DocumentId, change: EventChange): Promise<EventResult>;
   /** Tells the chat that an event's note was just trashed or restored. False if that was refused. */
   announceTrash(note: DocumentId, isTrashed: boolean): Promise<boolean>;
-  /** Notifies nobody. Rejects with a `CalendarError` if the text as a whole is refused. */
+  /** Replies to the cards of changed events. Rejects with a `CalendarError` if the text is refused. */
   importCalendar(text: string, options: CalendarImportOptions): Promise<CalendarImport>;
 }

@@ -100,7 +100,7 @@ export class SpaceServices {
         onWanted: this.want,
       }),
     );
-    this.tasks = lazyTasks(core, catalog.tree, this.notes);
+    this.tasks = lazyTasks(core, catalog, this.notes);
     this.publishing = this.#register(
       new PublishedNotes({ core, link, catalog, notes: this.notes }),
     );

@@ -108,7 +108,7 @@ export async function applyChange(
     if (change.kind === "choose") {
       const { property, value } = change;
       if (!event.conflicts?.[property]?.includes(value)) return "gone";
-      return { yaml: withValues(yaml, event, new Map([[property, value]])) };
+      return { yaml: withValues(yaml, event, new Map([[property, [value]]])) };
     }
     const after = changeEvent(event, change);
     return typeof after === "string" ? after : { yaml: withEvent(yaml, event, after) };

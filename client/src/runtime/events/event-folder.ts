@@ -9,16 +9,24 @@ import type { SpaceCatalog } from "../catalog/catalog.ts";
  * The id of the listed folder, or of the one to create. Devices that are apart derive the same new
  * id, so the catalog merges their folders. The catalog must be current.
  */
-export function eventFolderId(space: SpaceTag, catalog: SpaceCatalog): DocumentId {
+export function eventFolderId(
+  space: SpaceTag,
+  catalog: SpaceCatalog,
+  name: string = eventFolderTitle,
+): DocumentId {
+  const isCalendar = name !== eventFolderTitle;
   const tree = catalog.tree.get();
   const listed = tree.notes.find(
     ({ id, kind, title }) => kind === "folder" && title === eventFolderTitle && tree.isListed(id),
   );
-  if (listed !== undefined) return listed.id;
+  if (listed !== undefined && !isCalendar) return listed.id;
+  const label = isCalendar ? `calendar ${name}` : "event-folder";
   // Skip the ids of earlier folders that were renamed, archived, trashed or deleted.
   for (let count = 0; ; count++) {
-    const hash = sha256(new TextEncoder().encode(`${space}\nevent-folder\n${count}`));
+    const hash = sha256(new TextEncoder().encode(`${space}\n${label}\n${count}`));
     const id = toHex(hash.subarray(0, idBytes.document)) as DocumentId;
+    // A calendar keeps its folder when that is renamed.
+    if (isCalendar && tree.get(id) !== undefined && tree.isListed(id)) return id;
     if (tree.get(id) === undefined && !catalog.deleted.get().has(id)) return id;
   }
 }

@@ -1,29 +1,32 @@
 /**
- * Imports an iCalendar file into one folder. A note's text is written before the note is listed, so
- * an interrupted import leaves only whole events, and repeating it adds the rest.
+ * Imports an iCalendar file: new events into one folder, and revisions into their notes. A note's
+ * text is written before the note is listed, so an interrupted import leaves only whole events, and
+ * repeating it adds the rest.
  */
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import type { CalendarEvent } from "../../model/events/event.ts";
 import { eventContent } from "../../model/events/event-content.ts";
-import { spanOf } from "../../model/events/event-time.ts";
+import { recordFor } from "../../model/events/ics/apply-revision.ts";
 import { calendarTooLarge } from "../../model/events/ics/calendar-file.ts";
-import { allUidsOf } from "../../model/events/ics/exported-ids.ts";
-import { type FailedEvent, readCalendar } from "../../model/events/ics/read-calendar.ts";
-import type { ReadEvent } from "../../model/events/ics/read-series.ts";
-import { comingOccurrences } from "../../model/events/occurrences.ts";
+import { type HeldEvent, ImportPlan } from "../../model/events/ics/plan-import.ts";
+import { readCalendar } from "../../model/events/ics/read-calendar.ts";
+import { recordText } from "../../model/events/import-record.ts";
 import { eventFolderTitle } from "../../model/note/note-labels.ts";
 import type { CalendarImport, CalendarImportOptions } from "../api/events.ts";
-import type { OpenSpace } from "../app-core/open-space.ts";
-import type { NotePlan, SpaceCatalog } from "../catalog/catalog.ts";
+import type { Space } from "../api/space.ts";
+import type { NotePlan } from "../catalog/catalog.ts";
 import { schedulerOf } from "../core/engine-device.ts";
 import type { NotePeers } from "../core/note-peers.ts";
+import { kindOf } from "../core/space-kind.ts";
 import { EarlierNotes } from "../import/earlier-notes.ts";
 import { writeFirstText } from "../import/first-text.ts";
 import { untilCurrent } from "../import/until-current.ts";
+import type { EventSpace } from "./event-edits.ts";
 import { eventFolderId } from "./event-folder.ts";
+import { reviseEvent } from "./revise-event.ts";
 
-export interface ImportSpace extends OpenSpace {
-  readonly catalog: SpaceCatalog;
+export interface ImportSpace extends EventSpace {
   readonly notePeers: NotePeers;
 }
 
@@ -41,51 +44,68 @@ export async function importCalendar(
   const { device, mayWrite } = space.core;
   // Untranslated: an error for programs.
   if (!mayWrite) throw new Error("A read-only member cannot import a calendar.");
-  const { name, events } = readCalendar(text, options.zone, device.env.clock.now());
+  const nowMs = device.env.clock.now();
+  const file = readCalendar(text, options.zone, nowMs);
   await space.catalog.untilCurrent();
-  const tree = space.tree.get();
-  const uids = new Set(
-    [...known]
-      .filter(([note]) => tree.get(note) !== undefined && !tree.is("trashed", note))
-      .flatMap(([note, event]) => allUidsOf(note, event)),
-  );
-  const isKnown = ({ event, seriesUid }: ReadEvent): boolean =>
-    uids.has(event.uid) || (seriesUid !== undefined && uids.has(seriesUid));
-  const added: ReadEvent[] = [];
-  const failed: FailedEvent[] = [];
-  const skipped = { known: 0, past: 0 };
+  const isOnlyMe = kindOf(space.core) === "private notes";
+  const held = [...heldIn(space, known), ...(isOnlyMe ? await heldElsewhere(space, options) : [])];
+  const includesPrivate = isOnlyMe || options.includesPrivate === true;
+  const plan = new ImportPlan(file, held, { ...options, nowMs, includesPrivate });
   let count = 0;
-  for (const read of events) {
-    if ("reason" in read) failed.push(read);
-    else if (isKnown(read)) skipped.known++;
-    else if (isPast(read.event, options)) skipped.past++;
-    else added.push(read);
-    if (added.length > addedMax) throw calendarTooLarge();
+  for (const read of file.events) {
+    plan.take(read);
+    if (plan.added.length > addedMax) throw calendarTooLarge();
     if (++count % batchSize === 0) await schedulerOf(device).sleep(0);
   }
-  added.sort((a, b) => a.event.when.start.localeCompare(b.event.when.start));
-  await writeEvents(space, added, name || options.name || eventFolderTitle, options);
-  return { added: added.length, ...skipped, failed };
+  plan.finish();
+  const { added, skipped, failed } = plan;
+  added.sort((a, b) => a.read.event.when.start.localeCompare(b.read.event.when.start));
+  const updated = await writeEvents(
+    space,
+    plan,
+    file.name || options.name || eventFolderTitle,
+    options,
+  );
+  // A cancelled event gets a note too, so that an older file cannot add it.
+  const cancelled = added.filter(({ read }) => read.event.isCancelled).length;
+  return { added: added.length - cancelled, updated: updated + cancelled, ...skipped, failed };
 }
 
-const isPast = (event: CalendarEvent, { fromMs, zone }: CalendarImportOptions): boolean =>
-  spanOf(event.when, zone).startMs < fromMs &&
-  comingOccurrences(event, fromMs, zone, 1).length === 0;
+function heldIn(space: Space, events: ReadonlyMap<DocumentId, CalendarEvent>): HeldEvent[] {
+  const tree = space.tree.get();
+  return [...events].flatMap(([note, event]) => {
+    const row = tree.get(note);
+    return row === undefined || tree.is("trashed", note) ? [] : { note, title: row.title, event };
+  });
+}
 
+async function heldElsewhere(
+  space: Space,
+  { agenda }: CalendarImportOptions,
+): Promise<HeldEvent[]> {
+  const others = (agenda?.audiences.get() ?? []).filter((each) => each.space !== space);
+  const held = await Promise.all(
+    others.map(async ({ space: other }) =>
+      heldIn(other, (await (await other.events()).read()).eventsByNote),
+    ),
+  );
+  return held.flat().map((each) => ({ ...each, isElsewhere: true }));
+}
+
+/** Returns how many events have changed. The others count in the plan as known or failed. */
 async function writeEvents(
   space: ImportSpace,
-  events: readonly ReadEvent[],
+  plan: ImportPlan,
   name: string,
   { onProgress }: CalendarImportOptions,
-): Promise<void> {
+): Promise<number> {
   const { core, catalog } = space;
-  const folders = new EarlierNotes(core, catalog);
-  const source = `calendar ${name}`;
+  const { added: events, revised } = plan;
+  const total = events.length + revised.length;
+  const earlier = new EarlierNotes(core, catalog).all(`calendar ${name}`);
   const id =
-    name === eventFolderTitle
-      ? eventFolderId(space.tag, catalog)
-      : (folders.all(source).find((each) => space.tree.get().isListed(each)) ??
-        folders.newId(source));
+    earlier.find((each) => space.tree.get().isListed(each)) ??
+    eventFolderId(space.tag, catalog, name);
   const folder: NotePlan = { id, title: name, kind: "folder" };
   // On a full disk a write waits for free space. Fail instead of keeping the user waiting.
   const problem = Promise.withResolvers<never>();
@@ -104,23 +124,47 @@ async function writeEvents(
       ]);
       // The next import recognises only the events that have been applied.
       await Promise.race([untilCurrent(core, ended.signal), problem.promise]);
-      onProgress?.(done + batch.length, events.length);
+      onProgress?.(done + batch.length, total);
     }
+    let updated = 0;
+    for (const [at, notes] of revised.entries()) {
+      if (await Promise.race([revise(space, plan, notes), problem.promise])) updated++;
+      onProgress?.(events.length + at + 1, total);
+    }
+    return updated;
   } finally {
     ended.abort();
     unsubscribe();
   }
 }
 
+async function revise(
+  space: ImportSpace,
+  { skipped, failed }: ImportPlan,
+  notes: ImportPlan["revised"][number],
+): Promise<boolean> {
+  const results = new Set<string>();
+  for (const [note, revision] of notes) {
+    const result = await reviseEvent(space, note, revision);
+    results.add(result);
+    if (result !== "refused") continue;
+    const title = space.tree.get().get(note)?.title ?? "";
+    failed.push({ title, reason: t("This note is read-only on this device.") });
+  }
+  if (results.size === 1 && results.has("same")) skipped.known++;
+  return results.has("changed");
+}
+
 function writeTexts(
   { core, catalog, notePeers }: ImportSpace,
-  events: readonly ReadEvent[],
+  events: ImportPlan["added"],
   parent: DocumentId,
 ): Promise<NotePlan[]> {
   return Promise.all(
-    events.map(async ({ title, event, description }) => {
+    events.map(async ({ read: { title, event, description }, revision }) => {
       const id = catalog.newNoteId();
-      const content = eventContent(event, description);
+      const imported = [recordText(recordFor(id, revision))];
+      const content = eventContent({ ...event, imported }, description);
       await writeFirstText(core, notePeers, id, { content, files: [] });
       return { id, title, parent };
     }),

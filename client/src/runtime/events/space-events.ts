@@ -1,10 +1,9 @@
 /** A space's events: read from the task index, with the code that writes them loaded on demand. */
 import type { SpaceEvents } from "../api/events.ts";
 import type { TaskIndex } from "../tasks/task-index.ts";
-import type { EventSpace } from "./event-edits.ts";
 import type { ImportSpace } from "./import-calendar.ts";
 
-export function spaceEvents(space: EventSpace & ImportSpace, index: TaskIndex): SpaceEvents {
+export function spaceEvents(space: ImportSpace, index: TaskIndex): SpaceEvents {
   const edits = () => import("./event-edits.ts");
   return {
     list: index.list,

@@ -2,14 +2,15 @@
 import { stores } from "@skein/shared/device/stores.ts";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import type { Content } from "../../model/content/content.ts";
 import type { CalendarEvent } from "../../model/events/event.ts";
+import { surplusTwins } from "../../model/events/imported-twins.ts";
 import type { Task } from "../../model/tasks/task.ts";
 import { Cell, derived, Events, type Observable, sameValue } from "../../platform/observable.ts";
 import type { SpaceTasks, TaskChange, TaskList, TaskResult } from "../api/tasks.ts";
 import { updateKind } from "@skein/shared/device/placement.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCatalog } from "../catalog/catalog.ts";
 import { NoteFiles } from "../files/note-files.ts";
 import type { OpenNotes } from "../notes/open-notes.ts";
 import { type IndexedNote, lastUpdates, loadTasks, saveTasks } from "./stored-tasks.ts";
@@ -24,12 +25,15 @@ const appliedWithinMs = 5_000;
 export class TaskIndex implements SpaceTasks {
   readonly list: Observable<TaskList>;
   readonly #core: SpaceCore;
-  readonly #tree: Observable<NoteTree>;
+  readonly #catalog: SpaceCatalog;
   readonly #open: OpenNotes;
   readonly #indexed: Map<DocumentId, IndexedNote>;
   readonly #stale = new Set<DocumentId>();
   readonly #incomplete = new Set<DocumentId>();
   readonly #status = new Cell<Pick<TaskList, "state">>({ state: "reading" });
+  /** The notes that `list` omits because they repeat an imported event, each with the listed one. */
+  #twins: ReadonlyMap<DocumentId, DocumentId> = new Map();
+  readonly #checkedTwins = new Set<DocumentId>();
   /** Whether `#stale` is known to have every changed note. */
   #isCompared = false;
   #unsavedNotes = 0;
@@ -41,22 +45,18 @@ export class TaskIndex implements SpaceTasks {
   /** Has no note if any may have changed. */
   readonly #onChanged = new Events<DocumentId | undefined>();
 
-  static async open(
-    core: SpaceCore,
-    tree: Observable<NoteTree>,
-    open: OpenNotes,
-  ): Promise<TaskIndex> {
-    return new TaskIndex(core, tree, open, await loadTasks(core));
+  static async open(core: SpaceCore, catalog: SpaceCatalog, open: OpenNotes): Promise<TaskIndex> {
+    return new TaskIndex(core, catalog, open, await loadTasks(core));
   }
 
   private constructor(
     core: SpaceCore,
-    tree: Observable<NoteTree>,
+    catalog: SpaceCatalog,
     open: OpenNotes,
     indexed: Map<DocumentId, IndexedNote>,
   ) {
     this.#core = core;
-    this.#tree = tree;
+    this.#catalog = catalog;
     this.#open = open;
     this.#indexed = indexed;
     const refresh = async (): Promise<void> => {
@@ -76,11 +76,12 @@ export class TaskIndex implements SpaceTasks {
         if (operations.some(({ kind }) => kind === updateKind)) changed(document);
     });
     core.onFilled.on((document) => {
-      if (this.#tree.get().get(document) || this.#incomplete.has(document)) changed(document);
+      if (this.#catalog.tree.get().get(document) || this.#incomplete.has(document))
+        changed(document);
     });
     core.onMissed.on(() => changed());
     core.onAnew.on(() => changed());
-    const list = derived([tree, this.#status], (notes, { state }): TaskList => {
+    const list = derived([catalog.tree, this.#status], (notes, { state }): TaskList => {
       const byNote = new Map<DocumentId, readonly Task[]>();
       const finishedByNote = new Map<DocumentId, readonly Task[]>();
       const eventsByNote = new Map<DocumentId, CalendarEvent>();
@@ -91,6 +92,8 @@ export class TaskIndex implements SpaceTasks {
         if (finished.length > 0) finishedByNote.set(id, finished);
         if (event !== undefined) eventsByNote.set(id, event);
       }
+      this.#twins = surplusTwins(eventsByNote);
+      for (const id of this.#twins.keys()) eventsByNote.delete(id);
       return { byNote, finishedByNote, eventsByNote, state };
     });
     this.list = {
@@ -121,7 +124,7 @@ export class TaskIndex implements SpaceTasks {
   async readEvents(): Promise<Map<DocumentId, CalendarEvent>> {
     // Untranslated: an error for programs.
     if ((await this.read()).state === "failed") throw new Error("The notes could not be read.");
-    const tree = this.#tree.get();
+    const tree = this.#catalog.tree.get();
     return new Map(
       [...this.#indexed].flatMap(([id, [, , , event]]) =>
         event && tree.get(id) ? [[id, event]] : [],
@@ -185,7 +188,7 @@ export class TaskIndex implements SpaceTasks {
   }
 
   async #edit(note: DocumentId, edit: () => Promise<TaskResult>): Promise<TaskResult> {
-    const [core, tree] = [this.#core, this.#tree.get()];
+    const [core, tree] = [this.#core, this.#catalog.tree.get()];
     if (!core.mayWrite) return "refused";
     if (tree.get(note) === undefined || tree.is("trashed", note)) return "gone";
     const result = await edit();
@@ -198,11 +201,21 @@ export class TaskIndex implements SpaceTasks {
   #refresh(backlogMin = 0): Promise<void> {
     this.#queue = this.#queue
       .then(() => this.#readStale(backlogMin))
+      .then(() => this.#trashTwins())
       .catch(() => {
         this.#isCompared = false;
         this.#status.set({ state: "failed" });
       });
     return schedulerOf(this.#core.device).track("task list", this.#queue);
+  }
+
+  async #trashTwins(): Promise<void> {
+    if (!this.#core.mayWrite || this.list.get().state !== "current") return;
+    const twins = [...this.#twins].filter(([note]) => !this.#checkedTwins.has(note));
+    if (twins.length === 0) return;
+    for (const [note] of twins) this.#checkedTwins.add(note);
+    const { trashTwins } = await import("./trash-twins.ts");
+    await trashTwins(this.#core, this.#catalog, this.#open, twins);
   }
 
   async #compare(): Promise<void> {

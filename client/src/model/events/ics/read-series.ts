@@ -27,21 +27,19 @@ import type { CalendarZones } from "./zones.ts";
 
 export interface Series {
   readonly uid: string;
-  /** For an override that came without its series: the id of that series. */
-  readonly seriesUid?: string;
   readonly main: Component;
   /** Later revisions come last. */
   readonly overrides: readonly Component[];
   readonly zones: CalendarZones;
   readonly describe: (source: Component) => string;
+  /** It came in a message that cancels it, whatever its `STATUS`. */
+  readonly isWithdrawn: boolean;
 }
 
 export interface ReadEvent {
   readonly title: string;
   readonly description: string;
   readonly event: CalendarEvent & { readonly uid: string };
-  /** For an override that came without its series: the id of that series. */
-  readonly seriesUid?: string;
 }
 
 interface Change {
@@ -136,7 +134,7 @@ function eventOf(
   schedule: Schedule,
   changes: readonly Change[],
 ): ReadEvent {
-  const { main, uid, seriesUid, describe } = series;
+  const { main, uid, describe } = series;
   const title = lineOf(head, "SUMMARY") || lineOf(main, "SUMMARY");
   const place = lineOf(head, "LOCATION") || lineOf(main, "LOCATION");
   const common = describe(head) || describe(main);
@@ -166,14 +164,14 @@ function eventOf(
     ...schedule,
     uid,
     ...(place && { place }),
-    ...((isCancelled(main) || isCancelled(head)) && { isCancelled: true }),
+    ...((series.isWithdrawn || isCancelled(main) || isCancelled(head)) && { isCancelled: true }),
     ...(Object.keys(exceptions).length > 0 && { exceptions }),
     ...(Object.keys(titles).length > 0 && { titles }),
     ...(Object.keys(places).length > 0 && { places }),
   };
   const dated = Array.from(descriptions, ([text, days]) => `${days.sort().join(", ")}\n${text}`);
   const description = [common, ...dated.sort()].join("\n\n").trim();
-  return checked({ title, event, description, ...(seriesUid && { seriesUid }) });
+  return checked({ title, event, description });
 }
 
 /** Refuses an event that a note would not hold completely. */
@@ -187,7 +185,7 @@ function checked(read: ReadEvent): ReadEvent {
     ...Object.keys(exceptions),
   ];
   const fits =
-    lines.length + Object.keys(event).length <= eventPropertiesMax &&
+    lines.length + Object.keys(event).length < eventPropertiesMax &&
     lines.every((line) => line.length <= lineUnitsMax) &&
     JSON.stringify(read).length <= eventUnitsMax &&
     description.split("\n").length <= descriptionLinesMax;

@@ -59,6 +59,14 @@ test("writes the last day instead of a count if the rule may not match the first
   expect(writeCalendar([{ note, title: "Bins", event }], 0)).toContain("BYDAY=FR;UNTIL=20270305\r");
 });
 
+test("gives a later export a higher SEQUENCE", () => {
+  const entry = { note, title: "Choir", event: readEvent(weekly)! };
+  const [first = 0, second] = ["2027-03-01T10:00Z", "2027-03-01T10:01Z"].map((time) =>
+    Number(/^SEQUENCE:(\d+)/m.exec(writeCalendar([entry], Date.parse(time)))?.[1]),
+  );
+  expect(second).toBeGreaterThan(first);
+});
+
 test("gives the duplicate of an imported note its own UID", () => {
   const entry = { note, title: "Choir", event: readEvent(`${weekly}\nuid: choir`)! };
   const text = writeCalendar([entry, { ...entry, note: "f".repeat(16) as DocumentId }], 0);

@@ -4,8 +4,11 @@
  */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { tzlib_get_ical_block, tzlib_get_timezones } from "timezones-ical-library";
+import { lineageOf } from "../../note/derived-ids.ts";
 import { type CalendarEvent, type EventTime, isAllDay, type Occurrence } from "../event.ts";
 import { addDays, dayOf, instantOf, onDay, spanOf, wallTimeOf } from "../event-time.ts";
+import { recordsOf } from "../import-record.ts";
+import { isAsImported } from "../imported-twins.ts";
 import { daysOf, occurrenceOf, type Part, partAt, partsOf, placeAt } from "../occurrences.ts";
 import { ruleProblem } from "../recurrence.ts";
 import { ruleParts, ruleText } from "../recurrence-rule.ts";
@@ -31,18 +34,22 @@ interface Item extends Pick<Occurrence, "time" | "place"> {
 export function writeCalendar(entries: readonly CalendarEntry[], nowMs: number): string {
   const taken = new Set<string>();
   const zones = new Set<string>();
-  const stamp = timeLine("DTSTAMP", { start: wallTimeOf(nowMs, "UTC"), zone: "UTC" });
+  const now = { start: wallTimeOf(nowMs, "UTC"), zone: "UTC" };
   const events = entries.flatMap(({ note, title, event, description }) => {
     const uid = uidsOf(note, event).find((each) => !taken.has(each));
     if (uid === undefined) return [];
     taken.add(uid);
+    const sequence = sequenceOf(event, nowMs);
     return itemsOf(event, uid).flatMap((item) => {
       const { zone = "UTC" }: Moment = item.time;
       if (zone !== "UTC") zones.add(zone);
       return [
         "BEGIN:VEVENT",
         ...textLine("UID", item.uid),
-        stamp,
+        timeLine("DTSTAMP", now),
+        timeLine("LAST-MODIFIED", now),
+        `SEQUENCE:${sequence}`,
+        `X-SKEIN-NOTE:${lineageOf(note)}`,
         timeLine("DTSTART", item.time),
         ...endLine(item.time),
         ...(item.recurrence ?? []),
@@ -58,6 +65,18 @@ export function writeCalendar(entries: readonly CalendarEntry[], nowMs: number):
   return [...head, ...[...zones].flatMap(zoneLines), ...events, "END:VCALENDAR"]
     .map(folded)
     .join("");
+}
+
+const sequenceStartMs = Date.parse("2026-01-01");
+
+/**
+ * Files and scripts change events without counting, so the seconds until the export stand in for a
+ * count. An unchanged import keeps its number, so that its organiser's next revision still applies.
+ */
+function sequenceOf(event: CalendarEvent, nowMs: number): number {
+  const imported = recordsOf(event.imported)[0]?.sequence ?? 0;
+  if (isAsImported(event)) return imported;
+  return Math.max(imported + 1, Math.floor((nowMs - sequenceStartMs) / 1_000));
 }
 
 function itemsOf(event: CalendarEvent, uid: string): Item[] {
