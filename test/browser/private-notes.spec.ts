@@ -279,7 +279,7 @@ test("only the devices of a note's readers store its title, text and keys", asyn
   expect(await readFile(await (await saving).path(), "utf8")).toContain("says Gus twice");
 });
 
-test("making a note private warns that a copy in the trash stays visible to all, and the note stays private after export and import", async ({
+test("making a note private says who can still read the original, and the note stays private after export and import", async ({
   browser,
   relay,
 }, info) => {
@@ -292,7 +292,11 @@ test("making a note private warns that a copy in the trash stays visible to all,
     await tab.page.getByRole("dialog").getByRole("option", { name }).first().click();
   };
   await ben.tab.newNote("Diary");
-  await moveNote(ben.tab, "Only me", /trash and remains visible to all current/);
+  // Her text keeps the original in the trash until she decides.
+  await ana.tab.openNote("Diary");
+  await ana.tab.type("Plums ");
+  await expect(ben.tab.editor).toContainText("Plums");
+  await moveNote(ben.tab, "Only me", /original remains visible to all current/);
   await ben.tab.type("Quinces");
   await openAudience(ben.tab);
   await expect(dialog).toContainText(/original.*still visible to all current/);
@@ -313,7 +317,7 @@ test("making a note private warns that a copy in the trash stays visible to all,
   await expect(ana.tab.page.getByRole("dialog")).toContainText("Added 1 private note");
   await ana.tab.page.getByRole("button", { name: "Done", exact: true }).click();
   await ana.tab.page.getByRole("region", { name: "Notes for Only me" }).getByText("Diary").click();
-  await expect(ana.tab.editor).toHaveText("Quinces");
+  await expect(ana.tab.editor).toContainText("Quinces");
 
   await test.step("deleting the private note warns who can still read the original", async () => {
     await dialog.getByRole("button", { name: "Close" }).last().click();

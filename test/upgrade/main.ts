@@ -162,7 +162,7 @@ async function withAudiences(): Promise<void> {
   await saveDevice("audiences-revoked", phone);
 
   await ana.newNote("Diary");
-  await moveNote(ana, "Only me", /remains visible/);
+  await moveNote(ana, "Only me", /original is erased/);
   await ana.type("Quinces in October");
   await ana.newNote("Rota");
   await ana.type("Ana waters on Monday");

@@ -8,17 +8,14 @@
  * content is kept.
  */
 import { namedVersionKind, versionNameKind } from "./note-kinds.ts";
-import { concatBytes, toHex } from "../bytes/bytes.ts";
-import { isMalformed, Malformed } from "../bytes/malformed.ts";
+import { encodeSeries, seriesBytes, seriesIn } from "./series.ts";
+import { toHex } from "../bytes/bytes.ts";
+import { isMalformed } from "../bytes/malformed.ts";
 import { decode } from "../bytes/reader.ts";
 import { Writer } from "../bytes/writer.ts";
 import { compareStamps, type RawOperation, type Stamp } from "../crdt/crdt.ts";
 
 export const versionNameBytesMax = 200;
-/** Each chunk goes in its own entry. */
-const chunkBytesMax = 49_152;
-const chunksMax = 256;
-const seriesBytes = 8;
 
 export interface NamedVersion {
   readonly name: string;
@@ -34,16 +31,7 @@ export function encodeNamedVersion(
   series: Uint8Array,
 ): readonly RawOperation[] | undefined {
   const whole = new Writer(content.length + 64).text(name).varint(atMs).text(content).finish();
-  const count = Math.ceil(whole.length / chunkBytesMax);
-  if (count > chunksMax) return undefined;
-  return Array.from({ length: count }, (_, index) => {
-    const chunk = whole.subarray(index * chunkBytesMax, (index + 1) * chunkBytesMax);
-    const writer = new Writer(chunk.length + 16).fixed(series, seriesBytes);
-    return {
-      kind: namedVersionKind,
-      payload: writer.varint(index).varint(count).raw(chunk).finish(),
-    };
-  });
+  return encodeSeries(namedVersionKind, series, whole);
 }
 
 /** @param name empty to clear the name. @param series the version's 8-byte id. */
@@ -60,40 +48,13 @@ export interface FoundVersion<Operation> extends NamedVersion {
   readonly naming: Operation;
 }
 
-interface Series<Operation> {
-  readonly id: Uint8Array;
-  readonly first: Operation;
-  readonly pieces: (Uint8Array | undefined)[];
-}
-
 /** The versions that are complete and have a name, in the order of `operations`. */
 export function namedVersionsIn<Operation extends RawOperation & Stamp>(
   operations: readonly Operation[],
 ): readonly FoundVersion<Operation>[] {
   const names = namesIn(operations);
-  const all = new Map<string, Series<Operation>>();
-  for (const operation of operations) {
-    if (operation.kind !== namedVersionKind) continue;
-    const chunk = decode(operation.payload, (reader) => {
-      const id = reader.raw(seriesBytes);
-      const [index, count] = [reader.varint(), reader.varint()];
-      if (count > chunksMax || index >= count) throw new Malformed("a piece beyond the last one");
-      return { id, index, count, bytes: reader.rest() };
-    });
-    if (isMalformed(chunk)) continue;
-    // The key includes the replica, so that nobody can add chunks to another author's version.
-    const key = `${operation.id.replica} ${toHex(chunk.id)} ${chunk.count}`;
-    const series = all.get(key) ?? {
-      id: chunk.id,
-      first: operation,
-      pieces: Array.from<Uint8Array | undefined>({ length: chunk.count }),
-    };
-    series.pieces[chunk.index] ??= chunk.bytes;
-    all.set(key, series);
-  }
-  return [...all.values()].flatMap(({ id, first, pieces }) => {
-    const held = pieces.filter((chunk) => chunk !== undefined);
-    const version = held.length < pieces.length ? undefined : readVersion(concatBytes(...held));
+  return seriesIn(namedVersionKind, operations).flatMap(({ id, first, whole }) => {
+    const version = readVersion(whole);
     const { name, naming } = names.get(toHex(id)) ?? { name: version?.name, naming: first };
     if (version === undefined || name === undefined || name === "") return [];
     return [{ ...version, name, series: id, operation: first, naming }];

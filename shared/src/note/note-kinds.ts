@@ -4,3 +4,5 @@
 export const namedVersionKind = 0x41;
 /** Renames a version, or clears its name. */
 export const versionNameKind = 0x42;
+/** A chunk of the versions from before a move (read-models/moved-history.ts). */
+export const movedHistoryKind = 0x43;

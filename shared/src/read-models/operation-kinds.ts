@@ -10,7 +10,7 @@ import type { Amendment } from "../crdt/op/amendment.ts";
 import { messageOf } from "../crdt/op/channel.ts";
 import type { KeptOperation } from "../device/operation-rows.ts";
 import { kept, manifestPlacementOf, placementOf, updateFrom } from "../device/placement.ts";
-import { namedVersionKind, versionNameKind } from "../note/note-kinds.ts";
+import { movedHistoryKind, namedVersionKind, versionNameKind } from "../note/note-kinds.ts";
 import type { MessageRecord } from "./message-rows.ts";
 
 type Model = keyof typeof codecs | "clock";
@@ -29,7 +29,7 @@ export const codecs = {
 
 const table: readonly { readonly kinds: readonly number[]; readonly model: Model }[] = [
   { kinds: [postKind], model: "channel" },
-  { kinds: [namedVersionKind, versionNameKind], model: "whole" },
+  { kinds: [namedVersionKind, versionNameKind, movedHistoryKind], model: "whole" },
   { kinds: [0x31, 0x32, 0x33, 0x34, 0x35, 0x36, 0x37, 0x39, 0x3a], model: "amendment" },
   { kinds: [fileKind], model: "file" },
 ];

@@ -152,14 +152,15 @@ it("a note in a direct chat that the other member named 'Only me' is listed unde
 });
 
 it("moving a note includes its files and offline edits, and asks about edits by members who lose access", async () => {
-  const [ana, ben, cem] = await together(world, "Ana", "Ben", "Cem");
+  const [owner, ana, ben, cem] = await together(world, "Dan", "Ana", "Ben", "Cem");
   const phone = await alsoOn(world, ana);
   const original = await written(ana, ana.space, "Minutes", "Agenda");
   const file = await attach(ana, original, "Figures");
   const audience = await board(ana, ben);
   for (const { tab } of [ben, phone]) await untilHas(tab, audience);
-  await idle(ana, ben, cem, phone);
-  for (const { tab } of [ben, cem]) await tab.app.setOffline(true);
+  await idle(owner, ana, ben, cem, phone);
+  // The original stays until an owner's device is online.
+  for (const { tab } of [owner, ben, cem]) await tab.app.setOffline(true);
   await edit(ben, original, (now) => [paragraph("Ben's"), ...now]);
   await edit(cem, original, (now) => now.with(0, paragraph("Agenda for May")));
   await cem.space.renameNote(original.note, "May");
@@ -183,7 +184,8 @@ it("moving a note includes its files and offline edits, and asks about edits by 
   expect([listed(ana), listed(cem)]).toEqual([["board: May"], []]);
   expect(linkTarget(ben.space, original.note)?.row.id).toBe(moved.note);
 
-  await ana.space.removeMember(ben.space.core.me);
+  await owner.tab.app.setOffline(false);
+  await owner.space.removeMember(ben.space.core.me);
   await expect.poll(() => spaceOf(ben.tab, audience.tag).isRemoved.get(), eventually).toBe(true);
   await append(ana, moved, "Later");
   await idle(ana, ben);

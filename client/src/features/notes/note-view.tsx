@@ -59,13 +59,13 @@ const EditorView = later(async () => (await import("./editor/editor-view.tsx")).
 
 export function NoteView({ id }: { readonly id: DocumentId }) {
   return useObservable(useSpace().deletedNotes).has(id) ? (
-    <DeletedNote />
+    <DeletedNote id={id} />
   ) : (
     <ExistingNote id={id} />
   );
 }
 
-function DeletedNote() {
+function DeletedNote({ id }: { readonly id: DocumentId }) {
   const { tag, within } = useSpace();
   const { go, side, setSide } = useAppNavigation();
   useEffect(() => {
@@ -84,6 +84,9 @@ function DeletedNote() {
             {t("Back to notes")}
           </Button>
         </div>
+        <Meanwhile>
+          <MoveNews note={id} />
+        </Meanwhile>
       </div>
     </div>
   );

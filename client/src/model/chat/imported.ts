@@ -21,6 +21,12 @@ export const importedHeader = (author: string, source: ChatSource): string =>
 export const guestHeader = (author: string): string =>
   `${boldName(author, "Guest")} (via guest link)`;
 
+// Untranslated: stored, and translated for display in markers.ts.
+export const movedHeader = (author: string): string =>
+  `${boldName(author, "Member")} (before the note moved)`;
+
 /** Such a message notifies nobody. */
 export const isImported = (text: string): boolean =>
-  /^\*\*[^*\n]+\*\* \((?:imported from \w+|via guest link)\)(?:\n|$)/u.test(text);
+  /^\*\*[^*\n]+\*\* \((?:imported from \w+|via guest link|before the note moved)\)(?:\n|$)/u.test(
+    text,
+  );

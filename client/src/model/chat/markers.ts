@@ -31,6 +31,10 @@ export function translateMarkers(stored: string): string {
       (_, author: string, app?: string) =>
         `${author} (${app === undefined ? t("via guest link") : t("imported from {app}", { app })})`,
     )
+    .replace(
+      /^(\*\*[^*\n]+\*\*) \(before the note moved\)(?=\n|$)/u,
+      (_, author: string) => `${author} (${t("before the note moved")})`,
+    )
     .replace(/^\*Assigned a task to\* (.+)(?=\n)/u, (_, names: string) =>
       // The spaces end the mentions in languages that write none.
       t("Assigned a task to {names}", { names: ` ${names} ` })

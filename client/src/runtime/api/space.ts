@@ -188,6 +188,8 @@ export interface Space {
     options?: { readonly recursive?: boolean },
   ): Promise<void>;
   readonly mayDeleteNotes: Observable<boolean>;
+  /** Notes in the trash that were moved to fewer readers, and wait for an owner to delete them. */
+  readonly originalsToDelete: Observable<readonly DocumentId[]>;
   readonly deletedNotes: Observable<ReadonlySet<DocumentId>>;
   createChannel(name: string, topic?: string): Promise<DocumentId>;
   /** Omitted fields are unchanged. An empty topic removes the topic. */

@@ -12,6 +12,7 @@ import { compareStamps, keyOfId, type RawOperation, type Stamp } from "@skein/sh
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import type { ChannelFields } from "@skein/shared/catalog/channel-fields.ts";
 import { noteDeletionOf } from "@skein/shared/catalog/note-deletion.ts";
+import { noteMovesIn } from "@skein/shared/catalog/note-move.ts";
 import { OwnerTerms } from "@skein/shared/space/owner-terms.ts";
 import { understandSetting } from "@skein/shared/space/setting.ts";
 import { Cell, sameValue } from "../../platform/observable.ts";
@@ -156,6 +157,7 @@ export class ChannelRules implements SpaceRules {
   }
 
   #evaluate(): void {
+    this.deletions.setMoves(noteMovesIn([...this.#settings.values()]));
     this.deletions.evaluate(
       [...this.#settings.values()].flatMap((each) => noteDeletionOf(each) ?? []),
       (each) => this.#terms.hadOwnerRole(this.#core.membership.get(), each),

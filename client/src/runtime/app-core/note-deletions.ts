@@ -13,6 +13,7 @@ import {
   type DeletionStep,
   type NoteDeletion,
 } from "@skein/shared/catalog/note-deletion.ts";
+import type { NoteMove } from "@skein/shared/catalog/note-move.ts";
 import { Cell, derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { EngineCore } from "../core/engine-core.ts";
 
@@ -34,6 +35,10 @@ export class NoteDeletions {
   /** The leader tab's deletion tasks that have work left. */
   readonly unfinished = new Set<object>();
   readonly restorations: Observable<readonly NoteDeletion[]>;
+  /** The last step of each move of a note out of this space. */
+  readonly moves = new Cell<readonly (NoteMove & Stamp)[]>([]);
+  /** The moves whose original is to be erased, and is not deleted yet. */
+  readonly originalsToErase: Observable<readonly (NoteMove & Stamp)[]>;
   /** Set while this tab leads. */
   leader: RestoringLeader | undefined;
   readonly #valid = new Cell<readonly NoteDeletion[]>([]);
@@ -42,6 +47,9 @@ export class NoteDeletions {
   constructor(core: EngineCore) {
     this.#core = core;
     this.byNote = derived([this.#valid], deletionsByNote);
+    this.originalsToErase = derived([this.moves, this.byNote], (moves, byNote) =>
+      moves.filter(({ step, original }) => step === "erase" && !byNote.has(original)),
+    );
     this.restorations = derived([this.#valid], (all) =>
       all.filter(({ step }) => step === "restore"),
     );
@@ -73,6 +81,10 @@ export class NoteDeletions {
     return [...this.byNote.get()].flatMap(([note, { step }]) =>
       steps.includes(step) ? [note] : [],
     );
+  }
+
+  setMoves(moves: readonly (NoteMove & Stamp)[]): void {
+    if (!sameValue(moves, this.moves.get())) this.moves.set(moves);
   }
 
   evaluate(all: readonly NoteDeletion[], isByOwner: (operation: Stamp) => boolean): void {

@@ -17,7 +17,8 @@ import { awaitsOtherHalf, countMerge } from "./merge-counts.ts";
 import { copyOrigin, withNote, withPair } from "./note-pair.ts";
 import { type NoteRef, type NoteSpace, type NoteSpaces, parentOf } from "./note-ref.ts";
 import { readThreads } from "../export/comments.ts";
-import { copyGuestComments } from "./guest-comments.ts";
+import { guestHeader } from "../../model/chat/imported.ts";
+import { copyComments } from "./copy-comments.ts";
 import type { LinkRecord } from "./records.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { onlyMe } from "../conversations/only-me.ts";
@@ -124,7 +125,7 @@ export async function keepGuestWork(
       !(await syncGuestCopy(source, guests, "editor", { isLast: true, isForced }))
     )
       return false;
-    await copyGuestComments(from, source);
+    await copyComments(from, source, guestHeader);
   }
   const hasEdits =
     isEditable &&
@@ -134,7 +135,7 @@ export async function keepGuestWork(
     ));
   const hasComments = !mayWrite && (await readThreads(guests.core, from.note)).size > 0;
   const kept = (hasEdits || hasComments) && (await savePrivately(held, from));
-  if (kept && hasComments) await copyGuestComments(from, kept);
+  if (kept && hasComments) await copyComments(from, kept, guestHeader);
   return true;
 }
 

@@ -1,7 +1,7 @@
 /**
  * In the leader tab, runs a job for each of the user's guest links, which syncs the guests' copy of
  * the note, and for each note that they moved to another space, which forwards later edits of the
- * original.
+ * original and has it erased.
  */
 import { guestNoteId } from "../../model/note/derived-ids.ts";
 import { Cell, derived, type Observable } from "../../platform/observable.ts";
@@ -11,13 +11,13 @@ import { hostsGuests } from "../core/space-kind.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { startCopyJob } from "./copy-job.ts";
 import { closeLink, dismissGuests, endExposedInvites } from "./guest-links.ts";
-import { forwardLateEdits } from "./late-edits.ts";
 import {
   findOriginal,
   type NoteRef,
   type NoteSpace,
   type NoteSpaces,
   parentOf,
+  siblingsOf,
 } from "./note-ref.ts";
 import {
   type LinkRecord,
@@ -28,6 +28,7 @@ import {
   type Records,
   watchDocument,
 } from "./records.ts";
+import { hasSentAll, retireOriginal } from "./retire-original.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
 
 type Stop = () => void;
@@ -82,11 +83,11 @@ export class LeaderCopies {
       if (this.#isClosed || hostsGuests(core)) continue;
       ensure(core.replica, () => this.#watch(space));
       const { moves, links } = await this.#recordsOf(space);
-      for (const move of moves.filter(({ by, copied }) => by === core.me && copied.size > 0)) {
+      for (const move of moves.filter(({ by }) => by === core.me)) {
         this.#hasMoves = true;
         const from = findOriginal(this.#held, space, move.original);
         if (from === undefined) continue;
-        ensure([core.replica, from.space.core.replica, move.note].join(), () =>
+        ensure([core.replica, from.space.core.replica, move.note, move.copied.size].join(), () =>
           this.#forward(from, space, move),
         );
       }
@@ -135,6 +136,8 @@ export class LeaderCopies {
   }
 
   #forward(from: NoteRef, target: NoteSpace, move: MoveRecord): Stop {
+    const audiences = [target, ...siblingsOf(this.#held, target)];
+    let unsent: NoteSpace | undefined;
     return startCopyJob({
       status: this.#status,
       source: from.space,
@@ -143,8 +146,14 @@ export class LeaderCopies {
         watchDocument(from.space.core, from.note, onChange),
         listingOf(from).subscribe(onChange),
         listingOf({ space: target, note: move.note }).subscribe(onChange),
+        from.space.core.rules.deletions.moves.subscribe(onChange),
+        ...audiences.map(({ core }) => core.rules.deletions.byNote.subscribe(onChange)),
+        this.#status.subscribe(() => unsent !== undefined && hasSentAll(unsent) && onChange()),
       ],
-      run: () => forwardLateEdits(this.#held, from, target, move).then(() => true),
+      run: async () => {
+        unsent = await retireOriginal(this.#held, from, target, move);
+        return unsent === undefined || "poll";
+      },
     });
   }
 

@@ -1,9 +1,10 @@
 /**
  * Changes who can read a note, by copying it to the space of those readers (an *audience*) and
- * trashing the original. Also merges "late" edits, which reach the original afterwards.
+ * trashing the original, which retire-original.ts has erased. Also merges "late" edits, which reach the original afterwards.
  */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
+import { movedHeader } from "../../model/chat/imported.ts";
 import { type Content, isSame } from "../../model/content/content.ts";
 import { merge } from "../../model/content/merge.ts";
 import { NoteSchemaFilter } from "../../model/content/note-schema-filter.ts";
@@ -11,7 +12,11 @@ import { withoutTitles } from "../../model/content/redact.ts";
 import { lineageOf } from "../../model/note/derived-ids.ts";
 import { SharingRefused } from "../api/note-sharing.ts";
 import { kindOf } from "../core/space-kind.ts";
+import { appendMove } from "../erasure/confirm-moves.ts";
+import { lastComments } from "../erasure/note-writers.ts";
+import { copyComments } from "./copy-comments.ts";
 import { copyFiles } from "./copy-files.ts";
+import { copyHistory } from "./copy-history.ts";
 import { awaitsOtherHalf, countMerge } from "./merge-counts.ts";
 import { basesOf, copyOrigin, type PairedNote, withNote, withPair } from "./note-pair.ts";
 import {
@@ -25,6 +30,7 @@ import {
   siblingsOf,
 } from "./note-ref.ts";
 import { recordMove, untilReadable } from "./records.ts";
+import { narrows } from "./successors.ts";
 import { markInitialText } from "@skein/shared/note/initial-text.ts";
 
 const fileMissing = t(
@@ -42,15 +48,18 @@ export async function moveNote(
     throw new SharingRefused(t("You need to be able to edit in both places."));
   const note = unusedId(held, from);
   const to = { space, note };
+  const isNarrowing = narrows(from.space, space);
   await untilReadable(core);
   // Read before the text: an edit that arrives in between then counts as late, and is not missed.
-  const copied = await editsOf(from);
+  const [copied, comments] = [await editsOf(from), await lastComments(core, from.note)];
   await withPair(from, to, async (original, copy) => {
     const row = requireNote(from);
     if (row.published !== undefined)
       throw new SharingRefused(t("Stop publishing this note first."));
     const [{ content }, labels] = [original.text, labelsOf(from)];
     if (!(await copyFiles(from, to, content))) throw new SharingRefused(fileMissing);
+    // Storing the base is an edit too, which would join the last versions.
+    if (isNarrowing) await copyHistory(from, to, (each) => redacted(held, space, each));
     original.createBase(note).put(content, copyOrigin);
     storeLabels(original, note, labels);
     copy.text.put(redacted(held, space, content), copyOrigin);
@@ -63,11 +72,27 @@ export async function moveNote(
     await from.space.trashNote(from.note, true);
   });
   copied.set(core.log, core.head.get());
+  if (isNarrowing) await copyComments(from, to, movedHeader);
+  await appendMove(core, {
+    step: "move",
+    original: from.note,
+    copy: note,
+    edits: copied,
+    comments,
+  });
   // Late edits are never merged automatically into a note that the whole space can read.
   if (space.within !== undefined)
     await recordMove(space.core, { note, original: from.note, copied });
   if (from.space.favourites.get().includes(from.note)) await space.setFavourite(note, true);
   return note;
+}
+
+/** Copies the history and the comments that `to` lacks. */
+export async function copyPast(held: NoteSpaces, from: NoteRef, to: NoteRef): Promise<void> {
+  await withPair(from, to, () =>
+    copyHistory(from, to, (content) => redacted(held, to.space, content)),
+  );
+  await copyComments(from, to, movedHeader);
 }
 
 /**
@@ -128,8 +153,11 @@ export const mergeLateLabels = (
   move: DocumentId,
 ): Promise<void> =>
   withNote(from, async (original) => {
-    const [oldTitle, oldIcon, oldTags = ""] = storedLabels(original, move);
-    const [title, icon, tags] = labelsOf(from);
+    const before = storedLabels(original, move);
+    if (before.length === 0) return;
+    const [oldTitle, oldIcon, oldTags = ""] = before;
+    const late = storedLabels(original, `${move}/late`);
+    const [title = "", icon = "", tags = ""] = late.length > 0 ? late : labelsOf(from);
     if (title !== oldTitle) await space.renameNote(note, title);
     if (icon !== oldIcon) await space.setNoteIcon(note, icon || undefined);
     await space.tagNote(note, { add: onlyIn(tags, oldTags), remove: onlyIn(oldTags, tags) });
@@ -139,18 +167,29 @@ export const mergeLateLabels = (
 const onlyIn = (tags: string, others: string): string[] =>
   tags.split(" ").filter((tag) => tag !== "" && !others.split(" ").includes(tag));
 
-type Labels = readonly [title: string, icon: string, tags: string];
+export type Labels = readonly [title: string, icon: string, tags: string];
 
 function labelsOf({ space, note }: NoteRef): Labels {
   const { title = "", icon = "", tags = [] } = space.tree.get().get(note) ?? {};
   return [title, icon, tags.join(" ")];
 }
 
-function storeLabels({ doc }: PairedNote, move: DocumentId, labels: Labels): void {
+/** Stores a change of labels in a note that has other labels itself. */
+export function storeLateLabels(
+  kept: PairedNote,
+  move: DocumentId,
+  before: readonly string[],
+  after: Labels,
+): void {
+  storeLabels(kept, move, before);
+  storeLabels(kept, `${move}/late`, after);
+}
+
+function storeLabels({ doc }: PairedNote, move: string, labels: readonly string[]): void {
   basesOf(doc).set(`${move}/labels`, labels);
 }
 
-function storedLabels({ doc }: PairedNote, move: DocumentId): readonly string[] {
+export function storedLabels({ doc }: PairedNote, move: string): readonly string[] {
   const stored = basesOf(doc).get(`${move}/labels`);
   return Array.isArray(stored) ? stored.map(String) : [];
 }

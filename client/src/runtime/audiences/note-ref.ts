@@ -8,6 +8,7 @@ import type { SpaceCatalog } from "../catalog/catalog.ts";
 import { hostsGuests } from "../core/space-kind.ts";
 import type { OpenSpace } from "../app-core/open-space.ts";
 import type { SpaceDirectory } from "../core/space-directory.ts";
+import { lastEdits } from "../erasure/note-writers.ts";
 import type { OpenNotes } from "../notes/open-notes.ts";
 import { SharingRefused } from "../api/note-sharing.ts";
 import type { CatalogNote } from "@skein/shared/catalog/catalog-view.ts";
@@ -73,10 +74,5 @@ export function canEdit({ core }: Pick<NoteSpace, "core">, member: MemberId | un
 }
 
 /** Returns, for each log, the sequence number of its last entry that changed the note. */
-export async function editsOf({ space, note }: NoteRef): Promise<Map<ReplicaId, number>> {
-  const { snapshot, updates } = await space.core.device.models.document(space.tag, note);
-  const vector = new Map(snapshot?.vector);
-  for (const { id } of updates)
-    vector.set(id.replica, Math.max(id.seq, vector.get(id.replica) ?? 0));
-  return vector;
-}
+export const editsOf = ({ space, note }: NoteRef): Promise<Map<ReplicaId, number>> =>
+  lastEdits(space.core, note);

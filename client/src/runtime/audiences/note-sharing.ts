@@ -13,16 +13,25 @@ import {
   type NoteSharing,
   SharingRefused,
 } from "../api/note-sharing.ts";
-import { type NoteRef, type NoteSpaces } from "./note-ref.ts";
+import {
+  isUnambiguous,
+  type NoteRef,
+  type NoteSpace,
+  type NoteSpaces,
+  siblingsOf,
+} from "./note-ref.ts";
 import {
   type LinkRecord,
   type MoveRecord,
   readRecords,
   recordClosed,
+  recordLateEdits,
   recordLink,
   watchDocument,
 } from "./records.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
+import { movedHeader } from "../../model/chat/imported.ts";
+import { kindOf } from "../core/space-kind.ts";
 import { schedulerOf } from "../core/engine-device.ts";
 
 /**
@@ -30,6 +39,13 @@ import { schedulerOf } from "../core/engine-device.ts";
  * be merged.
  */
 const refreshAfterMs = 1_000;
+
+interface LateEdits {
+  readonly from: NoteRef;
+  readonly move: DocumentId;
+  /** `from` is the private note that keeps the late edits of an erased original. */
+  readonly isKept: boolean;
+}
 
 const loadMoves = () => import("./move-note.ts");
 
@@ -40,9 +56,7 @@ export class LiveNoteSharing implements NoteSharing {
   readonly editedOriginal: Observable<NotePlace | undefined>;
   readonly #held: NoteSpaces;
   readonly #ref: NoteRef;
-  readonly #edited = new Cell<{ readonly from: NoteRef; readonly move: DocumentId } | undefined>(
-    undefined,
-  );
+  readonly #edited = new Cell<LateEdits | undefined>(undefined);
   readonly #soon: CoalescedTask;
   readonly #watched = new Map<string, () => void>();
   #isClosed = false;
@@ -97,11 +111,16 @@ export class LiveNoteSharing implements NoteSharing {
     const edited = this.#edited.get();
     if (edited === undefined) return;
     const { ignoreLateEdits, mergeLateLabels, mergeLateText } = await loadMoves();
-    if (answer === "ignore") await ignoreLateEdits(edited.from, edited.move);
-    else {
-      await mergeLateText(this.#held, edited.from, this.#ref, edited.move);
-      await mergeLateLabels(edited.from, this.#ref, edited.move);
+    const { from, move, isKept } = edited;
+    if (answer === "merge") {
+      await mergeLateText(this.#held, from, this.#ref, move);
+      await mergeLateLabels(from, this.#ref, move);
+    } else if (!isKept) await ignoreLateEdits(from, move);
+    if (isKept && answer === "merge") {
+      await (await import("./copy-comments.ts")).copyComments(from, this.#ref, movedHeader);
+      await from.space.trashNote(from.note, true);
     }
+    if (isKept) await recordLateEdits(from.space.core, from.note, undefined);
     await this.#refresh();
   }
 
@@ -180,6 +199,33 @@ export class LiveNoteSharing implements NoteSharing {
       .slice(0, end < 0 ? undefined : end)
       .find(({ space, isEdited }) => isEdited && space.core.mayWrite);
     this.originals.set(originals.map(({ space, note }) => ({ space: space.tag, note })));
-    this.#edited.set(from && this.#ref.space.core.mayWrite ? { from, move: from.move } : undefined);
+    const edited = from ? { from, move: from.move, isKept: false } : await this.#findKept();
+    this.#edited.set(this.#ref.space.core.mayWrite ? edited : undefined);
+  }
+
+  async #findKept(): Promise<LateEdits | undefined> {
+    const [held, ref] = [this.#held, this.#ref];
+    if (!isUnambiguous(held, ref)) return undefined;
+    const audiences = [ref.space, ...siblingsOf(held, ref.space)];
+    for (const space of audiences.filter(({ core }) => kindOf(core) === "private notes")) {
+      for (const [note, move] of (await readRecords(space.core)).lateEdits) {
+        const tree = space.tree.get();
+        const isListed = tree.get(note) !== undefined && !tree.is("trashed", note);
+        if (isListed && (await this.#descendsFrom(audiences, move)))
+          return { from: { space, note }, move, isKept: true };
+      }
+    }
+    return undefined;
+  }
+
+  /** Whether this note is `first`, or has been moved on from it. */
+  async #descendsFrom(audiences: readonly NoteSpace[], first: DocumentId): Promise<boolean> {
+    const notes = new Set([first]);
+    const moves = (await Promise.all(audiences.map(({ core }) => readRecords(core)))).flatMap(
+      (records) => records.moves,
+    );
+    for (const note of notes)
+      for (const move of moves) if (move.original === note) notes.add(move.note);
+    return notes.has(this.#ref.note);
   }
 }

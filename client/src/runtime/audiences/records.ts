@@ -36,6 +36,8 @@ export interface LinkRecord {
 export interface Records {
   readonly moves: readonly MoveRecord[];
   readonly links: readonly LinkRecord[];
+  /** Private notes that hold late edits, each with the id of the moved note that lacks them. */
+  readonly lateEdits: ReadonlyMap<DocumentId, DocumentId>;
 }
 
 /** The number of log positions that fit into one setting. */
@@ -49,6 +51,7 @@ export async function readRecords(core: SpaceCore): Promise<Records> {
   const operations = await core.device.models.operations(core.tag, core.documents.settings);
   const moves = new Map<string, MoveRecord>();
   const links = new Map<string, LinkRecord>();
+  const lateEdits = new Map<DocumentId, DocumentId>();
   for (const operation of operations.toSorted(compareStamps)) {
     const setting = understandSetting(operation);
     const by = core.memberOf(operation.id.replica);
@@ -71,9 +74,12 @@ export async function readRecords(core: SpaceCore): Promise<Records> {
         rest.map((log) => [log.slice(0, 32) as ReplicaId, Number(log.slice(33))]),
       );
       moves.set(id, { note: id as DocumentId, original: note as DocumentId, by, copied });
+    } else if (kind === "late") {
+      if (version === "1") lateEdits.set(id as DocumentId, note as DocumentId);
+      else lateEdits.delete(id as DocumentId);
     }
   }
-  return { moves: [...moves.values()], links: [...links.values()] };
+  return { moves: [...moves.values()], links: [...links.values()], lateEdits };
 }
 
 export async function readGuestLinks(core: SpaceCore): Promise<NoteGuestLink[]> {
@@ -92,6 +98,13 @@ export function recordMove(
   const logs = copied.size > logsMax ? [] : Array.from(copied, (log) => log.join(":"));
   return write(core, `moved/${note}`, ["1", original, ...logs].join(" "));
 }
+
+/** Without `copy`, the edits are no longer offered. */
+export const recordLateEdits = (
+  core: SpaceCore,
+  kept: DocumentId,
+  copy: DocumentId | undefined,
+): Promise<void> => write(core, `late/${kept}`, copy === undefined ? "" : `1 ${copy}`);
 
 export const recordLink = (
   core: SpaceCore,

@@ -13,6 +13,7 @@ import type { LeaderFeature } from "../core/leader-feature.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import type { FileCommand } from "../blobs/file-keeper.ts";
 import { runDeletionTask } from "../erasure/deletion-task.ts";
+import type { KeepLateEdits } from "../erasure/erase-with-files.ts";
 import { LeaderFiles } from "../files/leader-files.ts";
 import type { EngineStart } from "../leader/engine-services.ts";
 import { type EngineHost, EngineSpace, loadEngineStart } from "../leader/engine-space.ts";
@@ -33,17 +34,23 @@ export class LeaderSpace extends EngineSpace<LeaderSnapshots, SpaceCore> {
   readonly #states: StateComparison;
   readonly #files: LeaderFiles;
   readonly #expiry: LeaderExpiry;
+  readonly #keepLateEdits: KeepLateEdits;
 
   /** Loads the space's stored state and starts its services. */
   static async begin(
     core: SpaceCore,
     leaderEpoch: number,
     host: LeaderSpaceHost,
+    keepLateEdits: KeepLateEdits,
   ): Promise<LeaderSpace> {
-    return new LeaderSpace(host, await loadEngineStart(core, leaderEpoch, host));
+    return new LeaderSpace(host, await loadEngineStart(core, leaderEpoch, host), keepLateEdits);
   }
 
-  private constructor(host: LeaderSpaceHost, start: EngineStart<SpaceCore>) {
+  private constructor(
+    host: LeaderSpaceHost,
+    start: EngineStart<SpaceCore>,
+    keepLateEdits: KeepLateEdits,
+  ) {
     const { core } = start;
     super(
       host,
@@ -58,6 +65,7 @@ export class LeaderSpace extends EngineSpace<LeaderSnapshots, SpaceCore> {
     );
     const { replica, presence, devices, snapshots } = this.services;
     const sessions = (): Iterable<Session> => replica.exchange.sessions;
+    this.#keepLateEdits = keepLateEdits;
     this.#states = stateComparisonOf({
       core,
       version: () => replica.applied.version,
@@ -168,6 +176,7 @@ export class LeaderSpace extends EngineSpace<LeaderSnapshots, SpaceCore> {
     return eraseNotesAndFiles({
       core: this.core,
       files: this.#files,
+      keepLateEdits: this.#keepLateEdits,
       isClosed,
       sessions: () => (snapshots.backfill.isPending ? [] : replica.exchange.sessions),
       onErased: () => {

@@ -26,7 +26,9 @@ export class LeaderTabServices extends LeaderTab<LeaderSpace> {
   readonly #options: LeaderOptions;
 
   constructor(options: LeaderOptions) {
-    super(options, (core, epoch, host) => LeaderSpace.begin(core, epoch, host));
+    super(options, (core, epoch, host) =>
+      LeaderSpace.begin(core, epoch, host, options.keepLateEditsIn(core.tag)),
+    );
     const { device, cores, idle, ownSpaces } = options;
     const { transport } = this.network;
     const onChanged = (): void => this.changed();

@@ -4,6 +4,7 @@ import type { Observable } from "../../platform/observable.ts";
 import type { HandingOverHost } from "../conversations/handing-over.ts";
 import type { IdleConversations } from "../conversations/idle-conversations.ts";
 import type { OwnSpacesHost } from "../devices/own-spaces.ts";
+import type { KeepLateEdits } from "../erasure/erase-with-files.ts";
 import { LeaderTabServices } from "./leader-tab-services.ts";
 import type { LiveSpace } from "./space.ts";
 import { EngineLeader } from "../leader/engine-leader.ts";
@@ -29,6 +30,7 @@ export interface LeaderOptions extends EngineLeaderOptions<SpaceCore> {
   readonly app?: RemindersHost;
   /** Called when another member offers this device the keys of a conversation. */
   readonly onHandedOver: HandingOverHost["enter"];
+  readonly keepLateEditsIn: (space: SpaceTag) => KeepLateEdits;
   /** Syncs which spaces the user belongs to with their other devices. */
   readonly ownSpaces: OwnSpacesHost;
   /**

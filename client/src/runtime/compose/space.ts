@@ -270,6 +270,10 @@ export class LiveSpace extends BaseSpace<SpaceCore> implements Space {
     return this.#services.deletion.isAllowed;
   }
 
+  get originalsToDelete(): Observable<readonly DocumentId[]> {
+    return this.#services.deletion.awaitingOwner;
+  }
+
   get deletedNotes(): Observable<ReadonlySet<DocumentId>> {
     return this.catalog.deleted;
   }

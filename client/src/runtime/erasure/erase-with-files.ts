@@ -1,13 +1,19 @@
 /** The app's erasure of deleted notes, which also needs their files and the catalog. */
+import type { NoteMove } from "@skein/shared/catalog/note-move.ts";
+import type { Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import type { LeaderFiles } from "../files/leader-files.ts";
 import { erasedOnDevice, eraseNotes, type EraseOptions } from "./erase-notes.ts";
 import { repeatRefused } from "./refused-erasures.ts";
 import { filesOf, keepSharedFiles } from "./shared-files.ts";
 
+/** Saves what the originals of these moves received too late. */
+export type KeepLateEdits = (moves: readonly (NoteMove & Stamp)[]) => Promise<void>;
+
 interface Options extends EraseOptions {
   readonly core: SpaceCore;
   readonly files: LeaderFiles;
+  readonly keepLateEdits: KeepLateEdits;
 }
 
 /** Resolves with false if it has to be tried again. */
@@ -17,6 +23,10 @@ export async function eraseNotesAndFiles(options: Options): Promise<boolean> {
   const isErased = await eraseNotes({
     ...options,
     async prepareFiles(documents) {
+      const moves = core.rules.deletions.moves
+        .get()
+        .filter(({ step, original }) => step !== "withdraw" && documents.includes(original));
+      if (moves.length > 0) await options.keepLateEdits(moves);
       const placed = await filesOf(core, documents);
       await keepSharedFiles(core, placed);
       return () => files.dropPlaced(placed);

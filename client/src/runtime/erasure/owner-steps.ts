@@ -9,6 +9,7 @@ import { roomServer } from "../../transport/address.ts";
 import type { Publishing } from "../api/notes.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
+import { confirmMoves } from "./confirm-moves.ts";
 import { relistNotes } from "./relist-notes.ts";
 import { filesOf, keepSharedFiles } from "./shared-files.ts";
 import { readStoredCatalog } from "./stored-catalog.ts";
@@ -67,6 +68,7 @@ export async function completeDeletions(
 ): Promise<boolean> {
   const { deletions } = core.rules;
   if (!deletions.mayDelete) return true;
+  await appendStep(core, "request", await confirmMoves(core, catalog));
   const requested = deletions.notesAt("request");
   await catalog.untilCurrent();
   if (requested.length > 0) {

@@ -1,5 +1,5 @@
 /** The permanent deletion of a space's notes in this tab. Its steps are loaded on first use. */
-import { derived, type Observable } from "../../platform/observable.ts";
+import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { Publishing } from "../api/notes.ts";
 import type { Space } from "../api/space.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
@@ -11,6 +11,7 @@ const steps = () => import("./owner-steps.ts");
 
 export class SpaceDeletion {
   readonly isAllowed: Observable<boolean>;
+  readonly awaitingOwner: Space["originalsToDelete"];
   readonly request: Space["deleteNotes"];
   readonly #start: () => (() => void)[];
   #stops: (() => void)[] = [];
@@ -28,9 +29,15 @@ export class SpaceDeletion {
     // The removal can arrive after the voided step.
     const unlisted = derived(
       [core.rules.deletions.refused, catalog.changed],
-      (refused) =>
-        refused.flatMap(({ notes }) => notes).filter((note) => !catalog.tree.get().get(note))
-          .length,
+      (steps) =>
+        steps.flatMap(({ notes }) => notes).filter((note) => !catalog.tree.get().get(note)).length,
+    );
+    const { originalsToErase, byNote, refused } = core.rules.deletions;
+    this.awaitingOwner = derived(
+      [originalsToErase, catalog.changed],
+      (moves) =>
+        moves.map(({ original }) => original).filter((id) => catalog.tree.get().is("trashed", id)),
+      sameValue,
     );
     this.#start = () => [
       runDeletionTask(
@@ -38,7 +45,11 @@ export class SpaceDeletion {
         "deleting notes",
         async () => (await steps()).completeDeletions(core, catalog, publishing),
         // Only the relay counts: a peer may have missed the same restore as this device.
-        { isInSync: core.catchUp.isInSyncWithRelay, triggers: [unlisted] },
+        {
+          isInSync: core.catchUp.isInSyncWithRelay,
+          isDue: () => byNote.get().size + refused.get().length + originalsToErase.get().length > 0,
+          triggers: [unlisted, originalsToErase, this.awaitingOwner],
+        },
       ),
       runDeletionTask(
         core,

@@ -26,7 +26,13 @@ import type { OpenNotes } from "../notes/open-notes.ts";
 import { Cell } from "../../platform/observable.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { shownMs } from "../core/shown-ms.ts";
-import { type PastText, type PastVersion, readNoteHistory, unknownStartMs } from "../notes/past.ts";
+import {
+  isInitial,
+  type PastText,
+  type PastVersion,
+  readNoteHistory,
+  unknownStartMs,
+} from "../notes/past.ts";
 import type {
   Author,
   NoteVersion,
@@ -35,6 +41,7 @@ import type {
   NoteHistory as NoteHistoryApi,
 } from "../api/history.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
+import { type MovedVersion, movedVersionsIn } from "./moved-versions.ts";
 import { schedulerOf } from "../core/engine-device.ts";
 
 export interface NoteHistoryOptions {
@@ -60,6 +67,7 @@ export class NoteHistory implements NoteHistoryApi {
   readonly #read: CoalescedTask;
   #past: readonly PastVersion[] = [];
   #named: ReadonlyMap<string, FoundVersion<KeptOperation>> = new Map();
+  #moved: readonly MovedVersion[] = [];
   #isClosed = false;
 
   static async open(options: NoteHistoryOptions): Promise<NoteHistory> {
@@ -91,6 +99,8 @@ export class NoteHistory implements NoteHistoryApi {
       const content = readNodes(named.content);
       return content && { content, written: undefined };
     }
+    const moved = this.#moved.find(({ version }) => version.key === key);
+    if (moved !== undefined) return moved.read();
     const text = await this.#textOf(key);
     if (text === undefined) return undefined;
     const people = text.authors.map((replica) => this.#author(replica));
@@ -195,8 +205,14 @@ export class NoteHistory implements NoteHistoryApi {
       core.device.models.operations(core.tag, note),
     ]);
     this.#past = versions;
-    this.versions.set(
-      versions
+    this.#moved = movedVersionsIn(core, operations);
+    this.versions.set([
+      ...versions
+        // A moved note starts as a repetition of the last version from before the move.
+        .filter(
+          (past) =>
+            this.#moved.length === 0 || past === versions.at(-1) || !isInitial(past.version),
+        )
         .map(({ version: { key, by, fromMs, toMs, from }, isNew }): NoteVersion => {
           const people = new Map(by.map((replica) => [core.memberOf(replica) ?? replica, replica]));
           return {
@@ -210,7 +226,8 @@ export class NoteHistory implements NoteHistoryApi {
           };
         })
         .toReversed(),
-    );
+      ...this.#moved.map(({ version }) => version),
+    ]);
     const named = namedVersionsIn(operations);
     this.#named = new Map(named.map((each) => [`named ${keyOfId(each.operation.id)}`, each]));
     this.named.set(

@@ -40,9 +40,17 @@ export async function historyToShare(
 ): Promise<SharedNoteHistory | undefined> {
   const { versions, moved } = await readNoteHistory(core, note, undefined);
   if (versions.length < 2 && moved.length === 0) return undefined;
+  return { note, versions: await newestVersions(core, note, versions), moved };
+}
+
+/** Reads the versions' text. If the history is too long, it keeps the newest. */
+export async function newestVersions(
+  core: NotesHolder,
+  note: DocumentId,
+  versions: readonly PastVersion[],
+): Promise<SharedNoteVersion[]> {
   const handed: SharedNoteVersion[] = [];
   let letters = 0;
-  // If the history is too long, keep the newest versions.
   for (const each of versions.toReversed()) {
     const version = await handedVersion(core, note, each);
     if (version === undefined) continue;
@@ -50,7 +58,7 @@ export async function historyToShare(
     if (letters > sharedCharactersMax) break;
     handed.unshift(version);
   }
-  return { note, versions: handed, moved };
+  return handed;
 }
 
 /** The limit in characters. Each takes up to three bytes in UTF-8, and an object holds 32 MiB. */

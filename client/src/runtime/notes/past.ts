@@ -88,7 +88,7 @@ export const fromSnapshotKeyPrefix = "came ";
 /** The key prefix of the version that a note was imported or copied as. */
 const initialKeyPrefix = "initial ";
 
-const isInitial = ({ key }: StoredVersion): boolean => key.startsWith(initialKeyPrefix);
+export const isInitial = ({ key }: StoredVersion): boolean => key.startsWith(initialKeyPrefix);
 
 export const cameFromSnapshot = ({ key }: Pick<StoredVersion, "key">): boolean =>
   key.startsWith(fromSnapshotKeyPrefix);

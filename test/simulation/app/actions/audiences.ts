@@ -1,6 +1,7 @@
 /** Conversations, private notes, and moving a note to other readers. */
+import type { Role } from "@skein/client/runtime/api/members.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import { Audience, Channel, Note, type Person } from "../model/model.ts";
+import { Audience, Channel, type Model, Note, type Person } from "../model/model.ts";
 import { counts, hasRole } from "../model/rules.ts";
 import { all, any, surelyIf, type Verdict } from "../model/verdict.ts";
 import { type Feature, skipUnless, type Turn } from "../turn.ts";
@@ -61,6 +62,35 @@ const pickPrivateChannel = (turn: Turn): Audience =>
     ),
   );
 
+/** Whether the original of a note that has moved to fewer readers ends up erased. */
+function erasesOriginal(model: Model, original: Note, { created: act, audience }: Note): Verdict {
+  const { device } = act;
+  const keeps = (where: Audience, least: readonly Role[]): boolean =>
+    where
+      .roleOf(device.person)
+      .since(act.sees)
+      .every((role) => role !== undefined && least.includes(role));
+  const isOwn =
+    original.created.device.person === device.person &&
+    model.lines.every(
+      ({ note, act: each }) => note !== original || each.device.person === device.person,
+    );
+  const hasOwner = model.people.some(
+    (person) => hasRole(original.audience, person, "owner") === "yes",
+  );
+  return all(
+    counts(model, act, original.audience, "editor") === "yes" ? "yes" : "maybe",
+    // The mover asks for it once the copy is sent. A restore before that keeps the original.
+    surelyIf([model.workspace, audience].every((where) => keeps(where, ["editor", "owner"]))),
+    surelyIf(!device.isLost && !model.revocations.has(device)),
+    surelyIf(original.isTrashed.since(new Set([...act.sees, act])).every(Boolean)),
+    surelyIf(
+      keeps(original.audience, ["owner"]) ||
+        (isOwn && hasOwner && keeps(original.audience, ["editor"])),
+    ),
+  );
+}
+
 export const startDirect = (turn: Turn): Promise<void> => converse(turn, "direct");
 
 export const audiences: Feature = {
@@ -115,8 +145,11 @@ export const audiences: Feature = {
         all(mayChange(turn, note), turn.is("editor", to), isUnshared, reachesFiles),
       );
       const act = turn.did(`moves ${note.title} from ${note.audience.name} to ${to.name}`);
-      model.notes.push(new Note(note.title, to, id, act, note));
+      const copy = new Note(note.title, to, id, act, note);
+      model.notes.push(copy);
       note.isTrashed.write(act, true, () => counts(model, act, note.audience, "editor"));
+      if (note.audience.kind !== "only me" && to !== model.workspace)
+        note.isDeleted.write(act, true, () => erasesOriginal(model, note, copy));
     },
   },
 };

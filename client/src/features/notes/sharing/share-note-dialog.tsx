@@ -10,12 +10,12 @@ import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { Choice } from "../../../ui/field.tsx";
 import { FormError } from "../../../ui/form.tsx";
-import { useMaybeObservable, useObservable } from "../../../ui/observable.ts";
+import { useObservable } from "../../../ui/observable.ts";
 import { useSpace, useAppNavigation } from "../../common/app-context.ts";
 import { useMayWrite } from "../../common/may-write.ts";
 import { visibleTo, withOutsiders } from "./audience-text.ts";
 import { GuestLinks } from "./guest-links.tsx";
-import { problemOf, useOutsiders, useSharing } from "./use-sharing.ts";
+import { problemOf, useEarlierReaders, useOutsiders, useSharing } from "./use-sharing.ts";
 import { shownTitle } from "../../../model/note/note-labels.ts";
 
 interface Audience {
@@ -42,15 +42,13 @@ export function ShareNoteDialog({ note, onClose }: ShareNoteProps): ReactNode {
   const audiences = useAudiences(description);
   const current = audienceOf(description);
   const outsiders = useOutsiders(space, note);
-  const originals = useMaybeObservable(sharing?.originals) ?? [];
-  const earlier = [...new Set(originals.map((original) => original.space))]
-    .flatMap((tag) => app.space(tag)?.description.get() ?? [])
-    .filter(({ space: tag, kind }) => space.within && tag !== space.tag && kind !== "private notes")
-    .map(audienceOf);
+  const earlier = useEarlierReaders(sharing);
   const [choice, setChoice] = useState(current.value);
   const [isBusy, setBusy] = useState(false);
   const [problem, setProblem] = useState<string>();
   const chosen = audiences.find(({ value }) => value === choice && value !== space.tag) ?? current;
+  const mayDelete = useObservable(space.mayDeleteNotes);
+  const isNarrowing = description.kind !== "private notes" && chosen.value !== space.within;
   const options = audiences.map((one) =>
     outsiders && one.value === current.value
       ? { ...one, label: withOutsiders(one.label, outsiders) }
@@ -92,17 +90,14 @@ export function ShareNoteDialog({ note, onClose }: ShareNoteProps): ReactNode {
               })}
             </p>
             <p>
-              {originalText(description, space.within !== undefined)}{" "}
+              {originalText(description, isNarrowing, mayDelete)}{" "}
               {t("Edits made offline can still be added.")}
             </p>
           </>
         )}
-        {earlier.map(({ value, readers }) => (
-          <p key={value} className="field-hint">
-            {t(
-              "The original from before this note moved is still visible to {readers}, until it is deleted permanently from their trash.",
-              { readers },
-            )}
+        {earlier.map((text) => (
+          <p key={text} className="field-hint">
+            {text}
           </p>
         ))}
         {chosen === current ? (
@@ -128,20 +123,16 @@ export function ShareNoteDialog({ note, onClose }: ShareNoteProps): ReactNode {
   );
 }
 
-function originalText(from: SpaceDescription, isConversation: boolean): string {
-  if (from.kind === "private notes")
+function originalText(from: SpaceDescription, isNarrowing: boolean, mayDelete: boolean): string {
+  if (!isNarrowing)
     return t(
       "History and comments are not carried over. They stay with the original, which goes to the trash.",
     );
-  const readers = readersInWords(from);
-  return isConversation
-    ? t(
-        "History and comments are not carried over. They stay with the original, which goes to the trash and remains visible to {readers}, until one of you deletes it permanently.",
-        { readers },
-      )
+  return mayDelete
+    ? t("Its history and comments move with it, and the original is erased.")
     : t(
-        "History and comments are not carried over. They stay with the original, which goes to the trash and remains visible to {readers}, until an owner deletes it permanently.",
-        { readers },
+        "Its history and comments move with it. The original remains visible to {readers}, until an owner’s device erases it. If others wrote in it, an owner decides.",
+        { readers: readersInWords(from) },
       );
 }
 

@@ -11,7 +11,7 @@ import { useSpace, useAppNavigation } from "../../common/app-context.ts";
 import { useHasLinkEnded, useIsGuestSpace } from "../../common/is-guest-space.ts";
 import { useLinkTarget } from "../../common/use-link-target.ts";
 import { audienceLabel } from "./audience-text.ts";
-import { problemOf, useOutsiders, useSharing } from "./use-sharing.ts";
+import { problemOf, useEarlierReaders, useOutsiders, useSharing } from "./use-sharing.ts";
 
 interface NoteProps {
   readonly note: DocumentId;
@@ -65,6 +65,7 @@ export function MoveNews({ note }: NoteProps): ReactNode {
   const hasEnded = useHasLinkEnded();
   const sharing = useSharing(note);
   const original = useMaybeObservable(sharing?.editedOriginal);
+  const earlier = useEarlierReaders(sharing);
   const target = useLinkTarget(note);
   const settle = (answer: "merge" | "ignore"): void => {
     sharing?.settle(answer).catch((error: unknown) => showNotice(problemOf(error)));
@@ -97,21 +98,28 @@ export function MoveNews({ note }: NoteProps): ReactNode {
     );
   }
   return (
-    original && (
-      <div className="note-news">
-        <span>{t("The original was edited after this note moved.")}</span>
-        <span className="button-row">
-          <Button size="small" onPress={() => go({ kind: "note", ...original })}>
-            {t("View")}
-          </Button>
-          <Button size="small" onPress={() => settle("merge")}>
-            {t("Add the changes")}
-          </Button>
-          <Button size="small" look="quiet" onPress={() => settle("ignore")}>
-            {t("Ignore")}
-          </Button>
-        </span>
-      </div>
-    )
+    <>
+      {earlier.map((text) => (
+        <p key={text} className="note-news">
+          {text}
+        </p>
+      ))}
+      {original && (
+        <div className="note-news">
+          <span>{t("The original was edited after this note moved.")}</span>
+          <span className="button-row">
+            <Button size="small" onPress={() => go({ kind: "note", ...original })}>
+              {t("View")}
+            </Button>
+            <Button size="small" onPress={() => settle("merge")}>
+              {t("Add the changes")}
+            </Button>
+            <Button size="small" look="quiet" onPress={() => settle("ignore")}>
+              {t("Ignore")}
+            </Button>
+          </span>
+        </div>
+      )}
+    </>
   );
 }

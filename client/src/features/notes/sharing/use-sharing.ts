@@ -2,7 +2,8 @@ import { useCallback, useMemo } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../../language/t.ts";
 import { type NoteSharing, SharingRefused } from "../../../runtime/api/note-sharing.ts";
-import { useObservable } from "../../../ui/observable.ts";
+import { readersInWords } from "../../../runtime/api/space-text.ts";
+import { useMaybeObservable, useObservable } from "../../../ui/observable.ts";
 import { useOpen } from "../../../ui/use-open.ts";
 import { useApp, useSpace } from "../../common/app-context.ts";
 import { type Outsiders, outsidersOf } from "./audience-text.ts";
@@ -34,3 +35,18 @@ export const problemOf = (error: unknown): string =>
   error instanceof SharingRefused
     ? error.message
     : t("That could not be saved on this device. Please try again.");
+
+/** Says who can still read the originals of a note that has moved to fewer readers. */
+export function useEarlierReaders(sharing: NoteSharing | undefined): string[] {
+  const [app, space] = [useApp(), useSpace()];
+  const originals = useMaybeObservable(sharing?.originals) ?? [];
+  return [...new Set(originals.map((original) => original.space))]
+    .flatMap((tag) => app.space(tag)?.description.get() ?? [])
+    .filter(({ space: tag, kind }) => space.within && tag !== space.tag && kind !== "private notes")
+    .map((description) =>
+      t(
+        "The original from before this note moved is still visible to {readers}, until it is deleted permanently from their trash.",
+        { readers: readersInWords(description) },
+      ),
+    );
+}

@@ -11,6 +11,7 @@ import { later, Meanwhile } from "../../../ui/later.tsx";
 import type { Deletion } from "./delete-dialog.tsx";
 import { flaggedRows } from "./flagged-rows.ts";
 import { noteLabel } from "../../../model/note/note-labels.ts";
+import { formatNames } from "../../../model/text/formatting.ts";
 import { trashAndAnnounce } from "../trash-note.ts";
 import "./trash-view.css";
 
@@ -27,6 +28,7 @@ export function TrashView() {
   const rows = flaggedRows(tree, "trashed");
   const mayDelete = useObservable(space.mayDeleteNotes);
   const [deletion, setDeletion] = useState<Deletion>();
+  const moved = useObservable(space.originalsToDelete);
   const all = rows.map(({ note }) => note.id);
   return (
     <>
@@ -49,6 +51,18 @@ export function TrashView() {
         )}
       </header>
       <div className="trash">
+        {moved.length > 0 && (
+          <p className="panel-quiet">
+            {t(
+              "Moved to fewer readers, but still readable here until an owner deletes the original: {titles}",
+              {
+                titles: formatNames(
+                  moved.map((id) => t("“{name}”", { name: noteLabel(tree, id) })),
+                ),
+              },
+            )}
+          </p>
+        )}
         {rows.length === 0 ? (
           <p className="panel-quiet">
             {t("The trash is empty. Deleted notes appear here and can be restored.")}

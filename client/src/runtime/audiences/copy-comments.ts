@@ -1,11 +1,12 @@
 /**
- * Copies comments from a guest link's copy of a note to the real note of the host, the member who
- * created the link. No comments are copied to the guests.
+ * Copies a note's comments to a note in another space: from a guest link's copy to the real note, or
+ * from an original to the moved note. The user signs them, so each begins with its author's name.
  */
+import type { Stamp } from "@skein/shared/crdt/crdt.ts";
 import { commentMarks, placeComment, resolveComment } from "@skein/shared/note/comment-places.ts";
 import { commentsOn } from "@skein/shared/note/comments-channel.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
-import { guestHeader } from "../../model/chat/imported.ts";
+import { isImported, movedHeader } from "../../model/chat/imported.ts";
 import type { SavedMessage } from "../../model/export/space-file.ts";
 import { readThreads } from "../export/comments.ts";
 import { earlierMessages } from "../import/earlier-messages.ts";
@@ -14,26 +15,28 @@ import { anchorMapper } from "./map-anchors.ts";
 import { withPair } from "./note-pair.ts";
 import type { NoteRef } from "./note-ref.ts";
 
+type Header = (author: string) => string;
+
 /** Idempotent: a repeated call writes only the missing comments. */
-export async function copyGuestComments(from: NoteRef, to: NoteRef): Promise<void> {
+export async function copyComments(from: NoteRef, to: NoteRef, header: Header): Promise<void> {
   const threads = await readThreads(from.space.core, from.note);
   if (threads.size === 0) return;
   const { core } = to.space;
   await withPair(to, from, async (note, copy) => {
     const channel = commentsOn(core.device.suite, to.note);
     const earlier = await earlierMessages(core, channel, new AbortController().signal);
-    const written = Map.groupBy(
-      earlier.filter(({ isOwn }) => isOwn),
-      ({ timeMs, text }) => `${timeMs} ${text}`,
-    );
+    const written = Map.groupBy(earlier, ({ timeMs, text }) => `${timeMs} ${text}`);
+    // A copy that was deleted since has no text.
+    const findWritten = (timeMs: number, text: string): Stamp | undefined =>
+      (written.get(`${timeMs} ${text}`)?.shift() ?? written.get(`${timeMs} `)?.shift())?.stamp;
     const [marks, kept] = [commentMarks(copy.doc), commentMarks(note.doc)];
     const marked = [];
     for (const [name, messages] of threads) {
       const [said] = await importSavedComments(core, to.note, {
-        comments: [{ messages: messages.flatMap(attributed) }],
+        comments: [{ messages: messages.flatMap((message) => attributed(message, header)) }],
         notes: new Map(),
         namesAuthors: false,
-        findWritten: (timeMs, text) => written.get(`${timeMs} ${text}`)?.shift()?.stamp,
+        findWritten,
       });
       if (said && !kept.has(said.name)) marked.push({ name: said.name, ...marks.get(name) });
     }
@@ -47,11 +50,13 @@ export async function copyGuestComments(from: NoteRef, to: NoteRef): Promise<voi
 }
 
 /**
- * Puts a line that names the guest before the text. Text that no longer fits continues in a reply.
+ * Puts a line that names the author before the text. Text that no longer fits continues in a reply.
  */
-function attributed(message: SavedMessage): SavedMessage[] {
-  const text = `${guestHeader(message.author)}\n${message.text}`;
+function attributed(message: SavedMessage, header: Header): SavedMessage[] {
+  // A guest must not choose the name. A comment that was moved before has its author's already.
+  if (header === movedHeader && isImported(message.text)) return [message];
+  const text = `${header(message.author)}\n${message.text}`;
   const { read } = new TextEncoder().encodeInto(text, new Uint8Array(limits.postBytesMax));
-  const rest = read < text.length ? attributed({ ...message, text: text.slice(read) }) : [];
+  const rest = read < text.length ? attributed({ ...message, text: text.slice(read) }, header) : [];
   return [{ ...message, text: text.slice(0, read) }, ...rest];
 }

@@ -1,0 +1,85 @@
+/**
+ * The mover's work on a note's original while it is in the trash. If the move narrowed the note's
+ * audience, or the moved note has been deleted, it asks the owners to erase the original.
+ */
+import type { NoteMove } from "@skein/shared/catalog/note-move.ts";
+import { dominates } from "@skein/shared/clock/version-vector.ts";
+import { appendMove } from "../erasure/confirm-moves.ts";
+import { lastComments } from "../erasure/note-writers.ts";
+import { forwardLateEdits } from "./late-edits.ts";
+import { editsOf, type NoteRef, type NoteSpace, type NoteSpaces } from "./note-ref.ts";
+import { type MoveRecord, recordMove } from "./records.ts";
+import { isDeletedForGood, narrows, successorsOf } from "./successors.ts";
+
+/** Whether everything that this device wrote in the space is stored elsewhere, with its files. */
+export const hasSentAll = ({ core, sync }: NoteSpace): boolean =>
+  core.sent.get().sentTo >= core.head.get() && !sync.get().sendsFiles;
+
+/** Resolves with the space whose changes have to be sent first, if any. */
+export async function retireOriginal(
+  held: NoteSpaces,
+  from: NoteRef,
+  space: NoteSpace,
+  record: MoveRecord,
+): Promise<NoteSpace | undefined> {
+  const { core, catalog } = from.space;
+  // `record.copied` includes the entry that trashed the original.
+  if (!core.mayWrite || !dominates(core.vector.get(), record.copied)) return undefined;
+  const known = core.rules.deletions.moves
+    .get()
+    .find(({ original, copy }) => original === from.note && copy === record.note);
+  await catalog.catchUp();
+  // An original that was restored from the trash is an independent note from now on.
+  if (!catalog.tree.get().is("trashed", from.note) || known?.step === "withdraw") {
+    if (known && known.step !== "withdraw") await appendMove(core, { ...known, step: "withdraw" });
+    if (record.copied.size > 0 && space.core.mayWrite)
+      await recordMove(space.core, { ...record, copied: new Map() });
+    return undefined;
+  }
+  if (record.copied.size > 0) await forwardLateEdits(held, from, space, record);
+  const to = { space, note: record.note };
+  const isNarrowing = narrows(from.space, space);
+  const wasRestored = known === undefined && space.within !== undefined && record.copied.size === 0;
+  if (wasRestored || known?.step === "erase") return undefined;
+  const isDeleted = await isDeletedForGood(held, to);
+  if (!isDeleted && !(isNarrowing && space.core.mayWrite)) return undefined;
+
+  const { copyPast, hasLateEdits } = await import("./move-note.ts");
+  const [edits, comments] = [await editsOf(from), await lastComments(core, from.note)];
+  const isEdited = await hasLateEdits(from, record.note);
+  if (isEdited === undefined) return undefined;
+  const last = isDeleted ? undefined : await lastCopy(held, to);
+  if (last !== undefined) {
+    await copyPast(held, from, last);
+    await (await import("./copy-history.ts")).copyHistoryFiles(from, last);
+  }
+  // Releases up to 0.5.0 copied no history or comments when they moved a note.
+  else if (!isDeleted && known === undefined) return undefined;
+  const unsent = [space, last?.space ?? space].find((each) => !hasSentAll(each));
+  if (unsent !== undefined) return unsent;
+  const move: NoteMove = {
+    step: "erase",
+    original: from.note,
+    copy: record.note,
+    edits: isEdited ? (known?.edits ?? record.copied) : edits,
+    comments: last === undefined ? (known?.comments ?? comments) : comments,
+  };
+  await appendMove(core, move);
+  return undefined;
+}
+
+/** The note, or the one that it has moved on to, if this device can add to it. */
+async function lastCopy(held: NoteSpaces, first: NoteRef): Promise<NoteRef | undefined> {
+  const visited = new Set([first.note]);
+  for (let ref = first; ;) {
+    const { space, note } = ref;
+    await space.catalog.catchUp();
+    const tree = space.tree.get();
+    const isListed = tree.get(note) !== undefined;
+    const onward = isListed && !tree.is("trashed", note) ? [] : await successorsOf(held, ref);
+    const next = onward.find((each) => narrows(space, each.space) && !visited.has(each.note));
+    if (next === undefined) return isListed && space.core.mayWrite ? ref : undefined;
+    visited.add(next.note);
+    ref = next;
+  }
+}
