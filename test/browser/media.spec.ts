@@ -106,7 +106,7 @@ test("locking the app during a voice recording saves the recording in the draft"
     .toBeGreaterThan(1);
 });
 
-test("a video plays, one with an unknown codec can be downloaded, and a photo loses only its location metadata", async ({
+test("a video plays, one with an unknown codec can be downloaded, and a photo keeps only its orientation and colour", async ({
   browser,
   relay,
 }) => {
@@ -167,7 +167,10 @@ test("a video plays, one with an unknown codec can be downloaded, and a photo lo
     await page.keyboard.press("Escape");
     return bytes;
   };
-  expect(await saved("first.jpg")).toEqual(photo("00".repeat(42)));
+  const upright = "ffd8ffe100224578696600004d4d002a00000008000101120003000000010006000000000000";
+  expect(await saved("first.jpg")).toEqual(
+    Buffer.concat([Buffer.from(upright, "hex"), pixels.subarray(2)]),
+  );
   await tab.openSettings("Privacy");
   await page.getByText("Remove location from photos").click();
   await expect(page.getByRole("switch", { name: "Remove location from photos" })).not.toBeChecked();

@@ -9,7 +9,7 @@ const order: readonly string[] = [
   ...within("client/src", "language platform storage transport"),
   ...within(
     "client/src/model",
-    "text places settings files note chat content search mentions tasks events reminders calls history export import backup",
+    "text places settings metadata files note chat content search mentions tasks events reminders calls history export import backup",
   ),
   ...within(
     "client/src/runtime",
@@ -51,7 +51,7 @@ const clientEngine: readonly string[] = [
   ...within("client/src", "language/ platform/ storage/ transport/"),
   ...within(
     "client/src/model",
-    `backup/ settings/blocking.ts settings/notify-settings.ts settings/push-preferences.ts
+    `backup/ metadata/ settings/blocking.ts settings/notify-settings.ts settings/push-preferences.ts
      settings/decode-push-preferences.ts text/formatting.ts`,
   ),
   ...within(

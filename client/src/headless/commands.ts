@@ -24,6 +24,7 @@ type SendFlags = Flags & {
   channel: string;
   wait: ReceiptLevel;
   file?: string[];
+  keepLocation?: true;
   replyTo?: string;
   key?: string;
 };
@@ -40,6 +41,7 @@ export async function deviceCommand(args: readonly string[]): Promise<void> {
       ...(paths ?? []),
       path,
     ])
+    .option("--keep-location", "send photos and videos unchanged, with their metadata")
     .option("--reply-to <id>", "the message to reply to")
     .option("--key <key>", "send nothing if this folder has used the key in the channel")
     .addOption(
@@ -91,8 +93,9 @@ async function send(words: readonly string[], flags: SendFlags): Promise<void> {
   const text =
     given === "-" || words.length + files.length === 0 ? (await readText("-")).trimEnd() : given;
   await inSpace(flags, async (space) => {
+    const { replyTo, keepLocation, key } = flags;
     const post = (): Promise<Message> =>
-      space.send(flags.channel, text, { files, replyTo: flags.replyTo, key: flags.key });
+      space.send(flags.channel, text, { files, keepLocation, replyTo, key });
     const message = await post().catch(async (error: unknown) => {
       if (!isNotFound(error)) throw error;
       // The channel or the parent message may be newer than this device's local data.

@@ -93,7 +93,7 @@ export const spaceSignatures: Signatures<FullSpace> = {
   send: {
     channel: text,
     text,
-    options: options({ replyTo: text, files: listOf(file), key: label }),
+    options: options({ replyTo: text, files: listOf(file), keepLocation: flag, key: label }),
   },
   editMessage: { message, text },
   deleteMessage: { message },

@@ -13,6 +13,7 @@ import type { OpenChannel } from "../runtime/api/chat.ts";
 import type { LiveApp } from "../runtime/compose/app.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";
 import { textToStore } from "../runtime/messages/mention-text.ts";
+import { contentToAttach } from "./attachment.ts";
 import {
   channelsOf,
   checkMayPost,
@@ -62,7 +63,7 @@ export function chatFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Chat
           : olderMessages(await findChannel(app, space, channel), before, limit),
       ),
     thread: (message) => life.read(space, () => readThread(app, space, message)),
-    send: (channel, text, { replyTo, files = [], key } = {}) =>
+    send: (channel, text, { replyTo, files: given = [], keepLocation, key } = {}) =>
       life.write((signal) =>
         inChannel(channel, async (open, home) => {
           const keys = new SendKeys(home, open.id);
@@ -70,7 +71,8 @@ export function chatFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Chat
           if (earlier !== undefined) return earlier;
           checkWritable(home);
           checkMayPost(home, open.id, channel);
-          checkMessage(text, files);
+          checkMessage(text, given);
+          const files = await withoutMetadata(given, keepLocation);
           // The stored form is longer, because it binds mentions to members.
           checkMessage(textToStore(home.core, text), files);
           if (replyTo !== undefined) await requireRow(open, currentId(home.core, replyTo));
@@ -174,6 +176,18 @@ function checkMessage(text: string, files: readonly File[]): void {
       `A message can have ${filesMax} files of ${fileBytesMax / 1e6} MB each, and ${totalMb} MB in total.`,
     );
   }
+}
+
+async function withoutMetadata(
+  files: readonly File[],
+  keepLocation: boolean | undefined,
+): Promise<File[]> {
+  const cleaned: File[] = [];
+  for (const file of files) {
+    const content = await contentToAttach(file, file.name, keepLocation);
+    cleaned.push(content === file ? file : new File([content], file.name));
+  }
+  return cleaned;
 }
 
 async function attach(

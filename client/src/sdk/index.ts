@@ -36,7 +36,7 @@ export type {
   SharedDocument,
 } from "./provider-types.ts";
 /** @public */
-export type { DeviceInfo, FileInfo, InviteInfo, Revocation } from "./tool-types.ts";
+export type { AddFileOptions, DeviceInfo, FileInfo, InviteInfo, Revocation } from "./tool-types.ts";
 export type * from "./types.ts";
 
 /** Opens a device folder and starts syncing. One process can hold a folder at a time. */

@@ -51,13 +51,21 @@ export interface Revocation {
   readonly pendingSpaces: readonly string[];
 }
 
+export interface AddFileOptions extends WaitOptions {
+  /**
+   * Stores the file byte for byte. Otherwise a photo or video loses its location and other metadata,
+   * and is `invalid-input` if that is not possible.
+   */
+  readonly keepLocation?: boolean | undefined;
+}
+
 export interface SpaceTools {
   /** All members' invites that can still be used, oldest first. */
   invites(): Promise<readonly InviteInfo[]>;
   /** For owners and the invite's creator. Takes an id or a link, and needs the relay. */
   revokeInvite(invite: string, options?: WaitOptions): Promise<void>;
   /** Encrypts and stores a `File` or `Blob` of up to 250 MB. Works offline; `sync` waits for the upload. */
-  addFile(file: Blob, options?: WaitOptions): Promise<FileInfo>;
+  addFile(file: Blob, options?: AddFileOptions): Promise<FileInfo>;
   /** Downloads the file, unless this device has it. Waits until a relay or peer can supply it. */
   getFile(id: string, options?: WaitOptions): Promise<File>;
   /** The files from `addFile`, oldest first. */

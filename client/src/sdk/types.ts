@@ -199,8 +199,10 @@ export interface InviteOptions extends WaitOptions {
 export interface SendOptions {
   /** The id of a message in the same channel. */
   readonly replyTo?: string | undefined;
-  /** At most 10 files of 250 MB each, sent byte for byte. */
+  /** At most 10 files of 250 MB each. Photos and videos lose their location and other metadata. */
   readonly files?: readonly File[];
+  /** Sends the files byte for byte. Without it, a photo or video that may keep its location is `invalid-input`. */
+  readonly keepLocation?: boolean | undefined;
   /** An idempotency key. If this folder has used it in the channel, `send` returns that message instead. */
   readonly key?: string | undefined;
 }

@@ -2,6 +2,12 @@
 import * as fs from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
+import {
+  cleanedPhoto,
+  locatedPhoto,
+  trimmedVideo,
+  unsupportedVideo,
+} from "../../support/located-media.ts";
 import { withFiles } from "../../support/synced-folder.ts";
 
 it("restores the trashed notes and folders of a directory that is removed and then put back", async () => {
@@ -224,14 +230,33 @@ it("uploads no local file that another member referenced, even when merging an o
   expect(await sync()).toEqual(["keep changes that the save lacked: A.md", "update file: A.md"]);
 });
 
-it("says which uploaded photos and videos may share a location", async () => {
-  const { sync, write } = await withFiles({ "A.md": "Walk" });
-  write("walk.mp4", "video");
-  write("located.tif", 'II*\0 exif:GPSLatitude="48,51N"');
-  write("plain.tif", "II*\0");
-  write("A.md", "![](walk.mp4) ![](located.tif) ![](plain.tif)");
-  expect((await sync()).filter((line) => line.startsWith("share"))).toEqual([
-    "share any location that the camera stored: located.tif",
-    "share any location that the camera stored: walk.mp4",
+it("uploads photos and videos without their location, and neither rewrites nor uploads the originals again", async () => {
+  const text = "![](walk.jpg)\n\n![](walk.mp4)\n";
+  const originals = { "A.md": text, "walk.jpg": locatedPhoto(), "walk.mp4": trimmedVideo };
+  const { sync, write, at, files, another } = await withFiles(originals);
+  const other = await another();
+  await other.sync();
+  expect(fs.readFileSync(other.at("walk.jpg"))).toEqual(cleanedPhoto);
+  expect(other.read("walk.mp4").match(/<[a-z]+>|Mill Lane/g)).toEqual(["<red>"]);
+  expect([await sync(), await other.sync()]).toEqual([[], []]);
+  expect([fs.readFileSync(at("walk.jpg")), fs.readFileSync(at("walk.mp4"))]).toEqual([
+    locatedPhoto(),
+    trimmedVideo,
   ]);
+
+  // A copy of the originals, as from git, is recognised.
+  const copy = await another();
+  for (const [path, bytes] of Object.entries(originals)) copy.write(path, bytes);
+  expect([await copy.sync(), copy.files()]).toEqual([[], files()]);
+
+  write("walk.jpg", locatedPhoto("Elsewhere"));
+  write("old.avi", unsupportedVideo);
+  write("A.md", `${text}\n![](old.avi)\n`);
+  expect(await sync()).toEqual([
+    expect.stringMatching(/^old.avi: A location cannot be removed.*--keep-location/),
+    "update note: A.md",
+  ]);
+  expect(await sync({ keepsLocation: true })).toContain("upload: old.avi");
+  await other.sync();
+  expect(other.paths().filter((path) => path.endsWith(".avi"))).toHaveLength(1);
 });

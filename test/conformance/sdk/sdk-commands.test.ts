@@ -5,6 +5,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type Message, openSkein } from "@skein/client/sdk/index.ts";
 import { expect, it, onTestFinished } from "vitest";
+import {
+  cleanedPhoto,
+  locatedPhoto,
+  trimmedVideo,
+  unsupportedVideo,
+} from "../../support/located-media.ts";
 import { startRelay } from "../../support/relay.ts";
 
 const main = join(import.meta.dirname, "../../../scripts/cli/main.ts");
@@ -39,10 +45,25 @@ it("the send, tail and note commands work from one data folder, and send exits w
 
   writeFileSync(join(cwd, "build.txt"), "ok");
   const send = ["send", "-", "--link", await space.invite(), "--name", "CI", "--file", "build.txt"];
+  writeFileSync(join(cwd, "walk.jpg"), locatedPhoto());
+  writeFileSync(join(cwd, "walk.mp4"), trimmedVideo);
+  send.push("--file", "walk.jpg", "--file", "walk.mp4");
   expect(await skein(send, "Build\r\npassed\r\n").done).toMatchObject({ code: 0, err: "" });
   await expect
     .poll(() => space.messages("general"), patience)
-    .toMatchObject([{ text: "Build\npassed", author: { name: "CI" }, files: [{ size: 2 }] }]);
+    .toMatchObject([
+      { text: "Build\npassed", author: { name: "CI" }, files: [{ size: 2 }, {}, {}] },
+    ]);
+  const downloaded = async (message: Message, index: number) =>
+    Buffer.from(await (await space.download(message, index)).arrayBuffer());
+  const [build] = await space.messages("general");
+  expect(await downloaded(build, 1)).toEqual(cleanedPhoto);
+  expect(String(await downloaded(build, 2)).match(/<[a-z]+>|Mill Lane/g)).toEqual(["<red>"]);
+  const files = [new File([locatedPhoto()], "walk.jpg"), new File([unsupportedVideo], "old.avi")];
+  await expect(space.send("general", "", { files })).rejects.toThrow(/old.avi.*keepLocation/);
+  const kept = await space.send("general", "", { files, keepLocation: true });
+  expect(await downloaded(kept, 0)).toEqual(locatedPhoto());
+  await space.deleteMessage(kept);
 
   const utf16 = Buffer.from("\uFEFF# Café\r\n\r\n- one\r\n", "utf16le");
   expect(await skein(["note", "put", "Menu", "--create"], utf16).done).toMatchObject({ code: 0 });

@@ -5,6 +5,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import * as Y from "yjs";
 import { AppWorld, type RelayHost } from "../../support/app-world.ts";
+import { cleanedPhoto, locatedPhoto, unsupportedVideo } from "../../support/located-media.ts";
 import { serveStorage } from "../../support/relay-storage-routes.ts";
 import { read, runtimes, SdkInWorld, write } from "../../support/sdk-in-world.ts";
 import { MemoryRelayStore } from "@skein/server/store/memory.ts";
@@ -86,6 +87,19 @@ describe.each(runtimes)("%s", (runtime) => {
     expect((await ben.getFile(added[1]!.id)).size).toBe(0);
     await expect(ben.addFile(picture)).rejects.toMatchObject({ code: "read-only" });
     await expect(ben.deleteFile(added[0]!.id)).rejects.toMatchObject({ code: "read-only" });
+  });
+
+  it("adds a photo without its location, unless the program keeps it", async () => {
+    const { ana, ben } = await pair();
+    const [photo, video] = [new Blob([locatedPhoto()]), new Blob([unsupportedVideo])];
+    await expect(ana.addFile(video)).rejects.toMatchObject({ code: "invalid-input" });
+    await ana.addFile(photo);
+    for (const file of [photo, video]) await ana.addFile(file, { keepLocation: true });
+    await sleep(2_000);
+    const received = [];
+    for (const { id } of await ben.files())
+      received.push(Buffer.from(await (await ben.getFile(id)).arrayBuffer()));
+    expect(received).toEqual([cleanedPhoto, locatedPhoto(), unsupportedVideo]);
   });
 
   it("the relay still has a file after 40 days offline, and a deleted file frees storage on the device and the relay", async () => {

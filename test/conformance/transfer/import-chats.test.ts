@@ -14,6 +14,7 @@ import { newsIn } from "@skein/client/runtime/unread/new-messages.ts";
 import { eventually, spaceOf, together } from "../../support/app-people.ts";
 import { chatsInCase } from "../../support/import-cases.ts";
 import { untilIdle } from "../../support/idle.ts";
+import { cleanedPhoto, locatedPhoto, unsupportedVideo } from "../../support/located-media.ts";
 import { recoverableOnDevice } from "../../support/recoverable.ts";
 import { AppWorld } from "../../support/app-world.ts";
 
@@ -474,4 +475,20 @@ it("an editor's re-import creates a new channel if the earlier one has become an
     },
     { ...eventually, interval: 200 },
   );
+});
+
+it("imports a chat's photo without its location, and leaves out a video that would keep it", async () => {
+  const [{ tab, space }] = await together(world, "Ana");
+  const chats = await found({
+    "channels.json": '[{"name":"a"}]',
+    "a/2024-01-01.json":
+      '[{"ts":"1","files":[{"id":"F1","name":"a.jpg"},{"id":"F2","name":"b.avi"}]}]',
+    "__uploads/F1/a.jpg": locatedPhoto(),
+    "__uploads/F2/b.avi": unsupportedVideo,
+  });
+  const { warnings } = await importChats(tab.app, space, chats, options);
+  expect(warnings).toEqual([expect.stringMatching(/b\.avi.*location could not be removed/)]);
+  await expect
+    .poll(async () => (await space.files()).largest(9))
+    .toMatchObject([{ file: { name: "a.jpg", object: { size: cleanedPhoto.length } } }]);
 });

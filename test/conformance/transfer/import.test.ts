@@ -16,6 +16,7 @@ import { eventually, type Person, spaceOf, together } from "../../support/app-pe
 import { AppWorld } from "../../support/app-world.ts";
 import type { ImportReport } from "@skein/client/runtime/api/transfer.ts";
 import { decodeText } from "@skein/client/model/text/decode-text.ts";
+import { cleanedPhoto, locatedPhoto, unsupportedVideo } from "../../support/located-media.ts";
 import { zipFiles } from "../../support/zip.ts";
 
 let world: AppWorld;
@@ -450,4 +451,27 @@ describe("importing notes again", () => {
     const tree = space.tree.get();
     expect(tree.notes.filter(({ id }) => tree.is("trashed", id))).toMatchObject([{ title: "New" }]);
   });
+});
+
+it("imports photos without their location, recognises them later, and leaves out a video that would keep it", async () => {
+  const files = {
+    "Walk.md": "![[walk.jpg]]",
+    "walk.jpg": locatedPhoto(),
+    "loose.jpg": locatedPhoto(),
+  };
+  const { space, report } = await imported({ ...files, "old.avi": unsupportedVideo });
+  expect(report.remarks).toMatchObject([{ kind: "left out", of: "old.avi" }]);
+  const contents = async () => {
+    const store = await space.files();
+    const all: Buffer[] = [];
+    for (const { file } of await store.largest(9))
+      all.push(Buffer.from(await (await store.open(file.object, ""))!.arrayBuffer()));
+    return all;
+  };
+  await expect.poll(contents).toEqual([cleanedPhoto, cleanedPhoto]);
+  const again = vaultOf({ ...files, "new.jpg": locatedPhoto() });
+  expect(await space.importNotes(again, { ...options, keepsLocation: true })).toMatchObject({
+    files: 1,
+  });
+  await expect.poll(contents).toEqual([locatedPhoto(), cleanedPhoto, cleanedPhoto]);
 });

@@ -1,6 +1,6 @@
 /** Adds files to a draft under the user's settings. It is loaded with the first attachment. */
 import { t } from "../../language/t.ts";
-import { photoLocationSetting } from "../../model/files/photo-location.ts";
+import { photoLocationSetting } from "../../model/settings/photo-location.ts";
 import type { App } from "../../runtime/api/app.ts";
 import type { Work } from "../../runtime/api/work.ts";
 import { ChosenFiles } from "../files/chosen-files.ts";

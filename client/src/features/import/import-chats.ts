@@ -1,9 +1,11 @@
 /** Finds the chats in a selection, and imports each into its channel. */
 import { t } from "../../language/t.ts";
 import type { SavedFile } from "../../model/export/space-file.ts";
+import { leftOutText } from "../../model/files/warning-text.ts";
 import type { DateOrder, ImportedChat } from "../../model/import/chats/chat-export.ts";
 import { readSelection } from "../../model/import/chats/selection.ts";
 import type { Vault } from "../../model/import/vault-file.ts";
+import { removeMetadata } from "../../model/metadata/remove-metadata.ts";
 import type { App } from "../../runtime/api/app.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import type { ImportOptions } from "../../runtime/api/transfer.ts";
@@ -33,7 +35,13 @@ export async function importChats(
   app: App,
   space: Space,
   { vault, chats }: FoundChats,
-  { signal, onProgress, fileBytesMax, order }: ImportOptions & { readonly order: DateOrder },
+  {
+    signal,
+    onProgress,
+    fileBytesMax,
+    keepsLocation,
+    order,
+  }: ImportOptions & { readonly order: DateOrder },
 ): Promise<ChatReport> {
   const files = new Map(vault.files.map((file) => [file.path, file]));
   const warnings: string[] = [];
@@ -42,7 +50,11 @@ export async function importChats(
     const file = isLarge ? undefined : files.get(path);
     const blob = await file?.open(signal).catch(() => undefined);
     signal.throwIfAborted();
-    if (blob?.size) return blob;
+    if (blob?.size) {
+      const content = keepsLocation ? blob : await removeMetadata(blob);
+      if (content === undefined) warnings.push(leftOutText(name));
+      return content;
+    }
     warnings.push(
       isLarge
         ? t("{file} is larger than your settings allow.", { file: name })

@@ -10,6 +10,7 @@ import { keepNoteOf } from "../../model/import/sources/keep.ts";
 import { Unreadable, type Vault } from "../../model/import/vault-file.ts";
 import { formatBytes } from "../../model/text/formatting.ts";
 import { Cell } from "../../platform/observable.ts";
+import { photoLocationSetting } from "../../model/settings/photo-location.ts";
 import type { App } from "../../runtime/api/app.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import type { ImportOptions, ImportProgress, ImportReport } from "../../runtime/api/transfer.ts";
@@ -161,8 +162,10 @@ export class ImportJob {
       if (isRunning) this.state.set({ kind: "reading", progress });
     };
     const fileBytesMax = largestOf(this.#app.setting(largestSetting).get()) * 1e6;
+    const keepsLocation = this.#app.setting(photoLocationSetting).get() === "keep";
+    const options = { signal, onProgress, fileBytesMax, keepsLocation };
     onProgress();
-    const state = await run({ signal, onProgress, fileBytesMax }).catch((error: unknown): State => {
+    const state = await run(options).catch((error: unknown): State => {
       if (signal.aborted) showNotice(`${t("The import was stopped.")} ${stopped}`);
       return { kind: "asking", ...(!signal.aborted && { problem: errorText(error) }) };
     });

@@ -1,7 +1,7 @@
-/** The setting that removes GPS coordinates from attached photos and videos. */
+/** The setting that removes the metadata of attached photos and videos. */
 import { type ReactNode, useMemo } from "react";
 import { t } from "../../language/t.ts";
-import { photoLocationSetting } from "../../model/files/photo-location.ts";
+import { photoLocationSetting } from "../../model/settings/photo-location.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Switch } from "../../ui/field.tsx";
 import { useObservable } from "../../ui/observable.ts";
@@ -21,7 +21,7 @@ export function PhotoLocation(): ReactNode {
         {t("Remove location from photos and videos")}
       </Switch>
       <p className="field-hint">
-        {t("Applies to files you add to a message or note. Imported files are not changed.")}
+        {t("Also removes the date and camera details. Applies to files that you attach or import.")}
       </p>
     </div>
   );

@@ -1,4 +1,5 @@
 /** For `skein sync`: uploads local files that notes link to, and downloads notes' attachments. */
+import { createHash } from "node:crypto";
 import { openAsBlob } from "node:fs";
 import { type AttachedFile, fileBytesMax, fileNameOf } from "@skein/shared/chat/file.ts";
 import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
@@ -7,12 +8,12 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Content } from "../../model/content/content.ts";
 import { splitName } from "../../model/export/file-names.ts";
 import type { Found } from "../../model/export/surroundings.ts";
-import { hasVideoName } from "../../model/files/media-kind.ts";
-import { hasLocation } from "../../model/files/photo-location.ts";
 import { pictureKind, previewPixelsMax } from "../../model/files/picture-kind.ts";
 import { nameOf } from "../../model/import/vault-map.ts";
+import { removeMetadata } from "../../model/metadata/remove-metadata.ts";
 import type { createFileDownloader } from "../../runtime/api/file-downloader.ts";
 import { NoteFiles } from "../../runtime/files/note-files.ts";
+import { contentToAttach } from "../../sdk/attachment.ts";
 import { SkeinError } from "../../sdk/errors.ts";
 import { elementsIn } from "../../sdk/note-text.ts";
 import { attempt, commit, type Context } from "./context.ts";
@@ -37,19 +38,29 @@ export async function upload(
   if (info.size > fileBytesMax)
     throw new SkeinError("invalid-input", `It is larger than ${fileBytesMax / 1e6} MB.`);
   const old = attachments.at(path);
-  const hash = old?.stamp === info.stamp ? old.hash : await disk.hash(path);
-  const known =
-    old?.hash === hash
+  const hash = (old?.stamp === info.stamp ? old.hash : undefined) ?? (await disk.hash(path));
+  const recordOf = (wanted: string): AttachmentRecord | undefined => {
+    const has = (each: AttachmentRecord): boolean =>
+      wanted === each.hash || wanted === each.sentHash;
+    return old && has(old)
       ? old
-      : attachments.all().find((each) => each.hash === hash && !disk.info(each.path));
+      : attachments.all().find((each) => has(each) && !disk.info(each.path));
+  };
+  // A file of which only the metadata has changed is not uploaded again.
+  let outgoing = recordOf(hash) ? undefined : await outgoingOf(context, path);
+  const known = recordOf(outgoing?.hash ?? hash);
   let found: AttachmentRecord["found"];
   if (known && before?.kind === "file" && before.file.file === known.id) found = known.found;
   else {
     const files = new NoteFiles(core, note);
-    const stored = known && (await files.find(known.id));
-    if (stored === undefined) await reportUpload(context, path);
-    if (context.isDryRun) return known?.found ?? foundFile({ file: hash, name: nameOf(path) });
-    const file = stored ?? (await store(context, path));
+    let file = known && (await files.find(known.id));
+    if (file === undefined) {
+      outgoing ??= await outgoingOf(context, path);
+      context.onChange("upload", path);
+      if (!context.isDryRun) file = await store(context, path, outgoing.content);
+    }
+    if (context.isDryRun || file === undefined)
+      return known?.found ?? foundFile({ file: hash, name: nameOf(path) });
     await context.write(() => files.attach([file]));
     await core.untilApplied(core.head.get());
     const { name, object, preview } = file;
@@ -61,20 +72,29 @@ export async function upload(
     });
   }
   if (old) attachments.delete(old.id);
-  attachments.put({ id: found.file.file, path, found, hash, stamp: info.stamp });
+  const sentHash = outgoing?.hash ?? known?.sentHash ?? known?.hash;
+  attachments.put({ id: found.file.file, path, found, hash, sentHash, stamp: info.stamp });
   return found;
 }
 
-/** Every folder gets the same bytes, so a location is reported instead of removed. */
-async function reportUpload({ disk, onChange }: Context, path: string): Promise<void> {
-  onChange("upload", path);
-  const mayHaveLocation =
-    hasVideoName(path) || (await hasLocation(await openAsBlob(disk.resolve(path))));
-  if (mayHaveLocation) onChange("share any location that the camera stored", path);
+/** What is uploaded for a file. The file itself is only read. */
+async function outgoingOf(
+  { disk, keepsLocation }: Context,
+  path: string,
+): Promise<{ readonly content: Blob; readonly hash: string }> {
+  const file = await openAsBlob(disk.resolve(path));
+  const content = await contentToAttach(file, "it", keepsLocation);
+  return { content, hash: await hashOf(content) };
 }
 
-async function store({ space, disk, signal }: Context, path: string): Promise<AttachedFile> {
-  const [files, blob] = [await space.files(), await openAsBlob(disk.resolve(path))];
+async function hashOf(content: Blob): Promise<string> {
+  const hash = createHash("sha256");
+  for await (const chunk of content.stream()) hash.update(chunk);
+  return hash.digest("hex");
+}
+
+async function store({ space, signal }: Context, path: string, blob: Blob): Promise<AttachedFile> {
+  const files = await space.files();
   // Node cannot scale a picture, but a small one can be its own preview.
   const picture =
     blob.size <= objectChunkBytes
@@ -131,13 +151,8 @@ export async function download(
       const staged = await disk.stage(bytes(), path);
       const hash = await disk.hash(staged);
       for (const copy of linked) {
-        if (
-          attachments.at(copy) ||
-          disk.info(copy)?.size !== object.size ||
-          (await disk.hash(copy)) !== hash
-        )
-          continue;
-        attachments.update(id, { path: copy, hash });
+        if (attachments.at(copy) || !(await isCopy(context, copy, file, hash))) continue;
+        attachments.update(id, { path: copy, hash: await disk.hash(copy), sentHash: hash });
         return true;
       }
       const free = disk.info(path) ? newPath(context, name) : path;
@@ -152,6 +167,20 @@ export async function download(
     isComplete &&= isDone === true;
   }
   return isComplete;
+}
+
+/** Whether a local file is this attachment, or the original that it was made from. */
+async function isCopy(
+  { disk }: Context,
+  path: string,
+  { name, object }: AttachedFile,
+  hash: string,
+): Promise<boolean> {
+  const info = disk.info(path);
+  if (info?.size === object.size && (await disk.hash(path)) === hash) return true;
+  if (info === undefined || fileNameOf(nameOf(path)) !== name) return false;
+  const content = await removeMetadata(await openAsBlob(disk.resolve(path)));
+  return content?.size === object.size && (await hashOf(content)) === hash;
 }
 
 /** File types that are safe outside `attachments`, where a program might run or obey others. */

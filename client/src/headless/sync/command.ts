@@ -34,6 +34,7 @@ type SyncFlags = Flags & {
   restore?: true;
   adoptBranch?: true;
   editorReloads?: true;
+  keepLocation?: true;
 };
 
 const watchingPatienceMs = 3_000;
@@ -53,6 +54,7 @@ export function syncCommand(args: readonly string[]): Promise<void> {
     .option("--dry-run", "list what would change and exit")
     .option("--private", `include private notes, in "${privateDirectory}"`)
     .option("--restore", "write missing files again instead of trashing their notes")
+    .option("--keep-location", "upload photos and videos unchanged, with their metadata")
     .option("--adopt-branch", "sync the git branch that is checked out from now on")
     .option(
       "--editor-reloads",
@@ -133,6 +135,7 @@ async function syncSpaces(
       isDryRun: flags.dryRun === true,
       adoptsBranch: flags.adoptBranch === true,
       editorReloads: flags.editorReloads === true,
+      keepsLocation: flags.keepLocation === true,
       patienceMs: watches ? watchingPatienceMs : flags.timeout * 1_000,
       signal,
       write: (task) => life.write(() => inTurn(space, life, task)),

@@ -14,6 +14,8 @@ export interface SyncOptions {
   readonly adoptsBranch?: boolean;
   /** The user says that their editor always has the current file. */
   readonly editorReloads?: boolean;
+  /** Upload photos and videos with their metadata. */
+  readonly keepsLocation?: boolean;
   /** How long a pass (one round of syncing) waits for attachments that nobody is sending. */
   readonly patienceMs: number;
   /** Ends a pass after its current batch. */

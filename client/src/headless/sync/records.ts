@@ -105,8 +105,10 @@ export interface AttachmentRecord {
   readonly id: string;
   readonly path: string;
   readonly found: Found & { readonly kind: "file" };
-  /** Undefined until it is downloaded. */
+  /** Of the local file. Undefined until it is downloaded. */
   readonly hash?: string | undefined;
+  /** Of the attachment, which lacks the local file's metadata. If undefined, it equals `hash`. */
+  readonly sentHash?: string | undefined;
   readonly stamp?: string | undefined;
 }
 

@@ -14,6 +14,12 @@ export const canvasBlockedText = t(
   "This browser’s fingerprinting protection scrambles pictures. Allow canvas access for this site, then choose the picture again.",
 );
 
+export const leftOutText = (name: string): string =>
+  t(
+    "“{name}” was not added, because its location could not be removed. To add it unchanged, turn off “Remove location from photos and videos” in Settings.",
+    { name: plainName(name) },
+  );
+
 const texts: Readonly<Record<FileWarning, (files: string) => string>> = {
   "location stays": (files) =>
     t("Attached unchanged, with any location that the camera stored: {files}.", { files }),

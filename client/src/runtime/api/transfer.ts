@@ -65,6 +65,8 @@ export interface ImportOptions {
   readonly onProgress: (progress: ImportProgress) => void;
   /** Larger files are skipped. */
   readonly fileBytesMax: number;
+  /** Whether photos and videos keep their metadata. */
+  readonly keepsLocation?: boolean;
 }
 
 export interface ImportProgress {

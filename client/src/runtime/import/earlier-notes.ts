@@ -12,6 +12,7 @@ import type { CatalogNote } from "@skein/shared/catalog/catalog-view.ts";
 import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import type { VaultFile } from "../../model/import/vault-file.ts";
 import { nameOf } from "../../model/import/vault-map.ts";
+import { removeMetadata } from "../../model/metadata/remove-metadata.ts";
 import type { SpaceFiles } from "../api/files.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
@@ -91,8 +92,9 @@ export class EarlierNotes {
     const held: PlacedFile[] = [];
     for (const note of candidates.length > 0 ? notes : [])
       held.push(...(await device.models.files(tag, note, 0, lamportMax)));
-    const byName = Map.groupBy(held, ({ file }) => `${file.object.size} ${file.name}`);
+    const byName = Map.groupBy(held, ({ file }) => file.name);
     const isEqual = async (blob: Blob, { file }: PlacedFile): Promise<boolean> => {
+      if (blob.size !== file.object.size) return false;
       let at = 0;
       for await (const piece of files.read(file.object)) {
         const own = await blob.slice(at, (at += piece.length)).arrayBuffer();
@@ -102,10 +104,11 @@ export class EarlierNotes {
     };
     const added: VaultFile[] = [];
     for (const file of candidates) {
-      const similar = byName.get(`${file.size} ${fileNameOf(nameOf(file.path))}`) ?? [];
+      const similar = byName.get(fileNameOf(nameOf(file.path))) ?? [];
       const blob = similar.length > 0 ? await open(file) : undefined;
       let isHeld = false;
-      for (const each of similar) isHeld ||= blob !== undefined && (await isEqual(blob, each));
+      for (const version of blob ? new Set([blob, (await removeMetadata(blob)) ?? blob]) : [])
+        for (const each of similar) isHeld ||= await isEqual(version, each);
       if (!isHeld) added.push(file);
     }
     return added;

@@ -9,6 +9,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t, withoutIsolates } from "../../language/t.ts";
 import { type SavedComment, type SavedNode, contentOf } from "../../model/export/space-file.ts";
 import { previewOf } from "../../model/files/preview.ts";
+import { removeMetadata } from "../../model/metadata/remove-metadata.ts";
 import type { FileAttributes } from "../../model/note/note-file.ts";
 import type { NotePlan, SpaceCatalog } from "../catalog/catalog.ts";
 import { EarlierNotes } from "./earlier-notes.ts";
@@ -298,10 +299,19 @@ class VaultImport {
         );
       return undefined;
     }
+    const content = this.#options.keepsLocation ? blob : await removeMetadata(blob);
+    if (content === undefined) {
+      const remark = t(
+        "may contain a location that cannot be removed. To add it unchanged, turn off “Remove location from photos and videos” in Settings",
+        { context: "remark after a file name" },
+      );
+      this.#reader.remark("left out", path, remark);
+      return undefined;
+    }
     const { signal } = this.#abort;
     const drawn = await previewOf(blob);
     const small = drawn && (await files.keep(drawn.bytes, () => {}, signal));
-    const object = await files.keep(blob, () => {}, signal);
+    const object = await files.keep(content, () => {}, signal);
     const preview = small && drawn && { width: drawn.width, height: drawn.height, object: small };
     const kept = { name: fileNameOf(nameOf(path)), object, preview };
     this.#unqueuedFiles.push(kept);

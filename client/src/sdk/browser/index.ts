@@ -24,7 +24,13 @@ export type {
   SharedDocument,
 } from "../provider-types.ts";
 /** @public */
-export type { DeviceInfo, FileInfo, InviteInfo, Revocation } from "../tool-types.ts";
+export type {
+  AddFileOptions,
+  DeviceInfo,
+  FileInfo,
+  InviteInfo,
+  Revocation,
+} from "../tool-types.ts";
 /** @public */
 export type {
   CreateSpaceOptions,

@@ -15,6 +15,7 @@ import { type ProgramFile, programFiles } from "../../runtime/blobs/program-file
 import type { EngineCore } from "../../runtime/core/engine-core.ts";
 import { steadyRead } from "../../runtime/core/steady-reads.ts";
 import { applyChange, checkWritable } from "../apply-change.ts";
+import { contentToAttach } from "../attachment.ts";
 import { checkJoined } from "../joined-spaces.ts";
 import type { Rule } from "../checks.ts";
 import { SkeinError, type SkeinErrorCode } from "../errors.ts";
@@ -53,13 +54,15 @@ export const checkFile: Rule = (file, name) => {
 export async function addFile(
   context: SpaceContext,
   file: Blob,
+  keepLocation: boolean | undefined,
   signal: AbortSignal,
 ): Promise<FileInfo> {
   const { space, life, inTurn } = context;
   const { core } = space;
   const [name, type] = [nameOf(file), file.type];
   checkWritable(space);
-  const object = await new LocalFiles(core).keep(file, () => {}, signal);
+  const content = await contentToAttach(file, name, keepLocation);
+  const object = await new LocalFiles(core).keep(content, () => {}, signal);
   await life.write(() =>
     applyChange(space, inTurn, async () => {
       // The upload is queued first, so that a crash cannot leave a listed file that is never sent.

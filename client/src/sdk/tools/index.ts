@@ -38,7 +38,7 @@ const deviceSignatures: Record<keyof DeviceTools<unknown>, Rules> = {
 const spaceSignatures: Record<keyof SpaceTools, Rules> = {
   invites: {},
   revokeInvite: { invite: text, options: wait },
-  addFile: { file: checkFile, options: wait },
+  addFile: { file: checkFile, options: options({ keepLocation: flag, signal }) },
   getFile: { id: text, options: wait },
   files: { options: wait },
   deleteFile: { id: text, options: wait },
@@ -73,7 +73,8 @@ export function spaceTools(context: SpaceContext): SpaceTools {
     invites: () => life.read(space, () => listInvites(space)),
     revokeInvite: (invite, given) =>
       life.run((ended) => revokeInvite(context, invite, ended), given?.signal),
-    addFile: (file, given) => life.run((ended) => addFile(context, file, ended), given?.signal),
+    addFile: (file, given) =>
+      life.run((ended) => addFile(context, file, given?.keepLocation, ended), given?.signal),
     getFile: (id, given) => life.run((ended) => getFile(context, id, ended), given?.signal),
     files: (given) => life.run((ended) => listFiles(context, ended), given?.signal),
     deleteFile: (id, given) => life.run((ended) => deleteFile(context, id, ended), given?.signal),

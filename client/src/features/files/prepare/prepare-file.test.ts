@@ -7,6 +7,7 @@ import {
   EncodedPacketSink,
   EncodedVideoPacketSource,
   Input,
+  MkvOutputFormat,
   MovOutputFormat,
   Mp4OutputFormat,
   Output,
@@ -15,8 +16,8 @@ import {
 } from "mediabunny";
 import { expect, it } from "vitest";
 import { readMarks } from "../../../model/files/preview-marks.ts";
+import { takeEditLists, withEditLists } from "../../../model/metadata/edit-lists.ts";
 import { Recording } from "../record-voice.ts";
-import { takeEditLists, withEditLists } from "./edit-lists.ts";
 import { prepareFile, type PrepareOptions } from "./prepare-file.ts";
 
 const defaults: PrepareOptions = { keepsLocation: false, photoSize: "smaller", hasStill: true };
@@ -56,6 +57,7 @@ it.each([
     "com.apple.quicktime.location.ISO6709",
   ],
   ["walk.mp4", new Mp4OutputFormat({ metadataFormat: "udta" }), "©xyz"],
+  ["walk.mkv", new MkvOutputFormat(), "LOCATION"],
   ["walk", new Mp4OutputFormat({ metadataFormat: "udta" }), "©xyz"],
 ])(
   "removes the location from the video %s, and keeps its frames and rotation",
@@ -154,6 +156,22 @@ it.each(trims)(
   },
 );
 
+it("removes the location from a video with an unknown codec, unless it is trimmed", async () => {
+  const withUnknownCodec = (bytes: ArrayBuffer): File => {
+    const text = Buffer.from(bytes).toString("latin1").replaceAll("vp08", "mp4v");
+    return new File([Buffer.from(text, "latin1")], "walk.mp4");
+  };
+  const file = withUnknownCodec(
+    await video(new Mp4OutputFormat({ metadataFormat: "udta" }), "©xyz"),
+  );
+  const { content, warnings } = await prepareFile(file, defaults);
+  expect(await content.text()).not.toContain("48.8584");
+  expect([await packetsIn(content), warnings]).toEqual([packets, []]);
+  const cut = await trimmed(new Mp4OutputFormat({ fastStart: false }), [[0, 2]]);
+  const prepared = await prepareFile(withUnknownCodec(await cut.arrayBuffer()), defaults);
+  expect(prepared.warnings).toEqual(["location stays"]);
+});
+
 it("gives a video its length and upright size even without a decoder", async () => {
   const file = new File([await video(new Mp4OutputFormat(), "©xyz")], "walk.mp4");
   const { preview } = await prepareFile(file, defaults);
@@ -174,7 +192,8 @@ it("warns about a video that keeps its location, by choice or because it is dama
 });
 
 it.each([
-  ["leaf.jxl", "\0\0\0\fJXL ", ["not a picture", "location stays"]],
+  ["leaf.jxl", "\0\0\0\fJXL \r\n\r\n", ["not a picture"]],
+  ["leaf.raf", "FUJIFILMCCD-RAW", ["location stays"]],
   ["book.m4b", "\0\0\0\fftypM4B ", []],
 ])("attaches %s unchanged", async (name, head, expected) => {
   const file = new File([head], name);

@@ -2,7 +2,11 @@
 import type { Editor } from "@tiptap/core";
 import { type AttachedFile, fileNameOf } from "@skein/shared/chat/file.ts";
 import { t } from "../../../language/t.ts";
-import { describeWarnings, type WarnedFile } from "../../../model/files/warning-text.ts";
+import {
+  describeWarnings,
+  leftOutText,
+  type WarnedFile,
+} from "../../../model/files/warning-text.ts";
 import { showNotice } from "../../../ui/notices.tsx";
 import { prepareFile } from "../../files/prepare/prepare-file.ts";
 import { largestOf, largestSetting } from "../../files/sizes.ts";
@@ -13,7 +17,7 @@ import { formatBytes, formatBytesOverLimit } from "../../../model/text/formattin
 import { attributesOf } from "../../../model/note/file-attributes.ts";
 import type { FileAttributes } from "../../../model/note/note-file.ts";
 import { placeForFiles } from "../editor/place.ts";
-import { photoLocationSetting } from "../../../model/files/photo-location.ts";
+import { photoLocationSetting } from "../../../model/settings/photo-location.ts";
 
 export interface PuttingFiles {
   readonly app: App;
@@ -49,9 +53,14 @@ export async function putFiles(
         continue;
       }
       try {
-        const { warnings, ...kept } = await storeWithPreview(app, space, file, (share) =>
+        const stored = await storeWithPreview(app, space, file, (share) =>
           onWords(t("Reading “{name}”, {percent} %", { name, percent: Math.floor(share * 100) })),
         );
+        if (stored === undefined) {
+          refused.push(leftOutText(name));
+          continue;
+        }
+        const { warnings, ...kept } = stored;
         await note.files.attach([kept]);
         if (editor.isDestroyed) return;
         put(editor, place.now, attributesOf(kept));
@@ -79,30 +88,35 @@ export async function storeNoteFile(
 ): Promise<Partial<FileAttributes>> {
   if (file.size > largestOf(app.setting(largestSetting).get()) * 1e6)
     throw new Error(t("The file exceeds the maximum file size."));
-  const { warnings, ...kept } = await storeWithPreview(app, space, file, () => {});
+  const stored = await storeWithPreview(app, space, file, () => {});
+  if (stored === undefined) throw new Error(leftOutText(file.name));
+  const { warnings, ...kept } = stored;
   await note.files.attach([kept]);
   if (warnings.length > 0) showNotice(describeWarnings([{ name: kept.name, warnings }]).join(" "));
   return attributesOf(kept);
 }
 
+/** Undefined if the file would share a location against the user's setting. */
 async function storeWithPreview(
   app: App,
   space: Space,
   file: File,
   onShare: (share: number) => void,
-): Promise<AttachedFile & Required<WarnedFile>> {
+): Promise<(AttachedFile & Required<WarnedFile>) | undefined> {
   const files = await space.files();
   const { signal } = new AbortController();
+  const keepsLocation = app.setting(photoLocationSetting).get() === "keep";
   const {
     name,
     content,
     preview: drawn,
     warnings,
   } = await prepareFile(file, {
-    keepsLocation: app.setting(photoLocationSetting).get() === "keep",
+    keepsLocation,
     photoSize: "displayable",
     hasStill: false,
   });
+  if (!keepsLocation && warnings.includes("location stays")) return undefined;
   const small = drawn && (await files.keep(drawn.bytes, () => {}, signal));
   const object = await files.keep(content, (bytes) => onShare(bytes / content.size), signal);
   const preview = small && drawn && { width: drawn.width, height: drawn.height, object: small };

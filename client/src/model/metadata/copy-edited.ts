@@ -4,14 +4,13 @@
  * from the previous key frame, without which the part cannot be decoded.
  */
 import {
-  EncodedAudioPacketSource,
   type EncodedPacket,
   EncodedPacketSink,
-  EncodedVideoPacketSource,
   type Input,
   type InputTrack,
   type Output,
 } from "mediabunny";
+import { copyTracks } from "./copy-tracks.ts";
 import type { Edit, EditLists } from "./edit-lists.ts";
 
 /** Edits and packets are timed in different units. */
@@ -22,71 +21,30 @@ const soundLeadInSeconds = 0.08;
 const leadInShare = 0.01;
 const everything: Edit = { start: 0, seconds: 0, rate: 1 };
 
-type AddPacket = (packet: EncodedPacket) => Promise<void>;
-
-/** Whether every list only skips a beginning, which a plain conversion preserves. */
-export async function onlySkipsStart(unedited: Input, lists: EditLists): Promise<boolean> {
-  for (const track of await unedited.getTracks()) {
-    const [edit = everything, ...others] = lists.get(track.id) ?? [];
-    if (others.length > 0 || edit.start === undefined || edit.rate !== 1) return false;
-    const last = await new EncodedPacketSink(track).getPacket(Infinity, { metadataOnly: true });
-    if (last !== null && last.timestamp >= endOf(edit.start, edit)) return false;
-  }
-  return true;
-}
-
 /** Returns the edit lists that the output needs, or undefined if its picture or sound is missing. */
 export async function copyEdited(
   unedited: Input,
   lists: EditLists,
   output: Output,
 ): Promise<EditLists | undefined> {
-  const tracks = await unedited.getTracks();
-  const copied: { readonly track: InputTrack; readonly add: AddPacket }[] = [];
-  for (const track of tracks) {
-    const add = await addTrack(output, track);
-    if (add !== undefined) copied.push({ track, add });
-  }
-  if (!tracks.every(({ type }) => copied.some(({ track }) => track.type === type)))
-    return undefined;
-  await output.start();
-  const written = await Promise.all(
-    copied.map(({ track, add }) => copyParts(track, lists.get(track.id) ?? [], add)),
-  );
-  await output.finalize();
-  // Mediabunny numbers the tracks from 1.
-  return new Map(written.map((edits, at) => [at + 1, edits]));
+  const written = new Map<number, readonly Edit[]>();
+  const isCopied = await copyTracks(unedited, output, (track) => {
+    const edits: Edit[] = [];
+    // Mediabunny numbers the tracks from 1.
+    written.set(written.size + 1, edits);
+    return playedPackets(track, lists.get(track.id) ?? [], edits);
+  });
+  return isCopied ? written : undefined;
 }
 
-async function addTrack(output: Output, track: InputTrack): Promise<AddPacket | undefined> {
-  const disposition = await track.getDisposition();
-  if (track.isVideoTrack()) {
-    const [codec, decoderConfig] = [await track.getCodec(), await track.getDecoderConfig()];
-    if (!codec || !decoderConfig || !output.format.getSupportedCodecs().includes(codec))
-      return undefined;
-    const source = new EncodedVideoPacketSource(codec);
-    const transformationMatrix = await track.getTransformationMatrix();
-    output.addVideoTrack(source, { disposition, transformationMatrix });
-    return (packet) => source.add(packet, { decoderConfig });
-  }
-  if (!track.isAudioTrack()) return undefined;
-  const [codec, decoderConfig] = [await track.getCodec(), await track.getDecoderConfig()];
-  if (!codec || !decoderConfig || !output.format.getSupportedCodecs().includes(codec))
-    return undefined;
-  const source = new EncodedAudioPacketSource(codec);
-  output.addAudioTrack(source, { disposition });
-  return (packet) => source.add(packet, { decoderConfig });
-}
-
-/** Puts the parts one after another, and returns the edits that play them there. */
-async function copyParts(
+/** Puts the parts one after another, and adds the edits that play them there to `written`. */
+async function* playedPackets(
   track: InputTrack,
   edits: readonly Edit[],
-  add: AddPacket,
-): Promise<Edit[]> {
+  written: Edit[],
+): AsyncGenerator<EncodedPacket, void> {
   const sink = new EncodedPacketSink(track);
   const options = { verifyKeyPackets: true };
-  const written: Edit[] = [];
   let length = 0;
   for (const edit of edits.length > 0 ? edits : [everything]) {
     if (edit.seconds === 0 && edit !== (edits.at(-1) ?? everything)) continue;
@@ -118,7 +76,7 @@ async function copyParts(
       if (timestamp >= end && timestamp > shownFrom) break;
       if (timestamp < key.timestamp) continue;
       const [from, to] = [place(timestamp), place(timestamp + duration)];
-      await add(packet.clone({ timestamp: from, duration: to - from }));
+      yield packet.clone({ timestamp: from, duration: to - from });
       length = Math.max(length, to);
     }
     const seconds = edit.seconds === 0 ? length - place(start) : Math.max(0, edit.seconds - pause);
@@ -127,7 +85,6 @@ async function copyParts(
     // The edit must not reach into the next part's lead-in.
     length = Math.max(length, place(start) + seconds * edit.rate);
   }
-  return written;
 }
 
 const endOf = (start: number, { seconds, rate }: Edit): number =>

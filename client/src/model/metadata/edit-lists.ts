@@ -3,6 +3,7 @@
  * leaves every frame in the file, and lists the parts to play. Mediabunny reads only where the
  * first part starts.
  */
+import { bodyOf, type Box, boxesIn, find, type Patch, patched, renamedFree } from "./boxes.ts";
 
 /** One part of a track's timeline, in seconds. */
 export interface Edit {
@@ -16,14 +17,6 @@ export interface Edit {
 /** By track id. */
 export type EditLists = ReadonlyMap<number, readonly Edit[]>;
 
-interface Box {
-  readonly type: string;
-  /** Offsets in the file. `body` follows the header. */
-  readonly start: number;
-  readonly body: number;
-  readonly end: number;
-}
-
 const rateUnit = 0x1_00_00;
 /** A version 0 list, which every player reads, has signed 32-bit times. */
 const ticksMax = 0x7f_ff_ff_ff;
@@ -35,18 +28,16 @@ export async function takeEditLists(file: Blob): Promise<{ lists: EditLists; une
   const movie = await find(file, undefined, "moov");
   const movieScale = await idOrScale(file, await find(file, movie, "mvhd"));
   const lists = new Map<number, readonly Edit[]>();
-  const parts: BlobPart[] = [];
-  let copiedTo = 0;
-  for (const track of await boxesIn(file, movie, "trak")) {
-    const [edits] = await boxesIn(file, track, "edts");
-    const [list] = edits ? await boxesIn(file, edits, "elst") : [];
+  const patches: Patch[] = [];
+  for (const track of await boxesIn(file, movie, /^trak$/)) {
+    const [edits] = await boxesIn(file, track, /^edts$/);
+    const [list] = edits ? await boxesIn(file, edits, /^elst$/) : [];
     if (edits === undefined || list === undefined) continue;
     const { id, mediaScale } = await describeTrack(file, track);
     lists.set(id, decodeList(await bodyOf(file, list), movieScale, mediaScale));
-    parts.push(file.slice(copiedTo, edits.start + 4), "free");
-    copiedTo = edits.start + 8;
+    patches.push(renamedFree(edits));
   }
-  return { lists, unedited: new Blob([...parts, file.slice(copiedTo)]) };
+  return { lists, unedited: patched(file, patches) };
 }
 
 /** @param file its `moov` box must come last, so that no packet moves. */
@@ -56,7 +47,7 @@ export async function withEditLists(file: Blob, lists: EditLists): Promise<Blob>
   const movieScale = await idOrScale(file, movieHeader);
   const tracks: Blob[] = [];
   let longest = 0;
-  for (const track of await boxesIn(file, movie, "trak")) {
+  for (const track of await boxesIn(file, movie, /^trak$/)) {
     const { id, header, media, mediaScale } = await describeTrack(file, track);
     const edits = lists.get(id) ?? [];
     const ticks = edits.reduce((sum, { seconds }) => sum + Math.round(seconds * movieScale), 0);
@@ -129,37 +120,4 @@ async function withDuration(file: Blob, header: Box, ticks: number): Promise<Blo
 function box(type: string, parts: BlobPart[]): Blob {
   const body = new Blob(parts);
   return new Blob([integers([8 + body.size]), type, body]);
-}
-
-const bodyOf = async (
-  file: Blob,
-  { body, end }: Pick<Box, "body" | "end">,
-): Promise<DataView<ArrayBuffer>> => new DataView(await file.slice(body, end).arrayBuffer());
-
-async function find(file: Blob, parent: Box | undefined, type: string): Promise<Box> {
-  const [first] = await boxesIn(file, parent, type, 1);
-  // Untranslated: an error for developers.
-  if (first === undefined) throw new Error(`The video has no ${type} box.`);
-  return first;
-}
-
-/** @param parent undefined for the file itself. */
-async function boxesIn(
-  file: Blob,
-  parent: Box | undefined,
-  type: string,
-  countMax = Infinity,
-): Promise<Box[]> {
-  const limit = parent?.end ?? file.size;
-  const found: Box[] = [];
-  for (let start = parent?.body ?? 0; start + 8 <= limit && found.length < countMax;) {
-    const view = await bodyOf(file, { body: start, end: start + 16 });
-    const isLong = view.getUint32(0) === 1;
-    const size = isLong ? Number(view.getBigUint64(8)) : view.getUint32(0) || limit - start;
-    if (size < 8) break;
-    if (new TextDecoder().decode(view.buffer.slice(4, 8)) === type)
-      found.push({ type, start, body: start + (isLong ? 16 : 8), end: start + size });
-    start += size;
-  }
-  return found;
 }

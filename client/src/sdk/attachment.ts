@@ -1,0 +1,22 @@
+/** Prepares a program's file for attaching. The code that cleans it loads on first use. */
+import { SkeinError } from "./errors.ts";
+
+/** Returns what is attached in place of `file`, which is never changed. */
+export async function contentToAttach(
+  file: Blob,
+  name: string,
+  keepLocation: boolean | undefined,
+): Promise<Blob> {
+  if (keepLocation === true) return file;
+  const { removeMetadata } = await import("../model/metadata/remove-metadata.ts").catch(
+    (cause: unknown) => {
+      throw new SkeinError("unreachable", "A part of Skein failed to load.", { cause });
+    },
+  );
+  const content = await removeMetadata(file);
+  if (content !== undefined) return content;
+  throw new SkeinError(
+    "invalid-input",
+    `A location cannot be removed from ${name || "the file"}. To attach it unchanged, pass \`keepLocation\` or --keep-location.`,
+  );
+}
