@@ -52,7 +52,7 @@ const formats: readonly (readonly [signature: RegExp, clean: Cleaner])[] = [
   // The raw photos of Canon, Olympus, Panasonic, Fujifilm and Sigma, BigTIFF and Photoshop.
   [/^(\0\0..ftypcrx|IIR[OS].\0|MMOR\0|IIU\0|FUJIFILMCCD|FOVb|II\+\0|MM\0\+|8BPS\0)/s, unsupported],
   // AVI and the MPEG transport streams of camcorders.
-  [/^(RIFF.{4}AVI |(.{4}|)G..[\cP-\x1F].{184}(.{4}|)G.{187}(.{4}|)G)/s, unsupported],
+  [/^(RIFF.{4}AVI |(.{4}|)G..[^\s -ÿ].{184}(.{4}|)G.{187}(.{4}|)G)/s, unsupported],
   [/^(\0...(ftyp|moov|mdat|wide|pnot)|\cZEß£)/s, cleanVideo],
 ];
 

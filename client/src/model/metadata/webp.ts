@@ -17,7 +17,7 @@ export function cleanWebp(webp: Bytes): Bytes {
     if (listedChunk.test(name)) parts.push(webp.subarray(at, end));
     if (name !== "EXIF") continue;
     // Some writers repeat the prefix that the block has in a JPEG.
-    const prefix = /^Exif\0/.test(textAt(webp, at + 8, 5)) ? 6 : 0;
+    const prefix = textAt(webp, at + 8, 4) === "Exif" ? 6 : 0;
     const exif = cleanExif(webp.subarray(at + 8 + prefix, at + 8 + size));
     if (exif.length === 0) continue;
     const header = webp.slice(at, at + 8);
