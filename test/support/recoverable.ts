@@ -3,6 +3,7 @@ import type { EngineCore } from "@skein/client/runtime/core/engine-core.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { type ObjectRef, openObject } from "@skein/shared/crypto/sealed-object.ts";
 import { decodeHistoryIndex } from "@skein/shared/read-models/shared-note-history.ts";
+import { beginningWith } from "@skein/shared/device/key.ts";
 import { openHeld } from "@skein/shared/device/opening.ts";
 import { RegisterValues } from "@skein/shared/device/register-topics.ts";
 import { decodeManifest } from "@skein/shared/device/snapshot/manifest.ts";
@@ -24,9 +25,12 @@ function textIn(value: unknown): string {
   return (value instanceof Map ? [...value] : Object.values(value)).map(textIn).join(" ");
 }
 
-export async function recoverableOnDevice(core: EngineCore): Promise<string> {
+/** @param isOneSpace leaves out the rows of the device's other spaces. */
+export async function recoverableOnDevice(core: EngineCore, isOneSpace = false): Promise<string> {
   const { kv, store } = core.device;
-  const all = { from: Number.MIN_SAFE_INTEGER, before: ["\uffff"] };
+  const all = isOneSpace
+    ? beginningWith(core.tag)
+    : { from: Number.MIN_SAFE_INTEGER, before: ["\uffff"] };
   const rows = await kv.read(deviceStores, (tx) =>
     Promise.all(deviceStores.map((name) => tx.range(name, all))),
   );

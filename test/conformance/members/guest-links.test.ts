@@ -45,6 +45,7 @@ import {
   written,
 } from "../../support/note-places.ts";
 import { alsoOn } from "../../support/second-device.ts";
+import { recoverableAtRelay } from "../../support/recoverable.ts";
 
 let world: AppWorld;
 let relay: RelayHost;
@@ -212,6 +213,7 @@ it.each(["leaves", "is removed", "finds the note deleted"])(
       .poll(() => ben.space.core.device.store.heads(gus.space.tag), eventually)
       .toEqual([]);
     expect(await ana.tab.app.join(link)).toMatchObject({ reason: "unknown or revoked" });
+    expect(await recoverableAtRelay(gus.space.core, relay.store)).not.toContain("Dig");
     if (how !== "is removed") return;
     await ana.space.setRole(ben.space.core.me, "editor");
     await idle(ana);

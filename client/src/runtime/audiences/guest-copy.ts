@@ -113,6 +113,8 @@ export async function keepGuestWork(
   await space.catalog.catchUp();
   if (created === undefined || space.deletedNotes.get().has(created.note)) return true;
   const from = { space: guests, note: guestNoteId(guests.tag) };
+  // An earlier attempt has saved it.
+  if (guests.deletedNotes.get().has(from.note)) return true;
   const source = { space, note: created.note };
   const isEditable = created.role === "editor";
   const mayWrite =

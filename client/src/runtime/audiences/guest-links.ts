@@ -198,6 +198,7 @@ export async function closeLink(
     if (!(await keepGuestWork(held, source, guests, link, isOverdue))) return false;
     // A disconnect may have interrupted a download.
     if (guests.sync.get().network.kind !== "connected") return false;
+    if (!(await (await import("./erase-guest-copy.ts")).eraseGuestCopy(guests))) return false;
     await recordClosed(source.core, guests.tag);
   }
   await held.part(guests.tag, "leave");

@@ -1,14 +1,18 @@
 /** Deleted text cannot be recovered from a reader's disk or from the relay, even with the keys. */
+import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { recoverableAtRelay, recoverableOnDevice } from "../../../support/recoverable.ts";
-import type { Audience, Model, Note } from "../model/model.ts";
-import { endsTrue, lineCounts } from "../model/rules.ts";
+import type { Audience, Model, Note, Person } from "../model/model.ts";
+import { endsTrue, lineCounts, reads } from "../model/rules.ts";
+import type { Device } from "../device.ts";
+import { all } from "../model/verdict.ts";
+import { readNote } from "../screen.ts";
 import type { Simulation } from "../simulation.ts";
 import { readersOf, type Survey } from "../survey.ts";
 
 interface Deleted {
   readonly token: string;
-  /** Another space may rightly hold it, in the same database on a device. */
-  readonly hasCopy: boolean;
+  /** The notes that have or had it. */
+  readonly copies: readonly Note[];
 }
 
 export async function checkErasure(sim: Simulation, survey: Survey): Promise<void> {
@@ -20,14 +24,42 @@ export async function checkErasure(sim: Simulation, survey: Survey): Promise<voi
       if (core === undefined) continue;
       const onDisk = [await recoverableOnDevice(core), ...device.browser.marks.values()].join();
       const atRelay = index === 0 ? await recoverableAtRelay(core, sim.relay.store) : "";
-      for (const { token, hasCopy } of deleted) {
+      const inSpace = await recoverableOnDevice(core, true);
+      const saved = await savedEdits(sim, device);
+      for (const { token, copies } of deleted) {
+        const holders = saved.filter(({ text }) => text.includes(token));
+        if (holders.some((holder) => holder.tag === audience.tag)) continue;
         if (atRelay.includes(token)) sim.fail("deleted text stays at the relay", token);
-        if (!onDisk.includes(token)) continue;
-        if (hasCopy) sim.excuse("a deleted note has a moved or guest copy on the device");
-        else sim.fail("deleted text stays on a device", `${token} on ${device.name}`);
+        const isElsewhere =
+          holders.length > 0 || copies.some((copy) => mayHold(sim.model, device.person, copy));
+        if ((isElsewhere ? inSpace : onDisk).includes(token))
+          sim.fail("deleted text stays on a device", `${token} on ${device.name}`);
       }
     }
   }
+}
+
+/** Whether the note still exists for the person, or its deletion cannot reach them. */
+function mayHold(model: Model, person: Person, note: Note): boolean {
+  const wasIn = (audience: Audience): boolean => audience.roleOf(person).ever.some(Boolean);
+  const isErased = all(endsTrue(note.isDeleted), reads(model, note.audience, person)) === "yes";
+  const links = model.links.filter((link) => link.note === note && wasIn(link.guests));
+  // A host erases the guest copy, and a guest keeps theirs.
+  const isGuest = links.some(({ created }) => created.device.person !== person);
+  return isGuest || (wasIn(note.audience) && !isErased);
+}
+
+/** The private notes in which the app has saved late edits or a guest's edits for the user. */
+async function savedEdits({ model }: Simulation, { app }: Device) {
+  const saved: { readonly tag: SpaceTag; readonly text: string }[] = [];
+  for (const { space } of app.space(model.workspace.tag)?.allAudiences.get() ?? []) {
+    if (space.kind.get() !== "private notes") continue;
+    for (const { id } of space.notes.get()) {
+      if (model.notes.every(({ place }) => place.note !== id))
+        saved.push({ tag: space.tag, text: (await readNote(space, id)).text });
+    }
+  }
+  return saved;
 }
 
 const deletedMessages = ({ model }: Simulation, audience: Audience): Deleted[] =>
@@ -36,18 +68,16 @@ const deletedMessages = ({ model }: Simulation, audience: Audience): Deleted[] =
       ({ channel, isDeleted }) => channel.audience === audience && endsTrue(isDeleted) === "yes",
     )
     .flatMap(({ token, edit }) => [token, ...edit.ever])
-    .flatMap((token) => (token === undefined ? [] : { token, hasCopy: false }));
+    .flatMap((token) => (token === undefined ? [] : { token, copies: [] }));
 
 function deletedLines(sim: Simulation, audience: Audience): Deleted[] {
   const { model } = sim;
   const isGone = ({ isDeleted }: Note): boolean => endsTrue(isDeleted) === "yes";
-  const hasGuests = (note: Note): boolean => model.links.some((link) => link.note === note);
   return model.lines.flatMap((line) => {
     const copies = copiesOf(model, line.note);
     const here = copies.filter((note) => note.audience === audience);
     if (here.length === 0 || !here.every(isGone)) return [];
-    if (lineCounts(model, line) === "yes")
-      return { token: line.token, hasCopy: !copies.every(isGone) || copies.some(hasGuests) };
+    if (lineCounts(model, line) === "yes") return { token: line.token, copies };
     sim.excuse("an edit of a deleted note may never have been applied");
     return [];
   });
