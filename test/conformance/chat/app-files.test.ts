@@ -4,6 +4,7 @@
  * @module-tag slow
  */
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
+import * as Y from "yjs";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import { type StoredFile } from "@skein/shared/device/file-reads.ts";
@@ -763,3 +764,32 @@ it.each(["it is deleted", "its author is blocked", "the listener is removed"] as
     await vi.waitFor(() => expect(onGone).toHaveBeenCalled(), eventually);
   },
 );
+
+it("a note is shown as sent only once its files are uploaded, also one pasted from another note", async () => {
+  const { anas, bens, tag } = await pair();
+  const here = spaceOf(anas, tag);
+  const uploads = Promise.withResolvers<void>();
+  const put = relay.store.putBlob.bind(relay.store);
+  relay.store.putBlob = (...all) => uploads.promise.then(() => put(...all));
+  const map = await chosen(here, "map.txt", "behind the shed");
+  await (await here.files()).say([map]);
+  const notes = [
+    await here.openNote(await here.createNote("Bees")),
+    await here.openNote(await here.createNote("A copy")),
+  ];
+  await notes[0]?.files.attach([map]);
+  for (const { doc, fragment } of notes) {
+    const element = new Y.XmlElement("file");
+    element.setAttribute("file", nameOfObject(map.object));
+    doc.getXmlFragment(fragment).push([element]);
+  }
+  const levels = () => notes.map(({ level }) => level.get());
+  await expect.poll(levels, eventually).toMatchObject([{ otherDevices: 1 }, { otherDevices: 1 }]);
+  expect(levels()).toMatchObject([{ level: "waiting" }, { level: "waiting" }]);
+  uploads.resolve();
+  await expect
+    .poll(levels, eventually)
+    .toMatchObject([{ level: "delivered" }, { level: "delivered" }]);
+  anas.die();
+  expect(await looked(spaceOf(bens, tag), map)).toBe(hashOf(Buffer.from("behind the shed")));
+});

@@ -5,7 +5,7 @@
  */
 export const excuseLimits = {
   "a deletion depends on a race": 24,
-  "a device ended before it uploaded a file": 0,
+  "a device ended while it showed a file as unsent": 0,
   "a guest link may have closed": 3,
   "a member stays because another has not received a conversation": 1,
   "a new device has accepted a removed member's late change": 0,

@@ -4,12 +4,12 @@
  * `0x38` on the note. That operation also tells every device to renew the file's lease
  * (leader-files.ts).
  */
-import { type AttachedFile, encodeFile } from "@skein/shared/chat/file.ts";
+import { type AttachedFile, encodeFile, objectsOf } from "@skein/shared/chat/file.ts";
 import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import { orderKey } from "@skein/shared/crdt/order-key.ts";
 import { filesAfter, filesBefore } from "@skein/shared/read-models/file-rows.ts";
 import { stores } from "@skein/shared/device/stores.ts";
-import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { BlobId, DocumentId } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import type { NoteFiles as NoteFilesApi } from "../api/files.ts";
 
@@ -56,6 +56,13 @@ export class NoteFiles implements NoteFilesApi {
       after = [last.channel, orderKey(last)];
     }
     return this.#known.get(name);
+  }
+
+  /** Whether this device has yet to upload the file, or a preview of it that was looked up. */
+  isOutgoing(name: string): boolean {
+    const file = this.#known.get(name);
+    const names = file ? objectsOf(file).map(nameOfObject) : [name as BlobId];
+    return names.some((each) => this.#core.outgoing.get().has(each));
   }
 
   #learn(files: readonly AttachedFile[]): void {

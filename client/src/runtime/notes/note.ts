@@ -411,14 +411,27 @@ export class LiveNote {
     this.#markRead.start(seenAfterMs, () => onSeen(new Map(this.#vector)));
   }
 
+  /** Whether the text shows a file that is not uploaded yet, wherever it was first attached. */
+  #isUploading(): boolean {
+    if (this.#options.core.outgoing.get().size === 0) return false;
+    const nodes = this.doc.getXmlFragment(this.fragment).createTreeWalker(() => true);
+    return [...nodes].some(
+      (node) =>
+        "nodeName" in node &&
+        node.nodeName === "file" &&
+        this.files.isOutgoing(String(node.getAttribute("file"))),
+    );
+  }
+
   #levels(): Observable<NoteLevel> {
     const { core, renamedAt } = this.#options;
     const { id } = this;
     const privacy = core.device.privacy.sharing(core.tag);
     const sources = [this.#saving, this.#ownSeq, core.sent, core.membership, privacy] as const;
     return derived(
-      [...sources, renamedAt, core.registersVersion, core.record],
+      [...sources, renamedAt, core.registersVersion, core.record, core.outgoing],
       (saving, seq, { sentTo }, { members }, sharing, renamed): NoteLevel => {
+        const isUploading = this.#isUploading();
         const own = core.log;
         let otherDevices = 0;
         const seenBy: MemberId[] = [];
@@ -442,6 +455,7 @@ export class LiveNote {
           if (core.mayWrite && (renamed[id] ?? 0) > sentTo) return "waiting";
           if (seq === 0) return "none";
           if (isCutOff(core, { replica: own, seq })) return "does not count";
+          if (isUploading) return "waiting";
           if (seenBy.length > 0) return "read";
           if (otherDevices > 0) return "delivered";
           return seq <= sentTo ? "sent" : "waiting";

@@ -125,11 +125,9 @@ async function checkGuestLine(sim: Simulation, line: Line): Promise<void> {
 function checkFile(sim: Simulation, view: View, content: Content, files: readonly string[]): void {
   const { file, act, token } = content;
   if (file === undefined || files.includes(file)) return;
-  // The upload needs the device. A message's tick waits for it, and a note's does not.
-  const isPromised = content.wasSent && !("note" in content);
   const author = sim.model.revocations.get(act.device);
-  if (!isPromised && (act.mayBeLost || (author !== undefined && !author.sees.has(act))))
-    return sim.excuse("a device ended before it uploaded a file");
+  if (!content.wasSent && (act.mayBeLost || (author !== undefined && !author.sees.has(act))))
+    return sim.excuse("a device ended while it showed a file as unsent");
   sim.fail(
     "a file does not open",
     `${file} of ${token} in ${view.audience.name} on ${view.device.name}`,
