@@ -54,3 +54,18 @@ it("a device revoked while its user was removed reads nothing new, and the revoc
   await untilProgress(ben.tab, phone, { [name]: "removed" });
   await untilProgress((await reload(ben)).tab, phone, { [name]: "done" });
 });
+
+it("a removed member's unread messages are still unread once their access is restored", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await ana.channel.post("@Ben please water the beans");
+  await untilIdle(ana.browser, ben.browser);
+  await ana.space.removeMember(ben.space.core.me);
+  await outlastRequests();
+  await ana.space.setRole(ben.space.core.me, "editor");
+  await ana.channel.post("Welcome back");
+  const { space, channel } = await reload(ben);
+  await expect.poll(() => textsIn(channel), eventually).toHaveLength(2);
+  await expect
+    .poll(() => space.news.get(), eventually)
+    .toMatchObject([{ count: 2, mentions: { length: 1 } }]);
+});

@@ -5,6 +5,7 @@
 import { stores } from "@skein/shared/device/stores.ts";
 import { sameValue } from "../../platform/observable.ts";
 import type { EngineCore } from "../core/engine-core.ts";
+import { unreadSince } from "../core/unread-since.ts";
 import { type Outline, outlineKey } from "../core/space-preview.ts";
 import { schedulerOf } from "../core/engine-device.ts";
 
@@ -45,11 +46,12 @@ function outlineOf(core: EngineCore): Outline | undefined {
   const me = members.get(core.me);
   if (me === undefined || me.hasLeft) return undefined;
   const forked = new Set([...signers].flat());
+  const { id, lamport } = unreadSince(core) ?? me.since;
   return {
-    since: { id: me.since.id, lamport: me.since.lamport },
+    since: { id, lamport },
     own: [...core.ownReplicas()],
     authors: new Map([...memberByReplica].filter(([log]) => !forked.has(log))),
-    names: new Map(Array.from(members.keys(), (id) => [id, core.nameOf(id)])),
+    names: new Map(Array.from(members.keys(), (member) => [member, core.nameOf(member)])),
   };
 }
 

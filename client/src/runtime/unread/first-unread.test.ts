@@ -16,7 +16,7 @@ it("the unread divider moves to a newly arrived message once all earlier message
   const read = new Map([[ben, 0]]);
   const core = {
     ...{ me: "ana", memberOf: () => "ben" },
-    membership: new Cell({ members: new Map([["ana", { since: message(0) }]]) }),
+    membership: new Cell({ members: new Map([["ana", { since: message(0) }]]), events: [] }),
     device: { platform: { page: { active: new Cell(false) } } },
   } as unknown as SpaceCore;
   const unread = new FirstUnread(core, "00" as DocumentId, {

@@ -10,6 +10,7 @@ import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts"
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { Cell } from "../../platform/observable.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
+import { unreadSince } from "../core/unread-since.ts";
 import { type UnreadHere, unreadMessages } from "./unread-messages.ts";
 
 /**
@@ -158,9 +159,8 @@ export class FirstUnread {
    * joined, and those read on another device.
    */
   #isUnread(message: StoredMessage): boolean {
-    const me =
-      this.#core.preview?.outline ?? this.#core.membership.get().members.get(this.#core.me);
-    if (me === undefined || compareStamps(message, me.since) < 0) return false;
+    const since = this.#core.preview?.outline?.since ?? unreadSince(this.#core);
+    if (since === undefined || compareStamps(message, since) < 0) return false;
     return !this.#isMine(message) && !this.#isRead(message);
   }
 

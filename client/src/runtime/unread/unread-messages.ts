@@ -4,6 +4,7 @@ import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { Unread } from "@skein/shared/read-models/message-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
+import { unreadSince } from "../core/unread-since.ts";
 
 export interface UnreadQuery {
   /** How many of the newest messages to examine. */
@@ -25,9 +26,9 @@ export async function unreadMessages(
   { countMax, from }: UnreadQuery,
 ): Promise<UnreadHere | undefined> {
   const outline = core.preview?.outline;
-  const me = outline ?? core.membership.get().members.get(core.me);
-  if (me === undefined) return undefined;
-  const since = orderKey(me.since);
+  const joined = outline?.since ?? unreadSince(core);
+  if (joined === undefined) return undefined;
+  const since = orderKey(joined);
   const { models } = core.device;
   const bounds = { since, from };
   const own = outline ? new Set(outline.own) : core.ownReplicas();
