@@ -1,6 +1,8 @@
 /** Everything that somebody with a space's keys can read from a device's or a relay's store, as one text. */
+import { decodeChange, free, getAllChanges, load } from "@automerge/automerge/slim";
 import type { EngineCore } from "@skein/client/runtime/core/engine-core.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
+import { Reader } from "@skein/shared/bytes/reader.ts";
 import { type ObjectRef, openObject } from "@skein/shared/crypto/sealed-object.ts";
 import { decodeHistoryIndex } from "@skein/shared/read-models/shared-note-history.ts";
 import { beginningWith } from "@skein/shared/device/key.ts";
@@ -19,10 +21,28 @@ type GetBlob = (id: BlobId) => Promise<Uint8Array | undefined>;
 export const asText = (...parts: readonly Uint8Array[]): string =>
   Buffer.concat(parts).toString("latin1");
 
-function textIn(value: unknown): string {
-  if (value instanceof Uint8Array) return asText(value);
+const automergeDocument = /\x85oJ\x83.{4}\0/gsu;
+
+/** Automerge compresses a saved document, which has every value that it ever had. */
+function automergeHistoriesIn(bytes: Uint8Array, text: string): string[] {
+  return Array.from(text.matchAll(automergeDocument), ({ index, 0: header }) => {
+    const reader = new Reader(bytes.subarray(index + header.length));
+    const length = reader.varint();
+    const doc = load(bytes.subarray(index, index + header.length + reader.position + length));
+    const changes = getAllChanges(doc).map((change) => decodeChange(change).ops);
+    free(doc);
+    return JSON.stringify(changes);
+  });
+}
+
+export function textIn(value: unknown): string {
+  if (value instanceof Uint8Array) {
+    const text = asText(value);
+    return [text, ...automergeHistoriesIn(value, text)].join(" ");
+  }
   if (typeof value !== "object" || value === null) return String(value);
-  return (value instanceof Map ? [...value] : Object.values(value)).map(textIn).join(" ");
+  const isCollection = value instanceof Map || value instanceof Set;
+  return (isCollection ? [...value] : Object.values(value)).map(textIn).join(" ");
 }
 
 /** @param isOneSpace leaves out the rows of the device's other spaces. */
@@ -41,7 +61,7 @@ export async function recoverableOnDevice(core: EngineCore, isOneSpace = false):
 }
 
 export const recoverableAtRelay = async (core: EngineCore, store: RelayStore): Promise<string> =>
-  asText(...(await decrypted(core, store, (id) => store.blob(core.tag, id), [])));
+  textIn(await decrypted(core, store, (id) => store.blob(core.tag, id), []));
 
 async function decrypted(
   { keyring, tag, device }: EngineCore,

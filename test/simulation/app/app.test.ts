@@ -1,5 +1,7 @@
 /** The app workload: seeds that must pass, runs that once failed, and the planted bugs. */
+import * as Automerge from "@automerge/automerge";
 import { afterAll, expect, it } from "vitest";
+import { asText, textIn } from "../../support/recoverable.ts";
 import type { AppOptions, Step } from "./options.ts";
 import { plantedBugs } from "./planted.ts";
 import { failureOf, shrinkApp } from "./shrink.ts";
@@ -29,6 +31,7 @@ const findings: Record<string, readonly [seed: number, summary: RegExp]> = {
   "an allowed action is always refused": [3, /an allowed action is refused: setTopic/],
   "a deleted message stays on disk": [18, /deleted text stays on a device/],
   "concurrent moves mix an event's times": [304, /an event is missing/],
+  "the original of a note that moved to fewer readers stays": [2, /a deleted .* note is shown/],
 };
 
 it.each(Object.keys(plantedBugs))("finds the planted bug: %s", async (name) => {
@@ -64,6 +67,15 @@ it("shrinks a failure to the steps that cause it", async () => {
   const { outcome } = await shrinkApp(thread, failed);
   expect(outcome.options.steps.map(([name]) => name)).not.toContain("post");
   expect(failureOf(outcome)).toBe(failureOf(failed));
+});
+
+it("reads a deleted value in a compressed Automerge document inside a row", () => {
+  const title = "Dismissal of the treasurer ".repeat(20);
+  const doc = Automerge.from<{ title?: object }>({ title: new Automerge.ImmutableString(title) });
+  const saved = Automerge.save(Automerge.change(doc, (root) => delete root.title));
+  const bytes = Uint8Array.of(1, ...saved, 2);
+  expect(asText(bytes)).not.toContain("treasurer");
+  expect(textIn({ bytes })).toContain(title);
 });
 
 const pinned: Record<string, AppOptions> = {

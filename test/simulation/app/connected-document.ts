@@ -1,20 +1,24 @@
-/** Opens the Yjs document that programs have connected to the workspace. */
+/** Opens and deletes the Yjs documents that programs have connected to the workspace. */
 import * as Y from "yjs";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
 import { documentsFacade } from "@skein/client/sdk/documents.ts";
 import { Lifetime } from "@skein/client/sdk/lifetime.ts";
 
+const facadeOf = ({ core, link, notePeers }: LiveSpace): ReturnType<typeof documentsFacade> =>
+  documentsFacade({ core, link, peers: notePeers }, new Lifetime());
+
+export const deleteDocument = (space: LiveSpace, name: string): Promise<void> =>
+  facadeOf(space).deleteDocument(name);
+
 /** Resolves with its tokens, once `added` is saved among them. */
 export async function visitDocument(
-  { core, link, notePeers }: LiveSpace,
+  space: LiveSpace,
   added?: string,
+  name = "board",
 ): Promise<string[]> {
   const doc = new Y.Doc();
   const tokens = doc.getArray<string>("tokens");
-  const provider = documentsFacade({ core, link, peers: notePeers }, new Lifetime()).connect(
-    "board",
-    doc,
-  );
+  const provider = facadeOf(space).connect(name, doc);
   // The promises below report the same errors.
   provider.on("error", () => {});
   try {

@@ -14,7 +14,6 @@ export const excuseLimits = {
   "a refusal depends on what the device has received": 4,
   "a role depends on a race": 0,
   "a tab or device ended before a write was safe": 4,
-  "a task's announcement has arrived but is not unread": 2,
   "a void ruling may have ended group conversations and guest links": 3,
   "a warning offers text that was never sent": 0,
   "a write was concurrent with a change of its author's rights": 137,

@@ -5,6 +5,7 @@ import { calls } from "./actions/calls.ts";
 import { chat } from "./actions/chat.ts";
 import { deletion } from "./actions/deletion.ts";
 import { linking, recovery, revocation } from "./actions/devices.ts";
+import { discarding } from "./actions/discarding.ts";
 import { documents } from "./actions/documents.ts";
 import { eventCards } from "./actions/event-cards.ts";
 import { eventChanges } from "./actions/event-changes.ts";
@@ -12,6 +13,7 @@ import { events } from "./actions/events.ts";
 import { exporting } from "./actions/export.ts";
 import { files } from "./actions/files.ts";
 import { guests } from "./actions/guests.ts";
+import { labels } from "./actions/labels.ts";
 import { logLimit } from "./actions/log-limit.ts";
 import { endingLinks, invites, roles } from "./actions/members.ts";
 import { blocking, moderation } from "./actions/moderation.ts";
@@ -52,10 +54,10 @@ export function featuresOf(seed: number): readonly Feature[] {
 }
 
 /** Every long seed uses these. They need many people, or enough entries for a snapshot. */
-export const longFeatures: readonly Feature[] = [turnover, ageing, documents];
+export const longFeatures: readonly Feature[] = [turnover, ageing, documents, discarding];
 
 export const isLong = (seed: number): boolean => seed > baseSeedMax && seed % 10 === 0;
 
 export const actions: Feature = Object.fromEntries(
-  [...allFeatures, calls, ...longFeatures, logLimit].flatMap(Object.entries),
+  [...allFeatures, calls, ...longFeatures, logLimit, labels].flatMap(Object.entries),
 );

@@ -94,6 +94,9 @@ export const plantedBugs: Readonly<Record<string, readonly Reversal[]>> = {
   "concurrent moves mix an event's times": [
     { file: "/write-content.ts", fixed: "writer.wholeWords && isProperties", reverted: "false" },
   ],
+  "the original of a note that moved to fewer readers stays": [
+    { file: "/retire-original.ts", fixed: "isNarrowing && space.core.mayWrite", reverted: "false" },
+  ],
 };
 
 const switchName = "skeinPlantedBug";

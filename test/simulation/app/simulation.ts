@@ -118,7 +118,7 @@ export class Simulation {
     const [me, recoveryWords] = [app.me.get(), await app.recoveryWords()];
     if (me === undefined || recoveryWords === undefined)
       throw new Error(`${name} has no identity.`);
-    const person = { name, id: me.member, recoveryWords, isGuest };
+    const person = { name, id: me.member, recoveryWords, isGuest, blocks: new Map() };
     this.model.people.push(person);
     return Object.assign(this.addDevice(person, profile), { isManaging: true });
   }

@@ -72,6 +72,7 @@ function erasesOriginal(model: Model, original: Note, { created: act, audience }
       .every((role) => role !== undefined && least.includes(role));
   const isOwn =
     original.created.device.person === device.person &&
+    original.labels.every((label) => label.act.device.person === device.person) &&
     model.lines.every(
       ({ note, act: each }) => note !== original || each.device.person === device.person,
     );
@@ -128,6 +129,7 @@ export const audiences: Feature = {
   },
   moveNote: {
     weight: 3,
+    needs: ["labelNote"],
     async run(turn) {
       const [note, to, { model }] = [await pickNote(turn), pickAudience(turn), turn];
       skipUnless(to !== note.audience);

@@ -52,6 +52,7 @@ export const deletion: Feature = {
   deleteNote: {
     weight: 2,
     by: mostlyOwners,
+    needs: ["labelNote"],
     async run(turn) {
       if (listedNotes(turn, true).length === 0) await setTrashed(turn, await pickNote(turn), true);
       await deleteNote(turn, turn.pick(listedNotes(turn, true)));

@@ -1,5 +1,6 @@
 /** Attaching files to messages and notes, and pasting them into notes of other audiences. */
 import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
+import { nameOfFile } from "../model/marks.ts";
 import type { Audience } from "../model/model.ts";
 import { all } from "../model/verdict.ts";
 import { type Feature, Refused, skipUnless, type Turn } from "../turn.ts";
@@ -9,7 +10,7 @@ import { mayChange, pickNote, type } from "./notes.ts";
 async function upload(turn: Turn, audience: Audience): Promise<Attachment> {
   const [files, token] = [await turn.space(audience).files(), turn.sim.token("file")];
   const object = await files.keep(new Blob([token]), () => {}, new AbortController().signal);
-  const file = { name: "attachment.txt", object, preview: undefined };
+  const file = { name: `${nameOfFile(token)}.txt`, object, preview: undefined };
   await files.say([file]);
   return { token, file };
 }

@@ -1,5 +1,7 @@
 /** Announcement-only channels, deleting all of a member's messages, and blocking. */
 import type { Moderation } from "@skein/client/runtime/api/moderation.ts";
+import { getOrInsert } from "@skein/shared/bytes/maps.ts";
+import { Register } from "../model/register.ts";
 import { counts } from "../model/rules.ts";
 import { all, surelyIf } from "../model/verdict.ts";
 import { type Feature, mostlyOwners, skipUnless, type Turn } from "../turn.ts";
@@ -36,6 +38,7 @@ export const moderation: Feature = {
       const [author, { model }] = [turn.otherMember(), turn];
       await turn.attempt((await moderationOf(turn)).deleteMessagesOf(author.id), turn.is("owner"));
       const act = turn.did(`deletes the messages of ${author.name}`);
+      model.purges.push({ act, author });
       const cards = model.events.flatMap(({ card }) => card ?? []);
       for (const { channel, isDeleted, act: posted } of [...model.messages, ...cards]) {
         if (channel.audience !== model.workspace || posted.device.person !== author) continue;
@@ -47,7 +50,6 @@ export const moderation: Feature = {
   },
 };
 
-/** A block changes what lists show, and nothing that the model tracks. */
 export const blocking: Feature = {
   setBlocked: {
     weight: 3,
@@ -55,7 +57,9 @@ export const blocking: Feature = {
       if (turn.random.chance(0.5)) await startDirect(turn);
       const [other, isBlocked] = [turn.otherMember(), turn.random.chance(0.8)];
       await turn.attempt((await moderationOf(turn)).setBlocked(other.id, isBlocked), "yes");
-      turn.did(`${isBlocked ? "blocks" : "unblocks"} ${other.name}`);
+      const act = turn.did(`${isBlocked ? "blocks" : "unblocks"} ${other.name}`);
+      const block = getOrInsert(turn.person.blocks, other, () => new Register(false));
+      block.write(act, isBlocked, () => surelyIf(!act.mayBeLost));
     },
   },
 };

@@ -15,6 +15,11 @@ interface Deleted {
   readonly copies: readonly Note[];
 }
 
+interface Saved {
+  readonly tag: SpaceTag;
+  readonly text: string;
+}
+
 export async function checkErasure(sim: Simulation, survey: Survey): Promise<void> {
   for (const audience of sim.model.audiences) {
     const deleted = [...deletedMessages(sim, audience), ...deletedLines(sim, audience)];
@@ -50,13 +55,13 @@ function mayHold(model: Model, person: Person, note: Note): boolean {
 }
 
 /** The private notes in which the app has saved late edits or a guest's edits for the user. */
-async function savedEdits({ model }: Simulation, { app }: Device) {
-  const saved: { readonly tag: SpaceTag; readonly text: string }[] = [];
+export async function savedEdits({ model }: Simulation, { app }: Device): Promise<Saved[]> {
+  const saved: Saved[] = [];
   for (const { space } of app.space(model.workspace.tag)?.allAudiences.get() ?? []) {
     if (space.kind.get() !== "private notes") continue;
-    for (const { id } of space.notes.get()) {
+    for (const { id, title } of space.notes.get()) {
       if (model.notes.every(({ place }) => place.note !== id))
-        saved.push({ tag: space.tag, text: (await readNote(space, id)).text });
+        saved.push({ tag: space.tag, text: `${title} ${(await readNote(space, id)).text}` });
     }
   }
   return saved;

@@ -9,6 +9,7 @@ import { Prng } from "@skein/shared/simulated/prng.ts";
 import { type } from "../actions/notes.ts";
 import type { Device } from "../device.ts";
 import { decryptable } from "../keys.ts";
+import { marksOf, placesOpenTo } from "../model/marks.ts";
 import type { Audience, Note, Person } from "../model/model.ts";
 import { hasRole, noteExists, reads } from "../model/rules.ts";
 import { contradicts } from "../model/verdict.ts";
@@ -128,25 +129,8 @@ async function checkGuestLabel(sim: Simulation, note: Note, people: Set<Person>)
 
 /** Nobody decrypts anything of an audience that they were never in. */
 function checkSecrecy(sim: Simulation, device: Device, plaintext: string): void {
-  const { model } = sim;
-  const audiencesOf = (note: Note): Audience[] =>
-    model.notes
-      .filter(({ lineage }) => lineage.includes(note))
-      .flatMap((copy) => [
-        copy.audience,
-        ...model.links.flatMap((link) => (link.note === copy ? [link.guests] : [])),
-      ]);
-  const written = [
-    ...model.messages.map(({ token, channel }) => ({ token, audiences: [channel.audience] })),
-    ...model.notes.map((note) => ({
-      token: note.title,
-      audiences: audiencesOf(note.lineage.at(-1) ?? note),
-    })),
-    ...model.lines.map(({ token, note }) => ({ token, audiences: audiencesOf(note) })),
-  ];
-  for (const { token, audiences } of written.filter((each) => plaintext.includes(each.token))) {
-    if (!audiences.some((audience) => audience.roleOf(device.person).ever.some(Boolean))) {
-      sim.fail("an outsider decrypts content", `${device.name} decrypts ${token}`);
-    }
+  for (const mark of marksOf(sim.model)) {
+    if (placesOpenTo(mark, device.person).length === 0 && plaintext.includes(mark.token))
+      sim.fail("an outsider decrypts content", `${device.name} decrypts ${mark.token}`);
   }
 }

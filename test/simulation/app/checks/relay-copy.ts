@@ -12,6 +12,7 @@ import { readersOf, type Survey, takeSurvey } from "../survey.ts";
 import { Turn } from "../turn.ts";
 import { checkConvergence, checkSameContent, comparable } from "./convergence.ts";
 import { checkDelivery } from "./delivery.ts";
+import { checkNewcomer } from "./newcomer.ts";
 import { checkRoles } from "./roles.ts";
 
 /** This check comes last, because it switches every device off. */
@@ -57,6 +58,7 @@ async function readAlone(
   await checkDelivery(sim, survey);
   checkRoles(sim, survey);
   checkConvergence(sim, survey);
+  for (const device of sim.inUse) await checkNewcomer(sim, device);
   if (lateEntriesIn(sim, survey) > lateEntries)
     sim.excuse("a new device has accepted a removed member's late change");
   else checkSameContent(sim, [...before, ...comparable(sim, survey)]);

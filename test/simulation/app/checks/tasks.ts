@@ -1,5 +1,5 @@
 /** An assigned task is unread once for its assignee, and for nobody else. */
-import type { Line } from "../model/model.ts";
+import type { Line, Model, Person } from "../model/model.ts";
 import { lineCounts, noteExists } from "../model/rules.ts";
 import type { Simulation } from "../simulation.ts";
 import { readersOf, type Survey } from "../survey.ts";
@@ -17,16 +17,23 @@ export async function checkAssignment(sim: Simulation, survey: Survey, line: Lin
     const isAssignee =
       assignment.isTold &&
       space.members.get().some(({ id, isMe }) => isMe && id === assignment.member);
-    if (unread > Number(isAssignee) || count > mentions.length)
+    const others = note.lineage.flatMap(({ labels }) => labels).length;
+    if (unread > Number(isAssignee) || count > mentions.length + others)
       sim.fail("a task is announced twice or to the wrong member", where);
     if (!isAssignee || unread === 1 || lineCounts(sim.model, line) !== "yes") continue;
     const comments = await space.openComments(note.place.note);
-    const comment = comments.channel.messages
-      .get()
-      .find(({ text, isDeleted }) => isDeleted || text.endsWith(token));
+    const shown = comments.channel.messages.get();
     comments.close();
-    // Blocking, moderation and a new device's read marks can keep the comment from being unread.
-    if (comment === undefined) sim.fail("a task is not announced", where);
-    else sim.excuse("a task's announcement has arrived but is not unread");
+    if (!shown.some(({ text }) => text.endsWith(token))) {
+      const isPurged = mayBePurged(sim.model, line) && shown.some(({ isDeleted }) => isDeleted);
+      if (!isPurged) sim.fail("a task is not announced", where);
+    } else if (!mayHaveBlocked(device.person, line))
+      sim.fail("a task's announcement is not unread", where);
   }
 }
+
+const mayBePurged = ({ purges }: Model, { act }: Line): boolean =>
+  purges.some((purge) => purge.author === act.device.person && !act.sees.has(purge.act));
+
+const mayHaveBlocked = ({ blocks }: Person, { act }: Line): boolean =>
+  blocks.get(act.device.person)?.final.includes(true) === true;

@@ -17,6 +17,8 @@ export interface Person {
   readonly recoveryWords: string;
   /** Joined a guest link, and never the workspace. */
   readonly isGuest: boolean;
+  /** Whether they have blocked each other member. */
+  readonly blocks: Map<Person, Register<boolean>>;
 }
 
 /** A space: the workspace, a conversation, one person's private notes, or a guest copy. */
@@ -89,6 +91,8 @@ export class Note {
   readonly original: Note | undefined;
   readonly isTrashed = new Register(false);
   readonly isDeleted = new Register(false);
+  /** Each has the tokens of a later title, a tag and a comment. */
+  readonly labels: { readonly tokens: readonly string[]; readonly act: Act }[] = [];
 
   constructor(title: string, audience: Audience, id: DocumentId, created: Act, original?: Note) {
     this.title = title;
@@ -102,6 +106,13 @@ export class Note {
   get lineage(): Note[] {
     return [this, ...(this.original?.lineage ?? [])];
   }
+}
+
+/** A folder or a connected document that was created in order to be deleted. */
+interface Discarded {
+  readonly tokens: readonly string[];
+  readonly audience: Audience;
+  readonly isDeleted: Register<boolean>;
 }
 
 export interface Invite {
@@ -138,6 +149,9 @@ export class Model {
   readonly documentEdits = new Map<string, Act>();
   readonly notes: Note[] = [];
   readonly lines: Line[] = [];
+  readonly discarded: Discarded[] = [];
+  /** The times that someone deleted all of a member's messages, which includes comments. */
+  readonly purges: { readonly act: Act; readonly author: Person }[] = [];
   readonly events: PlannedEvent[] = [];
   /** How many times have been made up for events. */
   eventTimes = 0;
