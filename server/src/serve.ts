@@ -240,6 +240,12 @@ export async function serve(options: ServeOptions): Promise<RunningRelay> {
         slice: (countMax) => relay.carryOutOrders(countMax),
       },
       {
+        name: "expired messages",
+        everyMs: limits.sweepEveryMs,
+        countMax: limits.sweepBlobsMax,
+        slice: (countMax) => store.eraseExpired(now(), countMax),
+      },
+      {
         name: "changes from other relays",
         everyMs: limits.lookRoundMs,
         firstMs: limits.lookRoundMs,

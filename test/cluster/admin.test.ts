@@ -377,13 +377,27 @@ describe("stored formats", () => {
     });
   });
 
+  test.each(["version-12.sql", "postgres-version-7.sql"])(
+    "%s opens with its scheduled expiry",
+    async (name) => {
+      const store = await openRelayStore(await sample(name));
+      onTestFinished(() => store.close());
+      for (const [nowMs, count] of [
+        [4e12 - 1, 0],
+        [4e12, 1],
+        [4e12, 0],
+      ] as const)
+        expect(await store.eraseExpired(nowMs, 9)).toBe(count);
+    },
+  );
+
   test("a SQLite file of protocol version 1 gets a schema version that its relays refuse", async () => {
     const settings = { SKEIN_DATA: folderWith(fixture("version-10.sql")) };
     await (await openRelayStore(settings)).close();
     const version = sqlite(settings.SKEIN_DATA, (file) =>
       file.prepare("PRAGMA user_version").get(),
     );
-    expect(version).toEqual({ user_version: 11 });
+    expect(version).toEqual({ user_version: 12 });
     expect(await contentOf(settings)).toEqual(await contentOf(await sample("version-11.sql")));
   });
 
@@ -399,7 +413,7 @@ describe("stored formats", () => {
     const waiting = prepareDatabase(url, 30_000);
     await sql("DELETE FROM skein.store_state WHERE name = 'relay old'");
     await waiting;
-    expect(await sql("SELECT number FROM skein.version")).toBe("6");
+    expect(await sql("SELECT number FROM skein.version")).toBe("7");
     expect(await contentOf(settings)).toEqual(expected);
   });
 

@@ -245,6 +245,9 @@ export class SimRelay {
           this.store.gave((store) => store.dropBodies(space, log, bodies));
           return disk.dropBodies(space, log, bodies);
         }),
+      putExpiries: (space, log, bodies, dueMs) =>
+        slow(() => disk.putExpiries(space, log, bodies, dueMs)),
+      eraseExpired: (nowMs, countMax) => slow(() => disk.eraseExpired(nowMs, countMax)),
       putRotation: (space, rotation) =>
         slow(async () => {
           this.store.gave((store) => store.putRotation(space, rotation));

@@ -55,6 +55,8 @@ export async function fillFolder(folder: string): Promise<void> {
     await store.putRegisters(space, [register(replica(1), registerName(bytes(16, 5)), 7)]);
     for (const value of [1, 2]) await store.putBlob(space, ...blob(value), farMs);
     await store.dropBlobs(space, [blob(2)[0]], farMs);
+    const expiring = { seq: 2, hash: bytes(32, 2), bodyHash: bytes(32, 3) };
+    await store.putExpiries(space, replica(2), [expiring], farMs);
     await store.putOrder(space, { number: 1, bytes: bytes(9, 9), dueMs: farMs });
     for (const value of [1, 2]) {
       const invite = { expiresMs: farMs, uses: 2, preview: bytes(4, 1), keys: bytes(4, 2) };

@@ -88,9 +88,10 @@ export class RelayHost {
     relay?.close();
   }
 
-  /** Prunes every log whose order is due, as a real relay's periodic sweep does. */
+  /** Prunes every log whose order is due and erases expired messages, as a real relay's periodic sweep does. */
   async prune(): Promise<void> {
     await this.#relay?.carryOutOrders(1_000);
+    await this.store.eraseExpired(this.#world.env.clock.now(), 1_000);
   }
 
   /** The relay's end of a new socket. */

@@ -8,6 +8,8 @@ import { eraseFolder, type PeerFolder } from "../node/peer-folder.ts";
 import { type LiveApp, openApp } from "../runtime/compose/app.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";
 import { DeviceSettingsRecord } from "../runtime/core/device-settings.ts";
+import { expiriesWork } from "../runtime/chat/relay-expiries.ts";
+import { schedulerOf } from "../runtime/core/engine-device.ts";
 import { isSendingPushes } from "../runtime/push/sender.ts";
 import type { RelayOrigin } from "../transport/address.ts";
 import type { SkeinOptions } from "./types.ts";
@@ -104,7 +106,7 @@ export class NodeDevice {
     if (spaces.some(hasNews)) await this.untilIdle();
     for (const { core } of spaces) await CopyTurns.of(core)?.flush();
     for (let waitedMs = 0; waitedMs < pushesWithinMs; waitedMs += pollMs) {
-      if (!spaces.some(({ core }) => isSendingPushes(core))) break;
+      if (!spaces.some(isTellingRelay)) break;
       await pause(pollMs);
     }
     if (started.status === "fulfilled" && started.value)
@@ -141,3 +143,7 @@ const hasNews = ({ core, inner }: LiveSpace): boolean =>
 
 const warn = (error: unknown): void =>
   process.emitWarning(error instanceof Error ? error : String(error));
+
+/** Whether a message's push or expiry time is on its way to the relay. */
+const isTellingRelay = ({ core }: LiveSpace): boolean =>
+  isSendingPushes(core) || schedulerOf(core.device).pending.includes(expiriesWork);

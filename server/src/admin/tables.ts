@@ -124,6 +124,7 @@ export const tables: readonly Table[] = [
   },
   blobs,
   { name: "orders", columns: ["space", "number", "due_ms", "done", "bytes"] },
+  { name: "expiries", columns: ["space", "replica", "seq", "hash", "body_hash", "due_ms"] },
   {
     name: "invites",
     columns: ["space", "code_hash", "expires_ms", "uses", "used", "revoked", "preview", "keys"],

@@ -37,6 +37,7 @@ import {
   type PutInvite,
   type RestoredBody,
   restoredBytes,
+  type ExpiringBody,
   registerCost,
   type RelayStore,
   rotationBytesPerSpaceMax,
@@ -87,6 +88,8 @@ interface KeptInvite extends Invite {
 export class MemoryRelayStore implements RelayStore {
   readonly #logs = new MemoryLogStore();
   readonly #spaces = new Map<SpaceTag, Space>();
+  /** By space, log and seq. */
+  readonly #expiries = new Map<string, ExpiringBody & { readonly dueMs: number }>();
   /** By code hash in hexadecimal. */
   readonly #invites = new Map<string, KeptInvite>();
   readonly #sponsors = new Map<SpaceTag, SpaceTag>();
@@ -200,6 +203,29 @@ export class MemoryRelayStore implements RelayStore {
       const counters = this.#space(space);
       for (const body of bodies) counters.bytes -= this.#logs.dropBody(space, log, body);
     });
+  }
+
+  async putExpiries(
+    space: SpaceTag,
+    log: ReplicaId,
+    bodies: readonly DroppedBody[],
+    dueMs: number,
+  ): Promise<void> {
+    this.#assertOpen();
+    for (const body of bodies) {
+      const key = `${space} ${log} ${body.seq}`;
+      if (!this.#expiries.has(key)) this.#expiries.set(key, { space, log, body, dueMs });
+    }
+  }
+
+  async eraseExpired(nowMs: number, countMax: number): Promise<number> {
+    this.#assertOpen();
+    const due = [...this.#expiries].filter(([, { dueMs }]) => dueMs <= nowMs).slice(0, countMax);
+    for (const [key, { space, log, body }] of due) {
+      await this.dropBodies(space, log, [body]);
+      this.#expiries.delete(key);
+    }
+    return due.length;
   }
 
   async read(

@@ -78,6 +78,8 @@ export function pacedStore(
     sweepBlobs: (nowMs, countMax) => store.sweepBlobs(nowMs, countMax),
     reclaimBlobs: (scope, endedByMs, countMax) => store.reclaimBlobs(scope, endedByMs, countMax),
     dropBodies: (space, log, bodies) => store.dropBodies(space, log, bodies),
+    putExpiries: (space, log, bodies, dueMs) => store.putExpiries(space, log, bodies, dueMs),
+    eraseExpired: (nowMs, countMax) => store.eraseExpired(nowMs, countMax),
     async restoreBodies(space, log, bodies) {
       await admit(space, restoredBytes(bodies));
       await store.restoreBodies(space, log, bodies);

@@ -589,6 +589,21 @@ export function relayStoreContract(
         );
       };
 
+      test("include those whose scheduled time has come, also after a restart", async () => {
+        const { store, reopen } = await fresh();
+        await store.append(spaceA, [new TestLog(ana).run(3, { bodyBytes: 40 })]);
+        await store.putExpiries(spaceA, ana, await named(store, [1, 3]), now + 10);
+        await store.putExpiries(spaceA, ana, await named(store, [2, 3]), now + 20);
+        expect(await store.eraseExpired(now + 9, 9)).toBe(0);
+        expect(await store.eraseExpired(now + 10, 1)).toBe(1);
+        expect(await store.eraseExpired(now + 10, 9)).toBe(1);
+        expect(await read(store)).toEqual([[40, 1], 40, [40, 3]]);
+        if (reopen !== undefined) await store.close();
+        const again = (await reopen?.()) ?? store;
+        expect(await again.eraseExpired(now + 20, 9)).toBe(1);
+        expect(await again.usage(spaceA)).toMatchObject({ bytes: entryCost(3, 0) });
+      });
+
       test("no longer count as used storage, while the log keeps its length and its entries' hashes", async () => {
         const { store, reopen } = await fresh();
         const log = new TestLog(ana);

@@ -90,6 +90,12 @@ export interface DroppedBody {
   readonly bodyHash: Uint8Array;
 }
 
+export interface ExpiringBody {
+  readonly space: SpaceTag;
+  readonly log: ReplicaId;
+  readonly body: DroppedBody;
+}
+
 export interface RestoredBody extends Pick<DroppedBody, "seq" | "hash"> {
   /** The caller has checked it against the erased body's hash. */
   readonly sealed: Uint8Array;
@@ -245,6 +251,17 @@ export interface RelayStore extends LogStore {
 
   /** Erases these entries' bodies where stored, and frees their quota. Sort `bodies` by seq. */
   dropBodies(space: SpaceTag, log: ReplicaId, bodies: readonly DroppedBody[]): Promise<void>;
+
+  /** Schedules `dropBodies` for `dueMs`. An entry that is already scheduled keeps its time. */
+  putExpiries(
+    space: SpaceTag,
+    log: ReplicaId,
+    bodies: readonly DroppedBody[],
+    dueMs: number,
+  ): Promise<void>;
+
+  /** Erases up to `countMax` scheduled bodies that are due, and resolves with their number. */
+  eraseExpired(nowMs: number, countMax: number): Promise<number>;
 
   /**
    * Undoes `dropBodies`, except in a run that would then exceed `limits.runBytesMax`. Sort `bodies` by

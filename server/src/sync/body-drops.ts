@@ -1,7 +1,8 @@
 /**
  * Executes signed commands to erase the bodies of entries. They take effect immediately, because
  * devices have already erased their copies and the signer's keys could do worse anyway. Entries
- * that are missing or on another branch are skipped.
+ * that are missing or on another branch are skipped. The author of a disappearing message sends
+ * its command in advance, and the store then erases the entry when it is due.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
@@ -30,8 +31,13 @@ export async function dropBodies(
 ): Promise<Refusal | "early" | undefined> {
   const drop = parseBodyDrop(bytes);
   if (isMalformed(drop)) return refused(drop.fault, drop.message);
-  if (drop.dueMs > nowMs + slackMs) return "early";
+  const isScheduled = drop.by === "author, when due";
+  if (!isScheduled && drop.dueMs > nowMs + slackMs) return "early";
+  // Readers get a day, also if the message was sent late or its author's clock is behind.
+  const dueMs = Math.max(drop.dueMs, nowMs + slackMs);
   const head = (await store.heads(space)).find(({ replica }) => replica === drop.log);
+  // A peer can acknowledge an entry before this relay has it.
+  if (isScheduled && drop.entries.some(({ seq }) => seq > (head?.to ?? 0))) return "early";
   if (head === undefined) return undefined;
   const certificate = drop.by === "owner" ? await store.certificate(space) : undefined;
   const owners = certificate && parseAccessCertificate(certificate.bytes);
@@ -50,8 +56,10 @@ export async function dropBodies(
     const named = held.slice(at).filter(({ seq }) => seq <= lastSeq(run));
     const hashes = await store.hashes(space, drop.log, first, lastSeq(run));
     const bodies = named.flatMap((entry) => bodyOf(suite, run, hashes, entry) ?? []);
-    if (bodies.length > 0) await store.dropBodies(space, drop.log, bodies);
     at += named.length;
+    if (bodies.length === 0) continue;
+    if (isScheduled) await store.putExpiries(space, drop.log, bodies, dueMs);
+    else await store.dropBodies(space, drop.log, bodies);
   }
   return undefined;
 }

@@ -4,7 +4,7 @@
  * log. It identifies entries by hash, so its meaning does not change if the log forks.
  *
  *     version 3 ‖ suite ‖ space 16 ‖ log 16 ‖ by u8 ‖ due u64 ‖ list(seq delta ‖ hash 32) ‖ signature 64 by
- *     the log's key (by 0), or by the admin key of the newest access certificate (by 1)
+ *     the log's key (by 0 and 2), or by the admin key of the newest access certificate (by 1)
  */
 import { isMalformed, Malformed } from "../bytes/malformed.ts";
 import { decode } from "../bytes/reader.ts";
@@ -27,7 +27,10 @@ export const bodyDropLabel = "skein/body-drop/1";
 /** The most entries that a relay erases in one step. */
 export const bodyDropEntriesMax = 2_048;
 
-export type DropsBy = "author" | "owner";
+/** In the order of their numbers. A relay stores the last kind, and carries it out at `dueMs`. */
+const signers = ["author", "owner", "author, when due"] as const;
+
+export type DropsBy = (typeof signers)[number];
 
 export interface NamedEntry {
   readonly seq: number;
@@ -55,7 +58,7 @@ export function bodyDropStatement(statement: BodyDropStatement): Uint8Array<Arra
   writer.u8(bodyDropVersion).u8(suite).raw(bytesOfId(space)).raw(bytesOfId(log));
   let before = 0;
   return writer
-    .u8(by === "author" ? 0 : 1)
+    .u8(signers.indexOf(by))
     .u64(dueMs)
     .list(entries, (to, { seq, hash }) => {
       to.varint(seq - before).fixed(hash, hashBytes);
@@ -73,8 +76,9 @@ export const parseBodyDrop = (bytes: Uint8Array): BodyDrop | Malformed =>
     const version = reader.u8();
     if (version !== bodyDropVersion) throw new Malformed(`order version ${version}`, "version");
     const [suite, space] = [readSuiteId(reader), spaceTag(reader.raw(idBytes.space))];
-    const [log, by] = [replicaId(reader.raw(idBytes.replica)), reader.u8()];
-    if (by > 1) throw new Malformed(`signer type ${by} is unknown`);
+    const [log, signer] = [replicaId(reader.raw(idBytes.replica)), reader.u8()];
+    const by = signers[signer];
+    if (by === undefined) throw new Malformed(`signer type ${signer} is unknown`);
     const dueMs = reader.u64();
     let seq = 0;
     const entries = reader.list(bodyDropEntriesMax, (entry) => {
@@ -85,7 +89,7 @@ export const parseBodyDrop = (bytes: Uint8Array): BodyDrop | Malformed =>
     });
     if (entries.length === 0) throw new Malformed("the order lists no entries");
     const signature = reader.raw(signatureBytes);
-    return { suite, space, log, by: by === 0 ? "author" : "owner", dueMs, entries, signature };
+    return { suite, space, log, by, dueMs, entries, signature };
   });
 
 /** Verifies an order. Returns undefined if it is valid. */

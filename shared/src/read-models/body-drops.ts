@@ -9,6 +9,7 @@ import {
   bodyDropEntriesMax,
   bodyDropLabel,
   bodyDropStatement,
+  type BodyDropStatement,
   type DropsBy,
   encodeBodyDrop,
 } from "../log/body-drop.ts";
@@ -28,6 +29,16 @@ export interface BodyDropsOptions {
   readonly send: (order: Uint8Array) => Promise<boolean>;
 }
 
+export async function signedDrop(
+  suite: Suite,
+  secret: SigningKey,
+  fields: Omit<BodyDropStatement, "suite">,
+): Promise<Uint8Array> {
+  const statement = { ...fields, suite: suite.id };
+  const signature = await suite.sign(secret, bodyDropLabel, bodyDropStatement(statement));
+  return encodeBodyDrop({ ...statement, signature });
+}
+
 /** Sends all orders that are due. Resolves to false if some must be retried later. */
 export async function orderDrops(options: BodyDropsOptions): Promise<boolean> {
   const { kv, suite, space, clock, keyOf, send } = options;
@@ -39,10 +50,8 @@ export async function orderDrops(options: BodyDropsOptions): Promise<boolean> {
       const entries = unordered.toSorted((a, b) => a.seq - b.seq);
       const key = await keyOf(log);
       if (key !== undefined) {
-        const statement = { suite: suite.id, space, log, by: key.by, dueMs, entries };
-        const message = bodyDropStatement(statement);
-        const signature = await suite.sign(key.secret, bodyDropLabel, message);
-        if (!(await send(encodeBodyDrop({ ...statement, signature })))) return false;
+        const statement = { space, log, by: key.by, dueMs, entries };
+        if (!(await send(await signedDrop(suite, key.secret, statement)))) return false;
       }
       await deleteRelayErasures(kv, space, entries);
     }

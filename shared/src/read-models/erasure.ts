@@ -44,10 +44,15 @@ export const undoneStores = [
 ] as const;
 
 /** Whether erasing the entry is harmless: it has no dependencies and only message content. */
-export function isErasableEntry({ plain }: Pick<OpenedEntry, "plain">): boolean {
+export function isErasableEntry({ plain }: { readonly plain: Content | undefined }): boolean {
   if (plain === undefined || plain.deps.length > 0) return false;
   const content = plain.operations.filter(({ kind }) => kind !== clockKind);
   return content.length > 0 && content.every(({ kind }) => isOfMessages(kind));
+}
+
+/** The part of an opened or applied entry that decides whether it can be erased. */
+export interface Content extends Pick<Plain, "operations"> {
+  readonly deps: readonly unknown[];
 }
 
 const isOfMessages = (kind: number): boolean =>

@@ -7,12 +7,11 @@
  * dependencies, no clock operation and only message content (`disappears`).
  */
 import { expiryOf } from "../chat/amendment.ts";
-import { seqOf, type VersionVector } from "../clock/version-vector.ts";
 import { dayMs, claimedExpiryMs } from "../crdt/op/expiry.ts";
 import type { Keyring } from "../crypto/keyring.ts";
 import type { ReplicaId } from "../id/id.ts";
 import { DamagedEntries } from "../log/damage.ts";
-import { clockKind, type Plain } from "../log/plain.ts";
+import { clockKind } from "../log/plain.ts";
 import { deleteCovered, readCovered } from "./covered-rows.ts";
 import type { OpenedEntry } from "../device/delivery.ts";
 import {
@@ -22,7 +21,14 @@ import {
   putRelayErasure,
   postponeExpiry,
 } from "./expiry-rows.ts";
-import { isErasableEntry, erasureStores, eraseEntryBody, undo, undoneStores } from "./erasure.ts";
+import {
+  type Content,
+  isErasableEntry,
+  erasureStores,
+  eraseEntryBody,
+  undo,
+  undoneStores,
+} from "./erasure.ts";
 import type { Kv } from "../device/kv.ts";
 import { openHeld } from "../device/opening.ts";
 import type { DeviceStore } from "../device/store.ts";
@@ -55,13 +61,13 @@ export interface Expired {
 }
 
 /** Whether an entry has an expiry time and can be erased. All devices get the same result. */
-export const disappears = (entry: Pick<OpenedEntry, "plain">): boolean =>
+export const disappears = (entry: { readonly plain: Content | undefined }): boolean =>
   isErasableEntry(entry) &&
   entry.plain?.operations.some((operation) => expiryOf(operation) !== undefined) === true &&
   entry.plain.operations.every(({ kind }) => kind !== clockKind);
 
 /** When a disappearing entry expires by its author's clock. */
-export const declaredExpiryMs = ({ operations }: Plain): number =>
+export const declaredExpiryMs = ({ operations }: Content): number =>
   Math.max(...operations.flatMap((each) => expiryOf(each) ?? []).map(claimedExpiryMs));
 
 /** Erases a batch of due entries, oldest first. Corrupted entries wait until they are repaired. */
@@ -121,19 +127,19 @@ export async function expire(options: ExpiringOptions, nowMs: number): Promise<E
 }
 
 /**
- * Returns the unexpired disappearing entries within `vector` that satisfy `isRelevant`. A snapshot
+ * Returns the unexpired disappearing entries at the places that `isWithin` accepts. A snapshot
  * contains neither these entries nor their expiry times.
  */
 export async function unexpiredEntries(
   options: ExpiringOptions,
-  vector: VersionVector,
-  isRelevant: (entry: OpenedEntry) => boolean,
+  isWithin: (replica: ReplicaId, seq: number) => boolean,
+  isRelevant: (entry: OpenedEntry) => boolean = () => true,
 ): Promise<readonly OpenedEntry[]> {
   const { space } = options.keyring;
   const all = await options.kv.read([stores.expiries], (tx) =>
     dueEntries(tx, space, Number.MAX_SAFE_INTEGER - 1),
   );
-  const within = all.filter(({ replica, seq }) => seq <= seqOf(vector, replica));
+  const within = all.filter(({ replica, seq }) => isWithin(replica, seq));
   const found: OpenedEntry[] = [];
   for (const [replica, rows] of Map.groupBy(within, (each) => each.replica)) {
     let readTo = 0;

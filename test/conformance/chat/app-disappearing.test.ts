@@ -31,6 +31,7 @@ import {
 } from "../../support/app-people.ts";
 import { decodeParts, draftOf } from "@skein/client/runtime/chat/draft-form.ts";
 import { AppWorld, type RelayHost } from "../../support/app-world.ts";
+import { untilIdle } from "../../support/idle.ts";
 
 let world: AppWorld;
 let relay: RelayHost;
@@ -271,6 +272,39 @@ it("an ordinary member's device erases only their own expired messages from the 
   await shows(ben, ["they go on"]);
   const cleo = await newcomer("Cleo", await inviteFrom(back.space));
   await shows(cleo, ["they go on"]);
+});
+
+it("the relay erases expired messages while no member connects, so a newcomer receives none", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const link = await inviteFrom(ana.space);
+  await ana.channel.post("for ever");
+  await setStays(ana, 7, [ben]);
+  for (const text of ["first", "second"]) {
+    await ana.channel.post(text);
+    await untilIdle(ana.browser, ben.browser);
+  }
+  ana.tab.close();
+  relay.stop();
+  await ben.channel.post("sent after a restart");
+  await untilIdle(ben.browser);
+  ben.tab.close();
+  relay.start();
+  const back = await another(ben);
+  await vi.waitFor(() => expect(back.space.sync.get().equal).toBe(true), eventually);
+  await untilIdle(ben.browser);
+  back.tab.close();
+
+  const sweep = () => relay.store.eraseExpired(world.env.clock.now(), 64);
+  daysLater(6);
+  expect(await sweep()).toBe(0);
+  const cleo = await newcomer("Cleo", link);
+  await shows(cleo, ["for ever", "first", "second", "sent after a restart"]);
+  cleo.tab.close();
+  daysLater(2);
+  expect(await sweep()).toBe(3);
+  const dan = await newcomer("Dan", link);
+  await untilIdle(dan.browser);
+  await shows(dan, ["for ever"]);
 });
 
 it("search and export omit an expired message before it is erased", async () => {

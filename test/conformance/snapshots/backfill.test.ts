@@ -154,7 +154,8 @@ it(
     await expect
       .poll(() => Promise.all([first, bens].map(atRelay)), patiently)
       .toEqual(["hollow", "hollow"]);
-    expect([await briefTexts(expired), await coveredRows(expired)]).toEqual([[], []]);
+    await expect.poll(() => coveredRows(expired), patiently).toEqual([]);
+    expect(await briefTexts(expired)).toEqual([]);
     await world.untilReclaimed(expired);
     expect(await world.lacking(tag, chunks)).toEqual(chunks);
   },
@@ -211,12 +212,14 @@ it("the relay prunes a disappearing message's entry only after the message has e
   const { world, ana, tag, publish, atRelay } = await setUp();
   const message = await post(ana, "brief");
   await publish();
-  await world.idle(91);
+  await world.idle(89);
   expect(await atRelay(message)).toBe("sealed");
+  await world.idle(2);
+  await expect.poll(() => atRelay(message), patiently).toBe("hollow");
   const ordered = async (): Promise<number> => (await world.store.order(tag))?.number ?? 0;
   const before = await ordered();
   await another(ana);
-  await expect.poll(() => atRelay(message), patiently).toBe("hollow");
+  await untilIdle(ana.browser);
   await world.idle(1);
   await another(ana);
   await expect.poll(ordered, patiently).toBeGreaterThan(before);

@@ -139,9 +139,15 @@ describe.each([
       // The sender's clock is ahead.
       await order(own, { dueMs: world.nowMs + 2 * 86_400_000 }),
       (await order(own)).subarray(0, -1),
+      await order(admin, { by: "author, when due" }),
+      // The relay does not have this entry yet.
+      await order(own, { by: "author, when due", entries: [{ seq: 5, hash: new Uint8Array(32) }] }),
     ]) {
       expect((await send(bytes))?.kind).toBe("refused");
     }
+    // A scheduled erasure waits for a day, even if its time has passed.
+    expect(await send(await order(own, { by: "author, when due" }))).toEqual({ kind: "done" });
+    expect(await store.eraseExpired(world.nowMs + 23 * 3_600_000, 9)).toBe(0);
     expect(await kinds()).toEqual(["sealed", "sealed", "sealed", "sealed"]);
     expect(await send(await order(own, { entries: entries.slice(0, 1) }))).toEqual({
       kind: "done",

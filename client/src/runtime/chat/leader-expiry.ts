@@ -4,9 +4,10 @@
  */
 import { amendmentOf } from "@skein/shared/chat/amendment.ts";
 import { fileKind } from "@skein/shared/chat/file.ts";
-import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
+import { seqOf, type VersionVector } from "@skein/shared/clock/version-vector.ts";
 import { ownExpiresAtMs } from "@skein/shared/crdt/op/expiry.ts";
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
+import { orderDrops } from "@skein/shared/read-models/body-drops.ts";
 import type { Erased } from "@skein/shared/read-models/erasing.ts";
 import {
   expire,
@@ -19,6 +20,7 @@ import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { announceErased } from "../outbox/erased-entries.ts";
 import { dropKeyIn, mayOrderDrops } from "./body-drops.ts";
 import { eraseDeleted } from "./erase-deleted.ts";
+import { RelayExpiries, type SendCommand } from "./relay-expiries.ts";
 import type { LeaderFeature } from "../core/leader-feature.ts";
 import type { RuledCore } from "../app-core/space-core.ts";
 
@@ -43,14 +45,17 @@ export interface LeaderExpiryOptions {
 export class LeaderExpiry implements LeaderFeature {
   readonly #options: LeaderExpiryOptions;
   readonly #unsubscribers: readonly (() => void)[];
+  readonly #relayExpiries: RelayExpiries;
   #wakeAtMs = 0;
   #busy = false;
   #isErasing = false;
   #closed = false;
+  #lastCommand: Promise<unknown> = Promise.resolve();
 
   constructor(options: LeaderExpiryOptions) {
     this.#options = options;
     const { core } = options;
+    this.#relayExpiries = new RelayExpiries(core, this.#send);
     const soon = (): void => this.#wake(core.device.env.clock.now() + retryErasingMs);
     const retry = (): void => {
       if (this.#isErasing) soon();
@@ -87,7 +92,8 @@ export class LeaderExpiry implements LeaderFeature {
       // Others still show the message, and may wait for a file that only this device has.
       return hasFiles ? !isOwn || core.outgoing.get().size === 0 : isOwn;
     };
-    const entries = await unexpiredEntries({ kv, store, keyring: core.keyring }, vector, matters);
+    const isWithin = (replica: ReplicaId, seq: number): boolean => seq <= seqOf(vector, replica);
+    const entries = await unexpiredEntries({ kv, store, keyring: core.keyring }, isWithin, matters);
     return async () => beforeGoing?.(entries);
   }
 
@@ -111,12 +117,21 @@ export class LeaderExpiry implements LeaderFeature {
 
   close(): void {
     this.#closed = true;
+    this.#relayExpiries.close();
     for (const undo of this.#unsubscribers) undo();
   }
 
+  /** A relay runs one erase command at a time for each connection. */
+  readonly #send: SendCommand = async (order) => {
+    const request = (): Promise<Answer> => this.#options.request({ type: "truncate", order });
+    const answer = this.#lastCommand.then(request, request);
+    this.#lastCommand = answer;
+    return (await answer).kind === "done";
+  };
+
   /** Returns the time of the next run. */
   async #work(nowMs: number): Promise<number> {
-    const { core, request } = this.#options;
+    const { core } = this.#options;
     const { kv } = core.device;
     const next = async () => (await nextExpiryMs(kv, core.tag)) ?? Number.POSITIVE_INFINITY;
     const isDue = (await next()) <= nowMs;
@@ -126,15 +141,13 @@ export class LeaderExpiry implements LeaderFeature {
     const [left] = await dueRelayErasures(kv, core.tag, nowMs, 1);
     let isRelayUpdated = true;
     if (left !== undefined && !this.#closed) {
-      const { orderDrops } = await import("@skein/shared/read-models/body-drops.ts");
-      const send = async (order: Uint8Array) =>
-        (await request({ type: "truncate", order })).kind === "done";
       const { suite, env } = core.device;
       const { clock } = env;
-      const keyOf = dropKeyIn(core);
+      const [keyOf, send] = [dropKeyIn(core), this.#send];
       isRelayUpdated = await orderDrops({ kv, suite, space: core.tag, clock, keyOf, send });
     }
     const nextMs = await next();
+    if (nextMs < Number.POSITIVE_INFINITY) this.#relayExpiries.resume();
     // A message that is still due could not be erased because its log is corrupted. Retry later.
     const laterMs = nextMs > nowMs ? nextMs : nowMs + retryAfterMs;
     return isRelayUpdated ? laterMs : Math.min(laterMs, nowMs + retryAfterMs);

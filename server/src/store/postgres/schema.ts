@@ -149,6 +149,13 @@ const migrations: readonly string[] = [
    ${refuseBlocked("scheduled_pushes")}`,
   // Protocol version 2. No table changes, but older relays refuse the database from now on.
   ``,
+  `CREATE TABLE expiries (
+     space uuid, replica uuid, seq bigint, hash bytea NOT NULL, body_hash bytea NOT NULL,
+     due_ms bigint NOT NULL,
+     PRIMARY KEY (space, replica, seq)
+   );
+   CREATE INDEX expiries_by_due ON expiries (due_ms);
+   ${refuseBlocked("expiries")}`,
 ];
 
 /** The first schema version of the current protocol version. */

@@ -38,6 +38,7 @@ import { begin, dropBodies, split } from "./cuts.ts";
 import { Database, type DatabaseOptions, isOutage } from "./database.ts";
 import { peekInvite, putInvite, revokeInvite, useInvite } from "./invites.ts";
 import { hashes, heads, read } from "./logs.ts";
+import { deleteExpiry, dueExpiries, putExpiries } from "./expiries.ts";
 import { dueOrders, orderDone, putOrder, readOrder } from "./orders.ts";
 import { putMarkers, putRotation, rotationsAfter } from "./rotations.ts";
 import { dropRegisters, registers } from "./registers.ts";
@@ -53,6 +54,7 @@ import {
   type BodyChange,
   type DueOrder,
   type FoundInvite,
+  type DroppedBody,
   type Invite,
   noBounds,
   type OrderPlace,
@@ -332,6 +334,24 @@ export class PostgresStore implements RelayStore {
   }
 
   // Orders (signed commands to prune logs)
+
+  putExpiries(
+    space: SpaceTag,
+    log: ReplicaId,
+    bodies: readonly DroppedBody[],
+    dueMs: number,
+  ): Promise<void> {
+    return this.#inOrder(space, 0, () => putExpiries(this.#database, space, log, bodies, dueMs));
+  }
+
+  async eraseExpired(nowMs: number, countMax: number): Promise<number> {
+    const due = await this.#admit(0, () => dueExpiries(this.#database, nowMs, countMax));
+    for (const expiry of due) {
+      await this.dropBodies(expiry.space, expiry.log, [expiry.body]);
+      await this.#admit(0, () => deleteExpiry(this.#database, expiry));
+    }
+    return due.length;
+  }
 
   putOrder(space: SpaceTag, order: StoredOrder): Promise<StoredOrder> {
     return this.#inOrder(space, order.bytes.length, () => putOrder(this.#database, space, order));

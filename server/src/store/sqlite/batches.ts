@@ -54,6 +54,8 @@ const isRead: Record<Call["verb"], boolean> = {
   loseCopies: false,
   deleteWithin: false,
   dropBodies: false,
+  putExpiries: false,
+  eraseExpired: false,
   putOrder: false,
   putRotation: false,
   sponsorSpace: false,
@@ -174,6 +176,10 @@ export class Batches {
         return tables.someWithin(...call.args);
       case "dropBodies":
         return tables.dropBodies(...call.args);
+      case "putExpiries":
+        return tables.putExpiries(...call.args);
+      case "eraseExpired":
+        return tables.eraseExpired(...call.args);
       case "putOrder":
         return tables.putOrder(...call.args);
       case "putRotation":

@@ -194,6 +194,16 @@ const migrations: readonly string[] = [
    CREATE INDEX scheduled_pushes_by_device ON scheduled_pushes (space, device);`,
   // Protocol version 2. No table changes, but older relays refuse the file from now on.
   ``,
+  `CREATE TABLE expiries (
+     space INTEGER NOT NULL REFERENCES spaces,
+     replica BLOB NOT NULL,
+     seq INTEGER NOT NULL,
+     hash BLOB NOT NULL,
+     body_hash BLOB NOT NULL,
+     due_ms INTEGER NOT NULL,
+     PRIMARY KEY (space, replica, seq)
+   ) STRICT;
+   CREATE INDEX expiries_by_due ON expiries (due_ms);`,
 ];
 
 /** A program that backs the file up may hold a lock for a moment. */

@@ -270,12 +270,21 @@ export class SqliteStore implements RelayStore {
   }
 
   async dropBodies(space: SpaceTag, log: ReplicaId, bodies: readonly DroppedBody[]): Promise<void> {
-    const rows = bodies.map(({ seq, hash, bodyHash }) => ({
-      seq,
-      hash: hash.slice(),
-      bodyHash: bodyHash.slice(),
-    }));
-    await this.#thread.call("dropBodies", [bytesOfId(space), bytesOfId(log), rows]);
+    await this.#thread.call("dropBodies", [bytesOfId(space), bytesOfId(log), bodies.map(copyOf)]);
+  }
+
+  putExpiries(
+    space: SpaceTag,
+    log: ReplicaId,
+    bodies: readonly DroppedBody[],
+    dueMs: number,
+  ): Promise<void> {
+    const rows = bodies.map(copyOf);
+    return this.#thread.call("putExpiries", [bytesOfId(space), bytesOfId(log), rows, dueMs]);
+  }
+
+  eraseExpired(nowMs: number, countMax: number): Promise<number> {
+    return this.#thread.call("eraseExpired", [nowMs, countMax]);
   }
 
   async sponsorSpace(
@@ -405,3 +414,9 @@ const baseRowOf = ({ replica, publicKey, seq, hash, branch }: LogBase): BaseRow 
 
 const appendedOf = (row: AppendedRow): Appended =>
   row.kind === "gap" ? row : { ...row, head: headOf(row.head) };
+
+const copyOf = ({ seq, hash, bodyHash }: DroppedBody): DroppedBody => ({
+  seq,
+  hash: hash.slice(),
+  bodyHash: bodyHash.slice(),
+});

@@ -31,6 +31,7 @@ import {
   splitLog,
   dropBodies,
 } from "./cuts.ts";
+import { eraseExpired, putExpiries } from "./expiries.ts";
 import { putInvite, peekInvite, redeemInvite, revokeInvite } from "./invites.ts";
 import {
   type AppendedRow,
@@ -70,6 +71,7 @@ import { clearSponsor, sponsorSpace } from "./sponsors.ts";
 import { appendToRooms, compactRoom, readRoom, totalOfRooms } from "./yjs.ts";
 import type {
   BodyChange,
+  DroppedBody,
   FoundInvite,
   Invite,
   PutInvite,
@@ -118,6 +120,19 @@ export class Tables {
 
   dropBodies(space: Uint8Array, replica: Uint8Array, bodies: readonly BodyChange[]): void {
     dropBodies(this.#rows, space, replica, bodies);
+  }
+
+  putExpiries(
+    space: Uint8Array,
+    replica: Uint8Array,
+    bodies: readonly DroppedBody[],
+    dueMs: number,
+  ): void {
+    putExpiries(this.#rows, space, replica, bodies, dueMs);
+  }
+
+  eraseExpired(nowMs: number, countMax: number): number {
+    return eraseExpired(this.#rows, nowMs, countMax);
   }
 
   read(
