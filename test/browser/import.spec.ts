@@ -87,6 +87,7 @@ test("imported notes render online and offline, and their links work", async ({
     await expect(editor.locator(".katex")).toHaveCount(2);
   };
   await isDrawn();
+  await expect(editor).not.toContainText("ask first");
   expect(await page.frames()[1]?.evaluate(() => origin)).toBe("null");
   await editor.getByTitle("Almanac").click();
   await page.keyboard.type(", 1952");
@@ -97,6 +98,8 @@ test("imported notes render online and offline, and their links work", async ({
   await page.goBack();
   await editor.locator(".source-link").click();
   await expect(editor).toContainText("aliases: [Earth]");
+  await find(page, "Hidden comments");
+  await expect(editor).toContainText("ask first");
   await find(page, "Plot");
   await expect(editor).toHaveText("Four beds.");
   await tab.caretAtEndOf(0);

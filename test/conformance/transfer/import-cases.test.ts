@@ -116,10 +116,10 @@ describe("Markdown", () => {
     expect((await one(text)).body).toBe(text);
   });
 
-  it("keeps hidden comments, and the report links to the note", async () => {
+  it("leaves hidden comments out, and the report links to the note", async () => {
     const text = "We offer 40. %%could go up to 55%%\n\n<!-- ask about delivery -->\n";
     const { body, id, note } = await one(text);
-    expect(body).toBe(text);
+    expect(body).toBe("We offer 40.\n");
     expect(note("Import report").words).toContain("has hidden comments");
     expect(note("Import report").attrs("noteLink")).toMatchObject([{ note: id }]);
   });

@@ -280,16 +280,18 @@ describe("malicious or corrupted input", () => {
       "A.md": "one",
       "a.md": "two",
       "empty.md": "",
+      "table.csv": "a,b",
     });
     const remarks = report.remarks.map(({ kind, of, words }) => `${kind}: ${of}: ${words}`);
     expect(remarks.toSorted()).toEqual([
       "kept: script.md: has HTML that Skein does not display",
-      "letters: old.md: was read as Windows-1252: look at letters with accents",
+      "letters: old.md: has bytes that are invalid in UTF-8, and was read as Windows-1252: look at letters with accents",
       "links: constructor.md: __proto__",
       "links: script.md: ../../etc/passwd",
       "long: binary.md: is no text, and came as a file",
       "long: deep.md: is nested too deeply for a note, and came as a file",
       "long: long.md: is too long for a note, and came as a file",
+      "long: table.csv: came with notes, so it is an attachment: import it alone to get a table",
       "properties: front.md: has invalid YAML, kept as typed",
     ]);
     expect(await xmlOf(space, "old")).toContain("café");
@@ -394,6 +396,22 @@ it("attachments of an export stay attachments, byte for byte", async () => {
   }
 });
 
+it("keeps hidden comments in private notes, and hands those of shared notes to the caller", async () => {
+  const [{ space, tab }] = await together(world, "Ana");
+  const code = "`%%a%%`\n\n```mermaid\n%% b\n%% c\n```";
+  const text = `We offer 40. %%up to 55 [[Floor]] #weak%%\n\n${code}\n\n- one <!-- late\n- payer -->`;
+  const { hidden } = await space.importNotes(vaultOf({ "Offer.md": text }), options);
+  const comments = ["up to 55 [[Floor]] #weak", "late\n- payer"];
+  expect(hidden).toEqual([{ path: "Offer.md", comments }]);
+  const shared = (await xmlOf(space, "Offer")) + (await xmlOf(space, "Import report"));
+  expect(shared).toMatch(/We offer 40.*%%a%%.*%% b\n%% c.*one.*has hidden comments/su);
+  expect(shared + JSON.stringify(space.notes.get())).not.toMatch(/up to|Floor|weak|payer/u);
+
+  const own = spaceOf(tab, await tab.app.onlyMe(space.tag));
+  await own.importNotes(vaultOf({ "Offer.md": text }), options);
+  expect(await xmlOf(own, "Offer")).toContain("up to 55");
+});
+
 describe("importing notes again", () => {
   const first = {
     "Beds/North.md": "![[plan.pdf]]",
@@ -416,8 +434,35 @@ describe("importing notes again", () => {
     expect(pathsIn(space)).toEqual(before);
   });
 
-  it("adds new and changed notes and files to the same folders", async () => {
+  it("updates a changed note in place, again and again", async () => {
     const { space } = await imported(first);
+    const before = pathsIn(space);
+    for (const [text, notes] of [
+      ["new", 1],
+      ["new", 0],
+      ["newer ![[loose.pdf]] #hive", 1],
+    ] as const) {
+      const report = await space.importNotes(vaultOf({ ...first, "Wax.md": text }), options);
+      expect(report.notes).toBe(notes);
+    }
+    expect(pathsIn(space)).toEqual(before);
+    expect(await xmlOf(space, "Wax")).toMatch(/^<paragraph>newer.*name="loose.pdf"/u);
+    expect(space.notes.get().find(({ title }) => title === "Wax")?.tags).toEqual(["hive"]);
+  });
+
+  it("updates a single file's note, unless the texts are unrelated", async () => {
+    const { space } = await imported({ "Plan.md": "Dig on Monday" });
+    await space.importNotes(vaultOf({ "Plan.md": "Dig on Friday" }), options);
+    expect(await xmlOf(space, "Plan")).toBe("<paragraph>Dig on Friday</paragraph>");
+    await space.importNotes(vaultOf({ "Plan.md": "Sell the car" }), options);
+    expect(pathsIn(space)).toEqual(["Plan", "Plan"]);
+  });
+
+  it("adds new notes and files, and notes that changed on both sides, to the same folders", async () => {
+    const { space } = await imported(first);
+    const wax = await space.openNote(space.notes.get().find(({ title }) => title === "Wax")!.id);
+    wax.doc.getXmlFragment(wax.fragment).push([new Y.XmlElement("horizontalRule")]);
+    await wax.close();
     const before = pathsIn(space);
     const later = { ...first, "Beds/South.md": "[[North]]", "Wax.md": "new", "loose.pdf": "3" };
     const report = await space.importNotes(vaultOf(later), options);

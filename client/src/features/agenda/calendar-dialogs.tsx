@@ -8,6 +8,7 @@ import {
   calendarTooLarge,
   decodeCalendar,
 } from "../../model/events/ics/calendar-file.ts";
+import { encodingRemark, fileRemark } from "../../model/import/file-remarks.ts";
 import { shownTitle } from "../../model/note/note-labels.ts";
 import { clock } from "../../platform/clock.ts";
 import type { CalendarImport } from "../../runtime/api/events.ts";
@@ -38,6 +39,7 @@ export function ImportDialog({ onClose }: DialogProps): ReactNode {
   const [hasPast, setHasPast] = useState(false);
   const [progress, setProgress] = useState<number>();
   const [problem, setProblem] = useState<string>();
+  const [warning, setWarning] = useState<string>();
   const [result, setResult] = useState<{
     file: File;
     report: CalendarImport;
@@ -51,7 +53,8 @@ export function ImportDialog({ onClose }: DialogProps): ReactNode {
     includesPrivate: boolean,
   ): Promise<CalendarImport> => {
     if (file.size > calendarBytesMax) throw calendarTooLarge();
-    const text = await decodeCalendar(new Uint8Array(await file.arrayBuffer()));
+    const { text, guessed } = await decodeCalendar(new Uint8Array(await file.arrayBuffer()));
+    setWarning(guessed && `${fileRemark(file.name, encodingRemark(guessed))}.`);
     const events = await (await spaceOf(app, target)).events();
     return events.importCalendar(text, {
       fromMs: includesPast ? -Infinity : new Date(clock.now()).setHours(0, 0, 0, 0),
@@ -85,6 +88,7 @@ export function ImportDialog({ onClose }: DialogProps): ReactNode {
       {result ? (
         <Report
           report={result.report}
+          warning={warning}
           onIncludePast={() => start(result.file, true, result.includesPrivate)}
           onIncludePrivate={() => start(result.file, hasPast, true)}
           onClose={onClose}
@@ -119,11 +123,18 @@ export function ImportDialog({ onClose }: DialogProps): ReactNode {
 
 interface ReportProps extends DialogProps {
   readonly report: CalendarImport;
+  readonly warning: string | undefined;
   readonly onIncludePast: () => void;
   readonly onIncludePrivate: () => void;
 }
 
-function Report({ report, onIncludePast, onIncludePrivate, onClose }: ReportProps): ReactNode {
+function Report({
+  report,
+  warning,
+  onIncludePast,
+  onIncludePrivate,
+  onClose,
+}: ReportProps): ReactNode {
   const { added, updated, known, past, failed } = report;
   const [countMax, setCountMax] = useState(failuresAtOnce);
   return (
@@ -139,6 +150,7 @@ function Report({ report, onIncludePast, onIncludePrivate, onClose }: ReportProp
         {failed.length > 0 && (
           <p>{t("Could not be imported: {count}", { count: failed.length })}</p>
         )}
+        {warning && <p>{warning}</p>}
       </div>
       {past > 0 && <Button onPress={onIncludePast}>{t("Include past events")}</Button>}
       {report.private > 0 && (

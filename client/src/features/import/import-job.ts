@@ -5,6 +5,8 @@
 import { t } from "../../language/t.ts";
 import { detectSource } from "../../model/import/detect-source.ts";
 import type { DateOrder } from "../../model/import/chats/chat-export.ts";
+import { commentsText } from "../../model/import/hidden-comments.ts";
+import { memoryFile } from "../../model/import/note-source.ts";
 import { notesOfSpace } from "../../model/import/space-export.ts";
 import { keepNoteOf } from "../../model/import/sources/keep.ts";
 import { Unreadable, type Vault } from "../../model/import/vault-file.ts";
@@ -120,9 +122,20 @@ export class ImportJob {
   }
 
   async #importNotes(vault: Vault, options: ImportOptions): Promise<State> {
-    const privateNotes = await this.#importPrivate(vault.privateParts ?? [], options);
+    let privateNotes = await this.#importPrivate(vault.privateParts ?? [], options);
     const isAllPrivate = privateNotes !== undefined && vault.files.length === 0;
     const report = isAllPrivate ? nothing : await this.space.importNotes(vault, options);
+    if (report.hidden !== undefined) {
+      const file = memoryFile(
+        `${t("Hidden comments")}.txt`,
+        new Blob([commentsText(report.hidden)]),
+      );
+      const added = await this.#importPrivate(
+        [{ name: vault.name, files: [file], leftOut: [] }],
+        options,
+      );
+      privateNotes = (privateNotes ?? 0) + (added ?? 0);
+    }
     if (report.top !== undefined) setOpen(this.space.tag, report.top, true);
     return { kind: "done", report, ...(privateNotes !== undefined && { privateNotes }) };
   }

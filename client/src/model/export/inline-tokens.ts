@@ -24,7 +24,7 @@ export function noteInlineTokens(
   const html = (content: string): Token => {
     if (/^<br\s*\/?>$/iu.test(content)) return newToken("hardbreak", 0);
     if (surroundings === undefined) return make("text", inOneLine(content));
-    surroundings.remark?.("kept", htmlRemark(content));
+    surroundings.remark?.("kept", htmlRemark);
     return isActiveHtml(content) ? make("text", inOneLine(content)) : make("source", content);
   };
   for (const token of tokens) {

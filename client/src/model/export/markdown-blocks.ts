@@ -156,7 +156,7 @@ class Writer {
       if (table !== undefined) return table;
     }
     if (isInlineHtml(html)) return paragraph(html);
-    this.#remark?.("kept", htmlRemark(html));
+    this.#remark?.("kept", htmlRemark);
     return isActiveHtml(html) ? leaf("fence", html, "html") : leaf("source_block", html);
   }
 

@@ -20,10 +20,6 @@ export function markdownExtensions({ block, inline }: MarkdownIt): void {
   inline.ruler.before("escape", "source", inlineSource);
 }
 
-export const commentRemark = t("has hidden comments, which every member can now read", {
-  context: "remark after a file name",
-});
-
 const surroundingsOf = ({ env }: StateBlock | StateInline) => (env as Environment).surroundings;
 
 const lineAt = ({ src, bMarks, tShift, eMarks }: StateBlock, line: number): string =>
@@ -52,10 +48,7 @@ function inlineSource(state: StateInline, silent: boolean): boolean {
   const escapedTag = surroundings && /^\\#(?=\p{L})/u.exec(src.slice(pos, pos + 4))?.[0];
   const text = span?.text ?? (isComment ? "%%" : escapedTag);
   if (text === undefined || pos + text.length > posMax) return false;
-  if (!silent) {
-    state.push("source", "", 0).content = text;
-    if (isComment) surroundings?.remark?.("kept", commentRemark);
-  }
+  if (!silent) state.push("source", "", 0).content = text;
   state.pos += text.length;
   return true;
 }
@@ -90,7 +83,6 @@ const delimited: BlockRule = (state, start, end, silent) => {
   }
   if (silent) return true;
   state.line = last + 1;
-  if (open === "%%") surroundingsOf(state)?.remark?.("kept", commentRemark);
   if (isWhole || hasGap) state.push("source_block", "", 0).content = content;
   else {
     state.push("paragraph_open", "p", 1);

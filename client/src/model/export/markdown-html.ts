@@ -9,7 +9,6 @@ import { textColours, markerColours, plainMarker } from "../note/colour-marks.ts
 import { isLinkAddress } from "../note/links.ts";
 import type { NewToken } from "./markdown-blocks.ts";
 import { isScriptAddress } from "./active-content.ts";
-import { commentRemark } from "./markdown-extensions.ts";
 import { encodeAddress } from "./wiki-links.ts";
 
 /**
@@ -29,10 +28,9 @@ export const markerTag = (color: unknown): string =>
 export const textColourTag = (color: unknown): string | undefined =>
   typeof color === "string" && textColours.has(color) ? `<span style="color:${color}">` : undefined;
 
-export const htmlRemark = (html: string): string =>
-  html.startsWith("<!--")
-    ? commentRemark
-    : t("has HTML that Skein does not display", { context: "remark after a file name" });
+export const htmlRemark = t("has HTML that Skein does not display", {
+  context: "remark after a file name",
+});
 
 const tag = /^<(\/?)(u|mark|span|sub|sup|strong|b|em|i|s|del|a)(?:\s[^>]*)?>$/iu;
 

@@ -1,6 +1,6 @@
 /** Decides from file names whether a selection without chats is imported as notes, or why not. */
 import { t } from "../../language/t.ts";
-import { fileRemark } from "./remarks.ts";
+import { fileRemark } from "./file-remarks.ts";
 import { slackRoots } from "./chats/slack.ts";
 import type { Vault } from "./vault-file.ts";
 import { nameOf } from "./vault-map.ts";
@@ -73,6 +73,12 @@ const noteFormats: readonly (readonly [RegExp, string])[] = [
   [
     /\.(?:docx?|odt|rtf|pages)$/iu,
     t("is a word processor document: save it as HTML to import it as a note", {
+      context: "remark after a file name",
+    }),
+  ],
+  [
+    /\.[ct]sv$/iu,
+    t("came with notes, so it is an attachment: import it alone to get a table", {
       context: "remark after a file name",
     }),
   ],

@@ -13,5 +13,8 @@ export async function fileHead({ size, open }: VaultFile, signal: AbortSignal): 
     .then((blob) => blob.slice(0, headBytes).arrayBuffer())
     .catch(() => new ArrayBuffer(0));
   signal.throwIfAborted();
-  return (await decodeText(new Uint8Array(bytes)))?.text ?? "";
+  const head = new Uint8Array(bytes);
+  // A character that is cut in two would make UTF-8 read as Windows-1252.
+  const end = size > headBytes ? head.lastIndexOf(0x0a) : -1;
+  return (await decodeText(end > 0 ? head.subarray(0, end) : head))?.text ?? "";
 }

@@ -10,6 +10,7 @@ export async function readNotes(given: Readonly<Record<string, string | Uint8Arr
   const reader = new VaultReader(
     () => String(++count).padStart(16, "0") as DocumentId,
     new AbortController().signal,
+    true,
   );
   const files = Object.entries(given).map(([path, input]) => memoryFile(path, new Blob([input])));
   await reader.open({ name: "", files, leftOut: [] });

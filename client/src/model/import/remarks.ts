@@ -1,8 +1,9 @@
 /** Builds the import report: notes that list what could not be imported unchanged ("remarks"). */
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { isolate, language, t, withoutIsolates } from "../../language/t.ts";
+import { t, withoutIsolates } from "../../language/t.ts";
 import type { SavedNode } from "../export/space-file.ts";
 import { nameOf } from "./vault-map.ts";
+import { separator } from "./file-remarks.ts";
 import { textNode } from "./foreign-text.ts";
 
 export interface Remark {
@@ -23,12 +24,6 @@ export const remarkTitles: Readonly<Record<Remark["kind"], string>> = {
   properties: t("Properties that could not be read"),
   letters: t("Guessed character encodings"),
 };
-
-/** In English a remark continues the file's name as a sentence. Other languages set it apart. */
-const separator = language === "en" ? " " : ": ";
-
-export const fileRemark = (file: string, remark: string): string =>
-  isolate(file) + separator + remark;
 
 export function remarksAsNote(remarks: readonly Remark[]): SavedNode[] {
   const groups = Map.groupBy(remarks, ({ kind }) => kind);

@@ -7,7 +7,9 @@ import type { SavedNode } from "../export/space-file.ts";
 import type { Found } from "../export/surroundings.ts";
 import { readSelection } from "./chats/selection.ts";
 import { FileLedger } from "./file-ledger.ts";
+import { encodingRemark } from "./file-remarks.ts";
 import { fileNode, importedCharsMax, tagsInText, type TextHead } from "./foreign-text.ts";
+import { type HiddenComments, withoutHiddenComments } from "./hidden-comments.ts";
 import { bytesOfBase64, memoryFile, type NoteFormat, type SourceFile } from "./note-source.ts";
 import { withPlainSyntax } from "./markdown-spaces.ts";
 import type { Remark } from "./remarks.ts";
@@ -32,6 +34,8 @@ const charsHeldMax = 30_000_000;
 /** A larger hidden folder, such as `.git`, is reported as a whole. */
 const hiddenNamedMax = 20;
 
+const isMarkdown = (path: string): boolean => /\.(?:md|markdown|mdown)$/iu.test(path);
+
 export interface VaultNote extends Item {
   readonly id: DocumentId;
   readonly file: SourceFile;
@@ -50,6 +54,9 @@ export class VaultReader {
   /** By path. Reading a body adds the files that are embedded in it. */
   readonly files = new Map<string, SourceFile>();
   readonly notes = new Map<string, VaultNote>();
+  /** By path, the comments that were taken out of the notes. */
+  readonly hidden = new Map<string, HiddenComments>();
+  readonly #keepsComments: boolean;
   readonly #signal: AbortSignal;
   readonly #newId: (source: string) => DocumentId;
   readonly #remarks = new Map<string, Remark>();
@@ -57,8 +64,12 @@ export class VaultReader {
   #charsLeft = charsHeldMax;
   #maps: ReadonlyMap<string | undefined, VaultMap<Item>> | undefined;
 
-  /** @param newId Creates a note's id from a string that is the same in every import of it. */
-  constructor(newId: (source: string) => DocumentId, signal: AbortSignal) {
+  /**
+   * @param newId Creates a note's id from a string that is the same in every import of it.
+   * @param keepsComments Nobody else can read the notes, so hidden comments stay in them.
+   */
+  constructor(newId: (source: string) => DocumentId, signal: AbortSignal, keepsComments: boolean) {
+    this.#keepsComments = keepsComments;
     this.#newId = newId;
     this.#signal = signal;
   }
@@ -141,8 +152,9 @@ export class VaultReader {
   /** Titles come before any body, because notes link to each other. */
   async readHead(file: SourceFile): Promise<void> {
     const { path, format } = file;
-    const text = format && (await this.#textOf(file));
-    if (format === undefined || text === undefined) return;
+    const whole = format && (await this.#textOf(file));
+    if (format === undefined || whole === undefined) return;
+    const text = this.#shownText(path, whole);
     if (text.length <= this.#charsLeft) {
       this.#charsLeft -= text.length;
       this.#texts.set(path, text);
@@ -162,12 +174,17 @@ export class VaultReader {
       );
     const aliases = [head.title, ...head.front.aliases];
     const inArchive = file.root === undefined ? path : path.slice(file.root.length + 1);
-    const id = this.#newId([inArchive, head.front.yaml, file.revision, text].join("\0"));
+    const id = this.#newId([inArchive, head.front.yaml, file.revision, whole].join("\0"));
     this.notes.set(path, { path, isNote: true, aliases, id, file, format, head });
   }
 
-  async readBody({ path, file, format, head }: VaultNote): Promise<NoteBody> {
-    const text = this.#texts.get(path) ?? (await this.#textOf(file)) ?? "";
+  async textOf({ path, file }: VaultNote): Promise<string> {
+    return this.#texts.get(path) ?? this.#shownText(path, (await this.#textOf(file)) ?? "");
+  }
+
+  async readBody(note: VaultNote): Promise<NoteBody> {
+    const { path, file, format, head } = note;
+    const text = await this.textOf(note);
     this.#texts.delete(path);
     const lookUp = (address: string, isName: boolean) => this.#find(address, isName, file);
     const nodes = format.read(path, text, head, {
@@ -280,16 +297,22 @@ export class VaultReader {
       return attach(
         t("is too long for a note, and came as a file", { context: "remark after a file name" }),
       );
-    if (read.guessed !== undefined) {
-      this.remark(
-        "letters",
-        path,
-        t("was read as {encoding}: look at letters with accents", {
-          encoding: read.guessed,
-          context: "remark after a file name",
-        }),
-      );
-    }
-    return /\.(?:md|markdown|mdown)$/iu.test(path) ? withPlainSyntax(read.text) : read.text;
+    if (read.guessed !== undefined) this.remark("letters", path, encodingRemark(read.guessed));
+    return isMarkdown(path) ? withPlainSyntax(read.text) : read.text;
+  }
+
+  #shownText(path: string, text: string): string {
+    if (this.#keepsComments || !isMarkdown(path)) return text;
+    const { text: shown, comments } = withoutHiddenComments(text);
+    if (comments.length === 0) return shown;
+    this.hidden.set(path, { path, comments });
+    this.remark(
+      "changed",
+      path,
+      t("has hidden comments, which went to a private note", {
+        context: "remark after a file name",
+      }),
+    );
+    return shown;
   }
 }

@@ -5,6 +5,7 @@ import type { Cost } from "../../model/backup/sealed-file.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import type { SpaceFiles } from "./files.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { HiddenComments } from "../../model/import/hidden-comments.ts";
 import type { Remark } from "../../model/import/remarks.ts";
 import type { SpaceKind } from "@skein/shared/space/membership-operation.ts";
 
@@ -83,6 +84,8 @@ export interface ImportReport {
   readonly files: number;
   /** Notes and files that an earlier import brought. They are not in the other counts. */
   readonly skipped?: number;
+  /** The comments that were taken out of shared notes. The caller keeps them in a private one. */
+  readonly hidden?: readonly HiddenComments[];
   readonly remarks: readonly Remark[];
   /** The note that lists all `remarks`: the problems found during the import. */
   readonly remarksNote: DocumentId | undefined;

@@ -456,8 +456,8 @@ export class LiveSpace extends BaseSpace<SpaceCore> implements Space {
 
   async importNotes(vault: Vault, options: ImportOptions): Promise<ImportReport> {
     const { importVault } = await import("../import/import-vault.ts");
-    const { core, catalog } = this;
-    const place = { core, catalog, files: await this.files(), peers: this.#services.peers };
+    const { core, catalog, openNotes: notes } = this;
+    const place = { core, catalog, notes, files: await this.files(), peers: this.#services.peers };
     return importVault(place, vault, options);
   }
 

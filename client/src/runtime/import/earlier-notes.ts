@@ -8,7 +8,7 @@ import { fileNameOf, type PlacedFile } from "@skein/shared/chat/file.ts";
 import { sha256 } from "@skein/shared/crypto/sha256.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { lamportMax } from "@skein/shared/log/plain.ts";
-import type { CatalogNote } from "@skein/shared/catalog/catalog-view.ts";
+import { type CatalogNote, clipped } from "@skein/shared/catalog/catalog-view.ts";
 import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import type { VaultFile } from "../../model/import/vault-file.ts";
 import { nameOf } from "../../model/import/vault-map.ts";
@@ -27,6 +27,7 @@ export class EarlierNotes {
   readonly #catalog: SpaceCatalog;
   readonly #tree: NoteTree;
   readonly #byFingerprint: ReadonlyMap<string, readonly CatalogNote[]>;
+  readonly #byTitle: ReadonlyMap<string, readonly CatalogNote[]>;
   readonly #given = new Set<DocumentId>();
 
   constructor(core: SpaceCore, catalog: SpaceCatalog) {
@@ -35,6 +36,7 @@ export class EarlierNotes {
     this.#tree = catalog.tree.get();
     // Ignore trashed notes: a cancelled import is in the trash, and must be repeatable.
     const kept = this.#tree.notes.filter(({ id }) => !this.#tree.is("trashed", id));
+    this.#byTitle = Map.groupBy(kept, ({ title }) => title);
     this.#byFingerprint = Map.groupBy(kept, ({ id }) => id.slice(0, fingerprintDigits));
   }
 
@@ -75,10 +77,11 @@ export class EarlierNotes {
     });
   }
 
-  hasTitle(folder: DocumentId, title: string): boolean {
-    return this.#tree
-      .childrenOf(folder)
-      .some((note) => note.title === title && note.kind !== "folder" && !this.found.has(note.id));
+  /** The notes with this title that no file of this import has claimed. */
+  withTitle(folder: DocumentId | undefined, title: string): DocumentId[] {
+    return (this.#byTitle.get(clipped(title)) ?? [])
+      .filter(({ id, kind }) => kind !== "folder" && !this.found.has(id))
+      .flatMap(({ id }) => (this.#tree.parentOf(id) === folder ? id : []));
   }
 
   /** The files that none of these notes has. Bytes are compared as far as this device has them. */

@@ -10,6 +10,7 @@ import { type NoteOperation, NoteSession } from "@skein/shared/note/note-session
 import type { Content } from "../../model/content/content.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
 import { anchorImportedComments, type ImportedComment } from "./saved-comments.ts";
+import { markImport } from "./import-mark.ts";
 import { noteEntries } from "../core/note-entries.ts";
 import type { NotePeer, NotePeers } from "../core/note-peers.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
@@ -22,6 +23,8 @@ export interface FirstText {
   readonly files: readonly AttachedFile[];
   /** Comments that are already written and need anchors in the text. */
   readonly said?: readonly ImportedComment[];
+  /** The digest of its file, if a later import may update the note. */
+  readonly source?: string | undefined;
 }
 
 /** Resolves once everything is committed. */
@@ -29,7 +32,7 @@ export async function writeFirstText(
   core: SpaceCore,
   peers: NotePeers,
   note: DocumentId,
-  { content, files, said = [] }: FirstText,
+  { content, files, said = [], source }: FirstText,
 ): Promise<void> {
   const operations: NoteOperation<NotePeer>[] = [];
   let damage: string | undefined;
@@ -46,6 +49,7 @@ export async function writeFirstText(
   });
   const live = new LiveContent(noteContent(session.doc));
   live.put(bindAssignees(content, rosterOf(core)), undefined);
+  if (source !== undefined) markImport(session.doc, source, live.content);
   live.close();
   anchorImportedComments(session.doc, said);
   markInitialText(session.doc);

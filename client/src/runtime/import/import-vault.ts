@@ -12,6 +12,10 @@ import { previewOf } from "../../model/files/preview.ts";
 import { removeMetadata } from "../../model/metadata/remove-metadata.ts";
 import type { FileAttributes } from "../../model/note/note-file.ts";
 import type { NotePlan, SpaceCatalog } from "../catalog/catalog.ts";
+import { readEarlier, resembles, updateNote } from "./changed-notes.ts";
+import { textDigest } from "./import-mark.ts";
+import { kindOf } from "../core/space-kind.ts";
+import type { OpenNotes } from "../notes/open-notes.ts";
 import { EarlierNotes } from "./earlier-notes.ts";
 import { untilCurrent } from "./until-current.ts";
 import { writeFirstText } from "./first-text.ts";
@@ -34,12 +38,16 @@ export interface ImportPlace {
   readonly catalog: SpaceCatalog;
   readonly files: SpaceFiles;
   readonly peers: NotePeers;
+  readonly notes: OpenNotes;
 }
 
 /** The number of notes that are read concurrently. Each may wait for its images. */
 const concurrency = 6;
 /** The number of notes that are added to the catalog in one batch. */
 const catalogBatchSize = 60;
+
+// Untranslated: a later import, in any language, finds this folder by its title.
+const defaultName = "Imported notes";
 
 /** The minimum interval between progress reports. */
 const progressEveryMs = 100;
@@ -83,6 +91,8 @@ class VaultImport {
   readonly #comments: ReadonlyMap<string, readonly SavedComment[]>;
   /** Maps the ids that notes had in an export to their new ids. */
   readonly #notes = new Map<string, DocumentId>();
+  /** The digest of each note's file. */
+  readonly #sources = new Map<DocumentId, string>();
   #top: DocumentId | undefined;
   #done = 0;
   #reportedAtMs = 0;
@@ -94,7 +104,13 @@ class VaultImport {
     this.#vault = vault;
     this.#options = options;
     this.#earlier = new EarlierNotes(place.core, place.catalog);
-    this.#reader = new VaultReader((source) => this.#earlier.idFor(source), this.#abort.signal);
+    const idFor = (source: string): DocumentId => {
+      const id = this.#earlier.idFor(source);
+      this.#sources.set(id, textDigest(source));
+      return id;
+    };
+    const isOnlyMe = kindOf(place.core) === "private notes";
+    this.#reader = new VaultReader(idFor, this.#abort.signal, isOnlyMe);
     this.#comments = new Map(vault.notes?.map(({ path, comments }) => [path, comments]));
   }
 
@@ -149,16 +165,17 @@ class VaultImport {
         this.#reportProgress(file.path);
       },
     );
+    const isAlone = reader.notes.size === 1 && files.length === 1;
+    const changed = await this.#findChanged(isAlone);
     const texts = [...reader.notes.values()].filter(({ id }) => !this.#earlier.found.has(id));
     const others = files.filter(({ path }) => !reader.notes.has(path));
-    this.#total = texts.length * 2 + others.length;
+    this.#total = texts.length * 2 + changed.length + others.length;
     this.#done = texts.length;
     for (const { path, id: before = "" } of this.#vault.notes ?? []) {
       const id = reader.notes.get(path)?.id;
       if (id !== undefined) this.#notes.set(before, id);
     }
     texts.sort(byPlace);
-    const isAlone = reader.notes.size === 1 && files.length === 1;
     if (isAlone) this.#top = [...reader.notes.values()][0]?.id;
     for (let at = 0; at < texts.length; at += catalogBatchSize) {
       const together = texts.slice(at, at + catalogBatchSize);
@@ -169,7 +186,8 @@ class VaultImport {
       await this.#write(placed);
       await this.#list(together, placed, isAlone);
     }
-    const skipped = this.#earlier.found.size + (await this.#keepOthers(others));
+    for (const note of changed) await this.#update(note);
+    const skipped = this.#earlier.found.size - changed.length + (await this.#keepOthers(others));
     const remarks = reader.remarks.map((remark) => ({
       ...remark,
       note: remark.note ?? this.#holders.get(remark.of),
@@ -177,12 +195,62 @@ class VaultImport {
     const [remarksNote] = await this.#writeReport(remarks, isAlone);
     return {
       top: this.#top,
-      notes: texts.length,
+      notes: texts.length + changed.length,
       files: this.#fileCount,
       remarks,
       remarksNote,
       ...(skipped > 0 && { skipped }),
+      ...(reader.hidden.size > 0 && { hidden: [...reader.hidden.values()].sort(byPlace) }),
     };
+  }
+
+  /** Gives each changed file the id of its earlier note, and returns those that need an update. */
+  async #findChanged(isAlone: boolean): Promise<VaultNote[]> {
+    const [earlier, reader, tree] = [this.#earlier, this.#reader, this.#place.catalog.tree.get()];
+    const name = this.#vault.name || defaultName;
+    // Without an unchanged note, only the name and the words suggest that it is the same collection.
+    const known = earlier.folder("folder ", name, undefined);
+    const tops = known
+      ? [known]
+      : earlier.all("folder ").filter((id) => tree.get(id)?.title === name);
+    const changed: VaultNote[] = [];
+    for (const note of [...reader.notes.values()].filter(({ id }) => !earlier.found.has(id))) {
+      const folders = earlier
+        .all(`folder ${this.#home(note.path)}`)
+        .filter((id) => tops.some((top) => id === top || tree.isWithin(id, top)));
+      const ids = (isAlone ? [undefined] : folders).flatMap((folder) =>
+        earlier.withTitle(folder, note.head.title),
+      );
+      const source = this.#sources.get(note.id) ?? "";
+      for (const id of ids) {
+        this.#abort.signal.throwIfAborted();
+        const old = await readEarlier(this.#place, id);
+        const isSame = old.source === source;
+        if (!isSame && (old.isEdited || (isAlone && old.source === undefined))) continue;
+        const isCertain = isSame || (known !== undefined && ids.length === 1);
+        if (!isCertain && !resembles(old.text, await reader.textOf(note))) continue;
+        earlier.found.add(id);
+        this.#sources.set(id, source);
+        reader.notes.set(note.path, { ...note, id });
+        if (!isSame) changed.push({ ...note, id });
+        break;
+      }
+    }
+    return changed;
+  }
+
+  async #update(note: VaultNote): Promise<void> {
+    const { id, nodes, files, tags } = await this.#placed(note);
+    await this.#queueFiles();
+    const source = this.#sources.get(id) ?? "";
+    await updateNote(this.#place, id, { source, content: contentOf(nodes), files });
+    await this.#place.catalog.tagNote(id, { add: tags, remove: [] });
+  }
+
+  async #queueFiles(): Promise<void> {
+    const unqueued = this.#unqueuedFiles.splice(0);
+    // Send notes before images, whose upload keeps the page busy for much longer.
+    if (unqueued.length > 0) await this.#place.files.say(unqueued, "later");
   }
 
   async #placed(note: VaultNote): Promise<PlacedText> {
@@ -198,10 +266,8 @@ class VaultImport {
 
   /** Commits the notes together, which is many times faster than one by one. */
   async #write(texts: readonly PlacedText[]): Promise<void> {
-    const { core, files, peers } = this.#place;
-    const unqueued = this.#unqueuedFiles.splice(0);
-    // Send notes before images, whose upload keeps the page busy for much longer.
-    if (unqueued.length > 0) await files.say(unqueued, "later");
+    const { core, peers } = this.#place;
+    await this.#queueFiles();
     const writing: Promise<void>[] = [];
     await forEachConcurrently(
       this.#place.core,
@@ -215,6 +281,7 @@ class VaultImport {
         const written = writeFirstText(core, peers, id, {
           content,
           files: named,
+          source: this.#sources.get(id),
           ...(said && { said }),
         });
         // The `Promise.all` below reports a failure.
@@ -341,8 +408,10 @@ class VaultImport {
         const isKept = (await this.#keep(file)) !== undefined;
         if (!isKept) continue;
         nodes.push(...(await this.#withFiles([fileNode(file.path)], files, folder)));
-        const advice = adviceFor(file.path) ?? (this.#reader.notes.size === 0 && noNotes);
-        if (advice) this.#reader.remark("long", file.path, advice);
+        // A file with a format has its own remark about why it is no note.
+        const advice = this.#reader.files.get(file.path)?.format ? undefined : adviceFor(file.path);
+        const remark = advice ?? (this.#reader.notes.size === 0 && noNotes);
+        if (remark) this.#reader.remark("long", file.path, remark);
       }
       if (nodes.length === 0) continue;
       const id = this.#earlier.newId("files");
@@ -367,7 +436,7 @@ class VaultImport {
       const tags = tagsOf.get(id) ?? [];
       const to = isAlone ? undefined : this.#foldersTo(this.#home(path));
       plans.push(...(to?.plans ?? []));
-      if (to && this.#earlier.hasTitle(to.parent, title))
+      if (to && this.#earlier.withTitle(to.parent, title).length > 0)
         this.#reader.remark(
           "changed",
           path,
@@ -418,8 +487,7 @@ class VaultImport {
       if (earlier === undefined) plans.push({ id, title, kind: "folder", parent });
       return id;
     };
-    // Untranslated: a later import, in any language, finds this folder by its title.
-    let parent = folder("", this.#vault.name || "Imported notes", undefined);
+    let parent = folder("", this.#vault.name || defaultName, undefined);
     this.#top = parent;
     let key = "";
     for (const part of path === "" ? [] : path.split("/")) {
@@ -467,7 +535,7 @@ const noNotes = t("is not a note: export notes as Markdown, HTML, ENEX, TextBund
 const names = new Intl.Collator(undefined, { numeric: true });
 
 /** Sorts like a file manager: folders first, then by name. */
-function byPlace(a: Item, b: Item): number {
+function byPlace(a: Pick<Item, "path">, b: Pick<Item, "path">): number {
   const [left, right] = [a.path.split("/"), b.path.split("/")];
   for (let at = 0; ; at++) {
     const [one, other] = [left[at] ?? "", right[at] ?? ""];

@@ -1,6 +1,7 @@
 /** The limits and encodings of calendar files. It loads no parser. */
 import { t } from "../../../language/t.ts";
 import { decodeText } from "../../text/decode-text.ts";
+import type { DecodedText } from "../../text/detect-encoding.ts";
 
 /** A file was refused as a whole. The message is for the user. */
 export class CalendarError extends Error {
@@ -13,10 +14,10 @@ export const calendarTooLarge = (): CalendarError =>
   new CalendarError(t("This calendar is too large. Export a shorter period and try again."));
 
 /** Reads UTF-8, UTF-16 or Windows-1252. Throws a `CalendarError` above `calendarBytesMax`. */
-export async function decodeCalendar(bytes: Uint8Array): Promise<string> {
+export async function decodeCalendar(bytes: Uint8Array): Promise<DecodedText> {
   if (bytes.length > calendarBytesMax) throw calendarTooLarge();
   // The parser refuses an empty text as no calendar.
-  return (await decodeText(withWholeCharacters(bytes)))?.text ?? "";
+  return (await decodeText(withWholeCharacters(bytes))) ?? { text: "", guessed: undefined };
 }
 
 /** RFC 5545 lets a line be folded between the bytes of one character. */

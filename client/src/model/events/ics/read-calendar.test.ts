@@ -202,7 +202,13 @@ describe("files", () => {
       bytes(text, (unit) => [unit]),
       bytes(text.replace("é", "\u00C3\r\n \u00A9"), (unit) => [unit]),
     ])
-      expect(read(await decodeCalendar(file))).toMatchObject([{ title: "Café" }]);
+      expect(read((await decodeCalendar(file)).text)).toMatchObject([{ title: "Café" }]);
+  });
+
+  test("reports the encoding of UTF-8 with an invalid byte as a guess", async () => {
+    const clean = new TextEncoder().encode(calendar(vevent("DTSTART:20270302|SUMMARY:Café")));
+    expect((await decodeCalendar(clean)).guessed).toBeUndefined();
+    expect((await decodeCalendar(Uint8Array.of(...clean, 0xff))).guessed).toBe("Windows-1252");
   });
 
   test("ignores padding, other line endings and a misread byte order mark", () => {

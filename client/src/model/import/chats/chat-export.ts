@@ -4,6 +4,7 @@ import type { ChatSource } from "../../chat/imported.ts";
 import { textBytesMax } from "../file-head.ts";
 import type { SavedMessage } from "../../export/space-file.ts";
 import { decodeText } from "../../text/decode-text.ts";
+import { encodingRemark, fileRemark } from "../file-remarks.ts";
 import type { VaultFile } from "../vault-file.ts";
 
 export type DateOrder = "day first" | "month first" | "year first";
@@ -55,8 +56,7 @@ export async function chatText(
         : t("{path} is damaged and is skipped.", { path }),
     );
   else if (read.text === "") warn(t("{path} is empty.", { path }));
-  else if (read.guessed !== undefined)
-    warn(t("{path} was read as {encoding}.", { path, encoding: read.guessed }));
+  else if (read.guessed !== undefined) warn(`${fileRemark(path, encodingRemark(read.guessed))}.`);
   return read?.text ?? "";
 }
 

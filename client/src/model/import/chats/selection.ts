@@ -1,6 +1,6 @@
 /** Divides chosen files into chats and notes. Every member reads notes, so nothing of a chat export may be among them. */
 import { t } from "../../../language/t.ts";
-import { fileRemark } from "../remarks.ts";
+import { fileRemark } from "../file-remarks.ts";
 import { FileLedger } from "../file-ledger.ts";
 import { isHiddenOrSystemFile, type LeftOut, type Vault, type VaultFile } from "../vault-file.ts";
 import { folderOf, nameOf } from "../vault-map.ts";
