@@ -19,6 +19,7 @@ const pollMs = 20;
 const listingMsMax = 5_000;
 
 export class CatchUp {
+  /** A reader's own unsent entries do not count, because they can never be sent. */
   readonly isInSync = new Cell(false);
   readonly isInSyncWithRelay = new Cell(false);
   /** The connections to relays and peers. Empty in a tab that does not lead. */
@@ -45,13 +46,14 @@ export class CatchUp {
       const {
         equal = false,
         equalsRelay = false,
+        hasAll = false,
         missing = 0,
         network = status.get().network,
       } = status.get().spaces.get(this.#core.tag) ?? {};
       if (missing > 0) this.#reported = entriesWithin(this.#core.vector.get()) + missing;
       this.#isOnline = network.kind === "connecting" || network.kind === "connected";
       this.#wasInSync ||= equal;
-      this.isInSync.set(equal);
+      this.isInSync.set(equal || hasAll);
       this.isInSyncWithRelay.set(equal && equalsRelay);
     };
     update();

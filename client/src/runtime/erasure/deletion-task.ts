@@ -33,7 +33,8 @@ export function runDeletionTask(
     isBlocked = true;
     if (await core.device.store.isPartial(core.tag)) return true;
     // A deletion step of this device counts only once a relay or peer has it.
-    if (!isInSync.get() || core.sent.get().sentTo < core.head.get()) return true;
+    const isSending = !core.mayOnlyRead && core.sent.get().sentTo < core.head.get();
+    if (!isInSync.get() || isSending) return true;
     isBlocked = false;
     const isDone = await work(() => task.isClosed);
     if (isDone) unfinished.delete(task);
