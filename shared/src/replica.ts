@@ -18,6 +18,8 @@
  * 6. An entry that the host shows before it is stored (`onArriving`) is signed, from a member, and
  *    depends only on entries already shown. It has no other effect, and is not acknowledged.
  * 7. Devices with the same entries and keys see the same members (device/log-opener.ts 2).
+ * 8. While a key rotation is unread, others' entries wait until all that the relay has are examined.
+ *    The rotation may come with a removal, and applying a late entry would make it count for all.
  */
 import { entriesWithin } from "./clock/version-vector.ts";
 import { Delivery, readyOf } from "./device/delivery.ts";
@@ -58,6 +60,8 @@ const reapplyIntervalMs = 60_000;
 const sparesDropBatch = 32;
 /** After a failed commit, how long until the next try. */
 const retryAfterMs = 5_000;
+/** Limits the wait of invariant 8, because a relay may list entries that it cannot send. */
+const removalsWithinMs = 30_000;
 
 export interface ReplicaHost {
   /** Called with entries in the order applied. Update the views and notify other tabs. */
@@ -115,6 +119,8 @@ export interface ReplicaOptions {
   readonly shelf: BlobShelf;
   /** See `ExchangeOptions`. */
   readonly turnToStore?: () => Promise<void> | undefined;
+  /** Whether the device has keys from a rotation that it has not applied. */
+  readonly isRotationUnread?: () => boolean;
   readonly host: ReplicaHost;
   readonly onBug: (error: unknown) => void;
 }
@@ -180,6 +186,8 @@ export class Replica implements ExchangeHost {
   /** Own registers that could not be stored, and wait for the next retry. */
   readonly #unpublished = new Map<RegisterName, StoredRegister>();
   #deposed = false;
+  /** When the wait of invariant 8 ends at the latest. Infinite if there is none. */
+  #removalsDueMs = Number.POSITIVE_INFINITY;
 
   constructor(options: ReplicaOptions, base: ReplicaBase) {
     this.#options = options;
@@ -229,9 +237,10 @@ export class Replica implements ExchangeHost {
 
   #newOpener(before: LogOpener | undefined): LogOpener {
     const { self, gate, store, tag, keyring, host, onBug } = this.#options;
-    const delivery = new Delivery(this.#applied, (entry) =>
-      entry.replica === self || entry.replica === this.#ownLog ? "through" : gate.passes(entry),
-    );
+    const delivery = new Delivery(this.#applied, (entry) => {
+      if (entry.replica === self || entry.replica === this.#ownLog) return "through";
+      return this.#awaitsRemovals ? "held back" : gate.passes(entry);
+    });
     return new LogOpener(
       {
         delivery,
@@ -243,6 +252,7 @@ export class Replica implements ExchangeHost {
         onBug,
         isAtRest: () => this.isAtRest,
         onOpened: () => this.#deliver(),
+        onExamined: () => this.#endWaitForRemovals(),
         onChanged: () => host.onChanged(),
         onFailed: (error) => this.#failed(error),
       },
@@ -305,7 +315,7 @@ export class Replica implements ExchangeHost {
 
   /** Whether the rest of this log stays unapplied because its author is not authorised. */
   isHeldBack(replica: ReplicaId): boolean {
-    return this.#delivery.isHeldBack(replica);
+    return !this.#awaitsRemovals && this.#delivery.isHeldBack(replica);
   }
 
   /**
@@ -314,7 +324,7 @@ export class Replica implements ExchangeHost {
    */
   waitsForOthers(replica: ReplicaId): boolean {
     const isBusy = this.#applying !== undefined || this.#installing !== undefined;
-    return !isBusy && this.#opener.standsStill(replica);
+    return !isBusy && !this.#awaitsRemovals && this.#opener.standsStill(replica);
   }
 
   // Calls from the tab
@@ -400,6 +410,7 @@ export class Replica implements ExchangeHost {
     const pollAtMs = this.#polledAtMs + ownHeadEveryMs;
     return Math.min(
       this.#retryAtMs,
+      this.#removalsDueMs,
       pollAtMs,
       this.#options.registers.wakeAtMs(),
       this.inbox.wakeAtMs(),
@@ -414,6 +425,7 @@ export class Replica implements ExchangeHost {
     }
     // Use the absolute difference, in case the clock has jumped back.
     if (Math.abs(now - this.#polledAtMs) >= ownHeadEveryMs) this.#pollOwnHead(now);
+    this.#endWaitForRemovals();
     this.#publishDue();
     this.#sendDeferred(false);
     this.inbox.listIfDue();
@@ -478,10 +490,13 @@ export class Replica implements ExchangeHost {
     if (isNewBranch && branch.signer === this.#options.self) {
       this.#options.host.onFork(branch.signer, branch.seq);
     }
+    if (!this.#awaitsRemovals && this.#options.isRotationUnread?.() === true)
+      this.#removalsDueMs = this.#options.env.clock.now() + removalsWithinMs;
     this.#opener.know(run);
     this.#opener.keep(run);
     this.#opener.loadKin(replica);
     this.#opener.scoutAtRest();
+    this.#endWaitForRemovals();
     this.#options.host.onChanged();
   }
 
@@ -566,6 +581,7 @@ export class Replica implements ExchangeHost {
   }
 
   onSessionClosed(): void {
+    this.#endWaitForRemovals();
     this.#opener.scoutAtRest();
     this.#options.host.onChanged();
   }
@@ -590,6 +606,21 @@ export class Replica implements ExchangeHost {
   onIdle(): void {}
 
   // Applying
+
+  get #awaitsRemovals(): boolean {
+    return this.#removalsDueMs < Number.POSITIVE_INFINITY;
+  }
+
+  #endWaitForRemovals(): void {
+    if (!this.#awaitsRemovals) return;
+    const isReading =
+      !this.#opener.isIdle ||
+      [...this.exchange.sessions].some((each) => each.withRelay && each.missing > 0);
+    if (isReading && this.#options.env.clock.now() < this.#removalsDueMs) return;
+    this.#removalsDueMs = Number.POSITIVE_INFINITY;
+    this.#deliver();
+    this.#options.host.onChanged();
+  }
 
   #deliver(): void {
     if (this.#deposed || this.#applying !== undefined || this.#installing !== undefined) return;

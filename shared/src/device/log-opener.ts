@@ -45,6 +45,8 @@ export interface LogOpenerOptions {
   readonly isAtRest: () => boolean;
   /** Called when more entries may be ready for delivery. */
   readonly onOpened: () => void;
+  /** Called when the gate has examined a run, and the log's next one, if any, is being loaded. */
+  readonly onExamined: () => void;
   /** Called when a log's status may have changed without any delivery. */
   readonly onChanged: () => void;
   /** Called on a storage error. `loadAll` retries. */
@@ -198,6 +200,7 @@ export class LogOpener {
       this.#noteMissingKey(replica, run?.unknownEpoch);
       this.load(replica);
       this.#options.onOpened();
+      this.#options.onExamined();
       this.#options.onChanged();
     };
     const scan = this.#read(replica, first).then((run) => run && this.#examine(run));
@@ -348,5 +351,6 @@ export class LogOpener {
     if (this.delivery.isHeldBack(replica)) this.#options.onChanged();
     this.load(replica);
     this.scoutAtRest();
+    this.#options.onExamined();
   }
 }

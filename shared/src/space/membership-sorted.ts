@@ -102,7 +102,18 @@ export interface ActEntry {
   readonly entry: string;
   /** The targets of its `remove` operations, if it has any. */
   readonly removes?: readonly MemberId[];
+  /** In a conversation: the hash of the parent space's removal that caused this one. */
+  readonly cause?: string | undefined;
 }
+
+/** A `witness` for this id lists the `cause` of the removal in its entry. */
+export const causeMark = "f".repeat(32) as MemberId;
+
+export const actEntryOf = (
+  { actEntries }: { readonly actEntries: readonly ActEntry[] },
+  { id }: Stamp,
+): ActEntry | undefined =>
+  actEntries.find(({ replica, seq }) => replica === id.replica && seq === id.seq);
 
 const witnessedKinds = [
   "introduced",
@@ -125,9 +136,14 @@ export function actEntriesOf(sorted: SortedFacts): readonly ActEntry[] {
     entry === undefined ? [] : [{ replica, seq, entry }],
   );
   const removals = Map.groupBy(sorted.removed, ({ id }) => keyOf(id));
+  const causes = new Map(
+    sorted.witnessed.flatMap(({ id, op }) =>
+      op.member === causeMark ? [[keyOf(id), op.entries[0]]] : [],
+    ),
+  );
   return [...new Map(entries.map((each) => [keyOf(each), each]))].map(([key, each]) => {
     const removes = removals.get(key)?.map(({ op }) => op.member);
-    return removes === undefined ? each : { ...each, removes };
+    return removes === undefined ? each : { ...each, removes, cause: causes.get(key) };
   });
 }
 

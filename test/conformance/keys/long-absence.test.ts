@@ -6,7 +6,8 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { pillState } from "@skein/client/features/sync/pill-state.ts";
 import { withKeysAhead, withKeysOfRelay } from "@skein/client/runtime/core/key-record.ts";
-import { changeMember, handBack } from "@skein/client/runtime/keys/key-change.ts";
+import { handBack } from "@skein/client/runtime/keys/hand-back.ts";
+import { changeMember } from "@skein/client/runtime/keys/key-change.ts";
 import { relaySuite } from "@skein/server/base/suite.ts";
 import { MemoryRelayStore } from "@skein/server/store/memory.ts";
 import { noBounds } from "@skein/server/store/store.ts";

@@ -75,7 +75,7 @@ export const plantedBugs: Readonly<Record<string, readonly Reversal[]>> = {
     { file: "/certificate-history.ts", fixed: "found.length > 0", reverted: "false" },
   ],
   "old keys are not archived": [
-    { file: "/key-archive.ts", fixed: "desk.setKeyPage(page, value)", reverted: "undefined" },
+    { file: "/archive-pages.ts", fixed: "desk.setKeyPage(page, value)", reverted: "undefined" },
   ],
   "an allowed action is always refused": [
     {

@@ -3,37 +3,17 @@
  * only 90 of them. Owners and inviters publish the older ones in registers (signed values that
  * relays store), so that a new device reads the whole history while nobody else is online.
  */
-import { concatBytes, equalBytes } from "@skein/shared/bytes/bytes.ts";
-import { isMalformed } from "@skein/shared/bytes/malformed.ts";
-import { epochIdOf } from "@skein/shared/crypto/keyring.ts";
-import { openRegister } from "@skein/shared/crypto/sealed-register.ts";
-import { type RegisterTopic, topicName } from "@skein/shared/device/register-topics.ts";
-import type { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
 import type { EpochId } from "@skein/shared/id/id.ts";
-import type { StoredRegister } from "@skein/shared/log/store.ts";
-import type { Replica } from "@skein/shared/replica.ts";
-import {
-  archivedCount,
-  archivePagesMax,
-  decodeKeyPage,
-  keyPages,
-} from "@skein/shared/space/key-pages.ts";
+import { archivedCount } from "@skein/shared/space/key-pages.ts";
 import { isDeletedLocally } from "@skein/shared/space/parting.ts";
-import { contentKeyOf } from "@skein/shared/space/rotation.ts";
 import type { Events } from "../../platform/observable.ts";
-import { exceedsHello, hashOf, knownCertificate } from "../core/key-record.ts";
-import { keysAside } from "../core/keys-aside.ts";
+import { exceedsHello } from "../core/key-record.ts";
 import type { LeaderService } from "../core/leader-service.ts";
-import type { EngineCore } from "../core/engine-core.ts";
-import { readEpochs } from "./key-change.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
 import { schedulerOf } from "../core/engine-device.ts";
+import type { ArchivePages, ArchivePagesOptions } from "./archive-pages.ts";
 
-interface KeyArchiveOptions {
-  readonly core: EngineCore;
-  readonly replica: Replica;
-  readonly desk: OwnRegisterStore;
-  readonly registers: { readBack(topic: RegisterTopic, replica: Replica): Promise<void> };
+interface KeyArchiveOptions extends ArchivePagesOptions {
   readonly broadcast: { readonly onRegister: Events<void> };
 }
 
@@ -44,9 +24,7 @@ export class KeyArchive implements LeaderService {
   readonly #onDue: () => void;
   readonly #look: CoalescedTask;
   readonly #cleanups: readonly (() => void)[];
-  readonly #opened = new WeakMap<StoredRegister, ReadonlyMap<EpochId, Uint8Array>>();
-  /** The archived keys as last published, concatenated. */
-  #published: Uint8Array = new Uint8Array();
+  #pages: ArchivePages | undefined;
   /** The ids of the keys that were missing to decrypt some log at the last tick. */
   #lacked: ReadonlySet<EpochId> = new Set();
   #isClosed = false;
@@ -102,101 +80,14 @@ export class KeyArchive implements LeaderService {
   async #run(): Promise<void> {
     const { device, tag } = this.#options.core;
     try {
-      for (const register of await this.#pages()) if (!this.#isOver) await this.#take(register);
-      if (!this.#isOver) await this.#publish();
+      // If the download fails, the next entry or register tries again.
+      const loaded = await import("./archive-pages.ts").catch(() => undefined);
+      this.#pages ??=
+        loaded && new loaded.ArchivePages(this.#options, this.#onDue, () => this.#isOver);
+      await this.#pages?.update();
       device.troubles.storage(`key archive ${tag}`, undefined);
     } catch (error) {
       if (!this.#isOver) device.troubles.storage(`key archive ${tag}`, error);
     }
-  }
-
-  /**
-   * The archive pages of all devices, newest first, because a full page stays encrypted with a key
-   * from the next one.
-   */
-  async #pages(): Promise<StoredRegister[]> {
-    const { core, replica } = this.#options;
-    const pages: StoredRegister[] = [];
-    for (let page = 0; page < archivePagesMax; page++) {
-      const name = await core.keyring.registerName(topicName({ kind: "keys", page }));
-      const found = [...replica.exchange.holdings.registers].filter((each) => each.name === name);
-      if (found.length === 0) break;
-      pages.unshift(...found);
-    }
-    return pages;
-  }
-
-  async #take(register: StoredRegister): Promise<void> {
-    const { core, replica } = this.#options;
-    const missing = [...(await this.#keysIn(register))].filter(
-      ([epoch]) => !core.keyring.has(epoch),
-    );
-    if (missing.length === 0 || this.#isOver) return;
-    const { certificates, contentKeys } = core.record.get();
-    // Any member can publish invented keys. Unless an owner lists a plausible number, a log must need the key.
-    const { members, memberByReplica } = core.membership.get();
-    const id = memberByReplica.get(register.replica);
-    const author = id === undefined ? undefined : members.get(id);
-    const isByOwner = author?.role === "owner" && !author.hasLeft;
-    const rotations = knownCertificate(core.device.suite, certificates.at(-1)).n;
-    const isPlausible = isByOwner && contentKeys.length + missing.length <= 2 * rotations;
-    const needed = new Set(replica.unknownEpochs.values());
-    const keys = missing
-      .filter(([epoch]) => isPlausible || needed.has(epoch))
-      .map(([, key]) => key);
-    if (keys.length === 0) return;
-    // Insert right after the first key, because invites take the end of the list.
-    await core.changeRecord((record) => ({
-      ...record,
-      contentKeys: record.contentKeys.toSpliced(1, 0, ...keys),
-    }));
-  }
-
-  async #keysIn(register: StoredRegister): Promise<ReadonlyMap<EpochId, Uint8Array>> {
-    const { keyring } = this.#options.core;
-    const known = this.#opened.get(register);
-    if (known !== undefined) return known;
-    const plain = await openRegister(keyring, register.bytes);
-    const page = typeof plain === "string" ? [] : decodeKeyPage(plain);
-    const all = (isMalformed(page) ? [] : page).map(
-      (key) => [epochIdOf(keyring.suite, key), key] as const,
-    );
-    const keys = new Map(all.filter(([epoch]) => !keyring.has(epoch)));
-    if (plain !== "unknown epoch") this.#opened.set(register, keys);
-    return keys;
-  }
-
-  async #publish(): Promise<void> {
-    const { core, replica, desk, registers } = this.#options;
-    const { suite } = core.device;
-    const { certificates, contentKeys, seeds, links, ahead, removed } = core.record.get();
-    if (
-      (seeds.role !== "owner" && links.length === 0) ||
-      ahead !== undefined ||
-      removed !== undefined
-    )
-      return;
-    const { keysToArchive = 0 } = core.record.get();
-    const old = contentKeys.slice(0, Math.max(keysToArchive, archivedCount(contentKeys.length)));
-    const joined = concatBytes(...old);
-    if (equalBytes(joined, this.#published)) return;
-    // Publish only under the newest key, and only once it is known whom that excludes. Former
-    // members hold the other keys.
-    const certificate = certificates.at(-1);
-    const newest = certificate && contentKeyOf(suite, certificate, contentKeys);
-    if (newest === undefined || epochIdOf(suite, newest) !== core.keyring.current) return;
-    if (!core.mayHaveLogged(certificate)) return;
-    const epochs = await readEpochs(core);
-    if (epochs.get(hashOf(suite, certificate)) === undefined) return;
-    const aside = keysAside(core, epochs, true);
-    const withheld = aside.against.size > 0 ? aside.keys : [];
-    const keys = old.filter((key) => !withheld.some((each) => equalBytes(each, key)));
-    for (const [page, value] of keyPages(keys).entries()) {
-      await registers.readBack({ kind: "keys", page }, replica);
-      if (this.#isOver) return;
-      desk.setKeyPage(page, value);
-    }
-    this.#published = joined;
-    this.#onDue();
   }
 }

@@ -6,33 +6,26 @@
  */
 import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
-import type { Answer, RelayRequest } from "@skein/shared/device/link.ts";
 import {
   type Denial,
   denialGrant,
   encodeEpoch,
   grantsPerEpochMax,
 } from "@skein/shared/space/epoch-operation.ts";
-import { Epochs, holdingOf, staying } from "@skein/shared/space/epochs.ts";
+import { Epochs, holdingOf } from "@skein/shared/space/epochs.ts";
 import {
   encodeMembershipOperation,
   type MembershipOperation,
   membershipKinds,
 } from "@skein/shared/space/membership-operation.ts";
 import type { Invite, Member, Membership } from "@skein/shared/space/membership.ts";
-import {
-  contentKeyOf,
-  newKeys,
-  type Recipient,
-  sealGrants,
-  sealRotation,
-} from "@skein/shared/space/rotation.ts";
+import { contentKeyOf, newKeys, type Recipient, sealGrants } from "@skein/shared/space/rotation.ts";
 import { asksForSight } from "@skein/shared/space/writing-key.ts";
 import { isKnownToRevoked } from "@skein/shared/space/closing.ts";
 import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
+import { causeMark } from "@skein/shared/space/membership-sorted.ts";
 import { hashOf, withKeysAhead } from "../core/key-record.ts";
 import type { EngineCore } from "../core/engine-core.ts";
-import { recentlyGone } from "./recently-gone.ts";
 import { denialsOf, isRevocationPending, recipientsOf } from "./revocation-plan.ts";
 import { endingMark, hasApprovalKey, isUnexpired } from "@skein/shared/space/link-endings.ts";
 
@@ -40,6 +33,8 @@ import { endingMark, hasApprovalKey, isUnexpired } from "@skein/shared/space/lin
 export type MemberChange = Extract<MembershipOperation, { kind: "remove" | "role" }> & {
   /** Makes a removal end all invites except those with these code hashes (link-endings.ts). */
   readonly spared?: readonly string[] | undefined;
+  /** See `ActEntry`. */
+  readonly cause?: string | undefined;
 };
 
 /**
@@ -145,32 +140,6 @@ export const leave = (core: EngineCore): Promise<void> =>
   });
 
 /**
- * For a device that has owner keys but is no longer an owner: rotates the keys at the relay for the
- * remaining members, since its log entries would be ignored. An owner's device finds no record of
- * that rotation in the log, and makes its own.
- */
-export async function handBack(
-  { device, tag, record, membership }: EngineCore,
-  request: (request: RelayRequest) => Promise<Answer>,
-): Promise<void> {
-  const { suite, env } = device;
-  const { certificates, seeds, contentKeys } = record.get();
-  const certificate = certificates.at(-1);
-  const before = certificate && contentKeyOf(suite, certificate, contentKeys);
-  if (seeds.role !== "owner" || certificate === undefined || before === undefined) return;
-  const keys = await newKeys(suite, env.random, { certificate, admin: seeds.admin }, true);
-  const handed = {
-    grants: await sealGrants(suite, tag, keys, staying(membership.get())),
-    gone: recentlyGone(membership.get()),
-    older: [],
-  };
-  const by = { certificates: keys.certificates, admin: keys.seeds.admin };
-  for (const order of await sealRotation(suite, env.random, tag, before, by, handed)) {
-    if ((await request({ type: "truncate", order })).kind === "refused") return;
-  }
-}
-
-/**
  * Returns operations that revoke invite links. Links survive a key rotation, and a removed member
  * may have kept the one that they joined with.
  */
@@ -202,6 +171,8 @@ function revocationsFor(
     .map(({ invite }): MembershipOperation => ({ kind: "revoke", publicKey: fromHex(invite) }));
   if (spared !== undefined)
     operations.push({ kind: "witness", member: endingMark, entries: spared });
+  if (change?.cause !== undefined)
+    operations.push({ kind: "witness", member: causeMark, entries: [change.cause] });
   return operations.map(encodeMembershipOperation);
 }
 

@@ -22,7 +22,7 @@ import { isDeletedLocally } from "@skein/shared/space/parting.ts";
 import type { Invite } from "@skein/shared/space/membership.ts";
 import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import type { Network } from "../api/sync.ts";
-import { changeMember, handBack, readEpochs } from "./key-change.ts";
+import { changeMember, readEpochs } from "./key-change.ts";
 import { hashOf, knownCertificate, shownKeys } from "../core/key-record.ts";
 import { keysAside } from "../core/keys-aside.ts";
 import { LackingKeys } from "./lacking-keys.ts";
@@ -513,10 +513,10 @@ export class LeaderKeys {
     }
     const [member] = removed;
     if (this.#allowance.take() === 0) return;
-    if (isToHandBack) return handBack(core, this.#options.request);
+    if (isToHandBack) return (await import("./hand-back.ts")).handBack(core, this.#options.request);
     await changeMember(
       core,
-      member && { kind: "remove", member, cut: [] },
+      member && { kind: "remove", member, cut: [], cause: this.#goneOutside.causeOf(member) },
       isKeySplit || areKeysOrphaned || isVoided,
     );
   }

@@ -22,7 +22,7 @@ import { RevocationDelivery } from "../keys/revocation-delivery.ts";
 import { DeviceIntroduction } from "../members/device-introduction.ts";
 import { FirstDevices } from "../members/further-devices.ts";
 import { LeaderTerms } from "../keys/leader-terms.ts";
-import { LateEntries } from "../members/late-entries.ts";
+import { loadLateEntries } from "../members/load-late-entries.ts";
 import { SeenEntriesReporter } from "../members/seen-entries-reporter.ts";
 import { ConnectionWatch } from "../peers/connection-watch.ts";
 import { LeaderPresence } from "../peers/leader-presence.ts";
@@ -160,6 +160,7 @@ export class EngineServices<
     this.firstDevices.look();
     this.#registerAll(host, leaderEpoch);
     this.plugIn(
+      loadLateEntries(core, this.replica, this.snapshots.keeper),
       loadRetirement(
         { core, replica: this.replica, request: (request) => host.request(request) },
         (...features) => {
@@ -207,6 +208,10 @@ export class EngineServices<
           (chunk) => this.features.forEach((each) => each.onChunkRequested?.(chunk)),
         ),
         turnToStore: () => device.typing.next(),
+        isRotationUnread: () => {
+          const { certificates } = core.record.get();
+          return certificates.length > 1 && !core.mayHaveLogged(certificates.at(-1));
+        },
         host: space,
         onBug,
       },
@@ -330,7 +335,6 @@ export class EngineServices<
       this.damage,
       this.marks,
       new SeenEntriesReporter(core),
-      new LateEntries(core, this.replica, keeper),
       new LeaderTerms(
         core,
         () =>

@@ -3,6 +3,7 @@
  * One-to-one conversations are exempt.
  */
 import type { MemberId } from "@skein/shared/id/id.ts";
+import { actEntryOf } from "@skein/shared/space/membership-sorted.ts";
 import type { EngineCore } from "../core/engine-core.ts";
 import { hostsGuests } from "../core/space-kind.ts";
 
@@ -43,6 +44,16 @@ export class DepartedMembers {
       ),
     );
     return gone.flatMap(({ id }) => (nowMs >= (this.#dueMsByLeaver.get(id) ?? nowMs) ? [id] : []));
+  }
+
+  /** The hash of the entry in which the parent space has removed the member, if it has. */
+  causeOf(member: MemberId): string | undefined {
+    const outside = this.#space?.membership.get();
+    if (outside?.members.get(member)?.removedBy === undefined) return undefined;
+    const removal = outside.events.findLast(
+      (event) => event.kind === "removed" && event.member === member,
+    );
+    return removal && actEntryOf(outside, removal)?.entry;
   }
 
   /** When the next grace period ends. */
