@@ -86,7 +86,7 @@ const pinned: Record<string, AppOptions> = {
     diskMsMax: 40,
     cryptoMsMax: 1,
   },
-  "warns before leaving that a blocked member has not received a conversation": {
+  "delivers a conversation to a blocked member after its founder has left": {
     ...withSteps(
       ["goOffline", 1363, 20],
       ["setRole", 5326, 3000],

@@ -7,7 +7,6 @@ import { OfflineHostWarning } from "../common/offline-host-warning.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { useMaybeObservable, useObservable } from "../../ui/observable.ts";
-import { pendingMembersWarning } from "./pending-members-text.ts";
 import { chatListPlace } from "../common/chat-list-place.ts";
 import { focusChannels } from "./focus-channels.ts";
 import { MemberPicker } from "./member-picker.tsx";
@@ -126,7 +125,6 @@ export function LeaveDialog({
   const noteCount = (row?.parts ?? [{ space: conversation }]).flatMap(
     (part) => app.space(part.space)?.notes.get() ?? [],
   ).length;
-  const awaited = pendingMembersWarning(row ? [row] : [], useObservable(space.members));
   const { busy, failed, run } = useAction(async () => {
     for (const part of row?.parts ?? [{ space: conversation }]) await app.leave(part.space);
     onClose();
@@ -168,7 +166,6 @@ export function LeaveDialog({
           </p>
         )}
         {noteCount > 0 && <OfflineHostWarning />}
-        {awaited !== undefined && <p className="field-problem">{awaited}</p>}
         {failed && (
           <p className="field-problem">
             {t("That could not be saved on this device. Please try again.")}

@@ -1,13 +1,11 @@
 /** Destructive dialogs claim only what is known about members and unsent changes. */
 import { expect, it } from "vitest";
 import { page } from "vitest/browser";
-import type { MemberId } from "@skein/shared/id/id.ts";
 import { Cell } from "../../platform/observable.ts";
 import type { MemberRow } from "../../runtime/api/members.ts";
 import type { LiveSpace } from "../../runtime/compose/space.ts";
 import "../../ui/theme.css";
 import "../../ui/base.css";
-import { pendingMembersWarning } from "../channels/pending-members-text.ts";
 import { LeaveDialog } from "../channels/conversation-dialogs.tsx";
 import { openOfflineApp } from "../common/offline-app.contract.ts";
 import { NewKeysDialog } from "../devices/new-keys-dialog.tsx";
@@ -65,13 +63,6 @@ it("the identity reset dialog says that the user is the only member only after t
   expect(onlyMember.query()).toBeNull();
   load();
   await expect.element(onlyMember).toBeVisible();
-});
-
-it("the warning that messages have not reached a member shows before the member list loads, but not if the list lacks that member", () => {
-  const [ana, ben] = ["ana" as MemberId, "ben" as MemberId];
-  const conversations = [{ others: [{ id: ana, name: "Ana" }], awaited: [ana] }];
-  expect(pendingMembersWarning(conversations, [])).toContain("not reached Ana");
-  expect(pendingMembersWarning(conversations, [{ id: ben }])).toBeUndefined();
 });
 
 it.each([

@@ -10,7 +10,6 @@ import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { showNotice } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";
-import { pendingMembersWarning } from "../channels/pending-members-text.ts";
 import { unsendable } from "./unsendable.ts";
 import { FormError } from "../../ui/form.tsx";
 import "./leave-space.css";
@@ -24,7 +23,6 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
   const isLoading = !useObservable(space.isLoaded);
   const role = useObservable(space.myRole);
   const inner = useObservable(space.innerSpaces);
-  const awaited = pendingMembersWarning(inner, members);
   const hasPrivate = inner.some(({ kind }) => kind === "private notes");
   const keptNotes = t("You keep your private notes, as a space of their own.");
   const blocked = inner.filter(({ isBlocked }) => isBlocked).length;
@@ -79,7 +77,6 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
   return (
     <Dialog title={t("Leave or delete {space}", { space: name })} size="wide" onClose={onClose}>
       <div className="dialog-content">
-        {awaited !== undefined && <p className="field-problem">{awaited}</p>}
         <section className="parting" aria-label={t("On this device")}>
           <div>
             <h3>{t("Delete from this device")}</h3>

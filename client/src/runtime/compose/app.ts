@@ -280,17 +280,21 @@ export class LiveApp extends EngineApp<LiveSpace> implements App {
 
   async leave(space: SpaceTag): Promise<void> {
     await this.space(space)?.prepareToLeave();
-    const { dismissGuestsOf, keepPrivateNotes, recordLeaving } = await import("./leader.ts");
+    const { dismissGuestsOf, keepPrivateNotes, leaveKeysBehind, recordLeaving } =
+      await import("./leader.ts");
     await dismissGuestsOf(this.#services.held, space);
     await keepPrivateNotes(this.#services.held, space);
+    await leaveKeysBehind(this.#services.held, space);
     await recordLeaving(this.#services.held, space);
     return this.#services.held.part(space, "leave");
   }
 
   async putAway(space: SpaceTag): Promise<void> {
+    const { keepPrivateNotes, leaveKeysBehind } = await import("./leader.ts");
     // A removed member cannot load the space again, which would be the only way to their notes.
     if (this.space(space)?.isRemoved.get() === true)
-      await (await import("./leader.ts")).keepPrivateNotes(this.#services.held, space);
+      await keepPrivateNotes(this.#services.held, space);
+    await leaveKeysBehind(this.#services.held, space);
     return this.#services.held.part(space, "put away");
   }
 

@@ -5,6 +5,8 @@
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { HandingOver } from "../conversations/handing-over.ts";
 import { IdleWatches } from "../conversations/idle-watches.ts";
+import { undoVoidRemovals } from "../conversations/void-removals.ts";
+import { admit } from "../keys/member-changes.ts";
 import { schedulerOf } from "../core/engine-device.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { OwnSpaces } from "../devices/own-spaces.ts";
@@ -44,7 +46,14 @@ export class LeaderTabServices extends LeaderTab<LeaderSpace> {
       new HandingOver({
         device,
         cores,
-        enter: options.onHandedOver,
+        enter: (tag, record, readmission) => {
+          // A removed device has stopped asking for the conversation's keys.
+          if (readmission !== undefined) {
+            this.spaces.get(tag)?.keys.tryAgain();
+            onChanged();
+          }
+          return options.onHandedOver(tag, record, readmission);
+        },
         ofIdle: (tag) =>
           [...(idle?.all.values() ?? [])]
             .sort((a, b) => a.summary.row.awaited.length - b.summary.row.awaited.length)
@@ -78,8 +87,11 @@ export class LeaderTabServices extends LeaderTab<LeaderSpace> {
   }
 
   protected override onStarted(space: LeaderSpace): readonly ((() => void) | undefined)[] {
+    const { core } = space;
+    const parent = core.outer?.();
     const stops = [
       ...super.onStarted(space),
+      parent && undoVoidRemovals(core, parent, (members) => admit(core, members)),
       this.#maintainSummary(space),
       publishPhoto(space.core, this.#options.ownSpaces.personal, (photo) => space.setPhoto(photo)),
       this.searches.indexWhileIdle(space.core),

@@ -17,7 +17,8 @@ import type { RemindersHost } from "../reminders/tab-reminders.ts";
 export { LeaderPush } from "../push/leader-push.ts";
 export { LeaderCopies } from "../audiences/leader-copies.ts";
 export { recordLeaving } from "../departure/departure-record.ts";
-export { keepPrivateNotes, prepareDeletion } from "../departure/kept-notes.ts";
+export { keepLeftNotes, keepPrivateNotes, prepareDeletion } from "../departure/kept-notes.ts";
+export { leaveKeysBehind } from "../departure/parting-handovers.ts";
 export { keepIfUnsent } from "../departure/left-elsewhere.ts";
 export { dismissGuestsOf } from "../audiences/guest-links.ts";
 // Every tab loads this file after the first paint.

@@ -53,7 +53,7 @@ export class TabRole extends EngineRole<Leader> {
   protected async loadLeader(): Promise<NewLeader<Leader>> {
     const { link, person } = this.#options;
     this.#code = await loadLeader();
-    const { Leader: LeadingTab, keepIfUnsent } = this.#code;
+    const { Leader: LeadingTab, keepIfUnsent, keepLeftNotes } = this.#code;
     return (options) =>
       new LeadingTab({
         ...options,
@@ -71,6 +71,7 @@ export class TabRole extends EngineRole<Leader> {
           personal: this.#spaces.personal,
           enter: (tag, record) => this.#spaces.enterOwn(tag, record),
           keepIfUnsent: (tag) => keepIfUnsent(this.#spaces, tag),
+          keepLeftNotes: (tag) => keepLeftNotes(this.#spaces, tag),
           follow: (tag) => this.#spaces.part(tag, "listed as left"),
           status: link.status,
         },

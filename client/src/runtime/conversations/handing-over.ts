@@ -12,6 +12,7 @@ import { verifyCertificateChain } from "@skein/shared/protocol/access.ts";
 import { type HandedOver, openHandover, sealHandover } from "@skein/shared/space/handover.ts";
 import { boxesMax, type Handover } from "@skein/shared/space/handover-format.ts";
 import { countOfKeys } from "@skein/shared/space/invite-bundle.ts";
+import { isAhead } from "@skein/shared/space/own-space.ts";
 import { Allowance } from "@skein/shared/sync/allowance.ts";
 import type { Device } from "../app-core/device.ts";
 import { schedulerOf } from "../core/engine-device.ts";
@@ -19,12 +20,13 @@ import { copySeeds, fits } from "../invites/invites.ts";
 import { hashOf, keysToHand } from "../core/key-record.ts";
 import type { Observable } from "../../platform/observable.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import type { SpaceRecord } from "../core/space-records.ts";
-import { toHex } from "@skein/shared/bytes/bytes.ts";
+import type { PartingHandover, SpaceRecord } from "../core/space-records.ts";
+import { equalBytes, toHex } from "@skein/shared/bytes/bytes.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import type { OpId } from "@skein/shared/crdt/crdt.ts";
 import { isRevokedDevice, isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import type { Deferral, Offer } from "../devices/judge-offer.ts";
+import { withOwnKeys } from "../devices/own-spaces.ts";
 import { pendingReadmissions, readmissionId } from "./readmissions.ts";
 import { WaitingOffers } from "./waiting-offers.ts";
 import { loggedEpochs } from "../devices/personal-keys.ts";
@@ -190,10 +192,29 @@ export class HandingOver {
     await waiting.settle(async ({ tag, entrance, readmission }) => {
       const { left, relays } = core.record.get();
       if (this.#closed || left !== undefined) return "later";
+      await this.#replaceOutdatedKeys(core, tag, entrance);
       return this.#host.enter(tag, { ...entrance, relays }, readmission);
     });
     if (!waiting.awaitsDeletion) return;
     this.#poll.start(deletionPollMs, () => this.look());
+  }
+
+  /** A sender who has left or is offline offers keys that the relay may no longer accept. */
+  async #replaceOutdatedKeys(
+    core: SpaceCore,
+    tag: SpaceTag,
+    offered: Offer["entrance"],
+  ): Promise<void> {
+    const isOutdated = (record: SpaceRecord): boolean =>
+      record.within === core.tag &&
+      record.handedBy !== undefined &&
+      (record.entered ?? record.left ?? record.removed) === undefined &&
+      isAhead(offered, record);
+    const held = this.#host.cores.get().find((each) => each.tag === tag);
+    if (held === undefined || !isOutdated(held.record.get())) return;
+    await held.changeRecord((record) =>
+      isOutdated(record) ? withOwnKeys(record, offered) : record,
+    );
   }
 
   #mayRead({ tag }: SpaceCore, member: MemberId): boolean {
@@ -252,10 +273,11 @@ export class HandingOver {
         if (again !== undefined) urgent.push(again);
       }
     }
-    handovers.push(...urgent);
+    handovers.push(...partingHandovers(core).map(({ handover }) => handover), ...urgent);
     const before = this.#given.get(core);
     const isSame =
-      before?.length === handovers.length && handovers.every((each, at) => each === before[at]);
+      before?.length === handovers.length &&
+      handovers.every(({ keys }, at) => equalBytes(keys, before[at]?.keys ?? new Uint8Array()));
     // A conversation that was loaded meanwhile is in neither `ofIdle` nor `all`. Loading it
     // schedules another check.
     if (isSame || this.#closed || all !== this.#host.cores.get()) return;
@@ -269,7 +291,7 @@ export class HandingOver {
     conversation: SpaceCore,
     returning?: readonly [MemberId, OpId],
   ): Promise<Handover | undefined> {
-    const { suite, env } = this.#host.device;
+    const { suite } = this.#host.device;
     const [member, admission] = returning ?? [];
     const inviteSeed = readmissionId(admission);
     const key = [core.replica, conversation.replica, member].join();
@@ -285,26 +307,41 @@ export class HandingOver {
     const before = this.#sealed.get(key);
     if (outside.size === 0) return undefined;
     if (before?.devices === devices) return before.handover;
-    const { seeds, kind } = record;
-    if (kind !== "private" && kind !== "direct") return undefined;
+    if (record.kind !== "private" && record.kind !== "direct") return undefined;
     // Rotated keys can arrive before the revocation that caused them.
     const epochs = record.certificates.length > 1 ? await loggedEpochs(conversation) : undefined;
     const epoch = epochs?.get(hashOf(suite, record.certificates.at(-1)));
     const isExplained = epochs === undefined || epoch !== undefined;
     if (!isExplained || membership !== conversation.membership.get()) return before?.handover;
-    const handover = await sealHandover(
-      suite,
-      env.random,
-      { space: core.tag, from: core.replica },
-      [...outside.values()].slice(0, boxesMax),
-      {
-        kind,
-        keys: { seeds, ...keysToHand(record), addresses: [], inviteSeed },
-      },
-    );
+    const handover = await sealKeysOf(core, record, [...outside.values()], inviteSeed);
     this.#sealed.set(key, { devices, handover });
     return handover;
   }
+}
+
+/** The handovers that this device has left behind, while their recipients are still members. */
+export function partingHandovers({ record, membership }: SpaceCore): readonly PartingHandover[] {
+  const isMember = (id: MemberId): boolean => membership.get().members.get(id)?.hasLeft === false;
+  return record.get().partingHandovers?.filter(({ awaited }) => awaited.some(isMember)) ?? [];
+}
+
+/** Encrypts a conversation's keys for a register of `core`, its parent space. */
+export function sealKeysOf(
+  { device, tag, replica }: SpaceCore,
+  conversation: SpaceRecord,
+  recipients: readonly Uint8Array[],
+  inviteSeed: Uint8Array,
+): Promise<Handover> {
+  return sealHandover(
+    device.suite,
+    device.env.random,
+    { space: tag, from: replica },
+    recipients.slice(0, boxesMax),
+    {
+      kind: conversation.kind === "private" ? "private" : "direct",
+      keys: { seeds: conversation.seeds, ...keysToHand(conversation), addresses: [], inviteSeed },
+    },
+  );
 }
 
 /**
@@ -313,7 +350,7 @@ export class HandingOver {
  * recovery words, of members who have not joined on any device. Member keys come last so that
  * `boxesMax` never drops a device for them: a device without the words cannot open such a box.
  */
-function recipientsOutside(
+export function recipientsOutside(
   core: SpaceCore,
   conversation: SpaceCore,
   returning: MemberId | undefined,

@@ -9,6 +9,7 @@ import { inboxListOf } from "@skein/shared/log/addressed.ts";
 import type { Replica } from "@skein/shared/replica.ts";
 import { unsaidSight } from "@skein/shared/space/membership-sight.ts";
 import { type Events, sameValue } from "../../platform/observable.ts";
+import { wronglyDropped } from "./void-removals.ts";
 import { DepartedMembers } from "../members/departed-members.ts";
 import { readLast } from "../messages/last-message.ts";
 import type { HandingOver } from "./handing-over.ts";
@@ -160,6 +161,7 @@ function isIdle({ space, parent, led }: SummaryOptions): boolean {
     space.news
       .get()
       .every((news) => news.mentions.length === 0 && !news.isMore && sharing.since === 0) &&
+    wronglyDropped(core, parent.core).length === 0 &&
     gone.due(env.clock.now()).length === 0 &&
     gone.wakeAtMs() === Infinity &&
     unsaidSight(core.membership.get(), core.vector.get()).length === 0

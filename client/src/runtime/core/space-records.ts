@@ -11,6 +11,7 @@ import type { Kv, Writing } from "@skein/shared/device/kv.ts";
 import { deviceStores, stores } from "@skein/shared/device/stores.ts";
 import { Records } from "@skein/shared/device/records.ts";
 import type { DeviceId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
+import type { Handover } from "@skein/shared/space/handover-format.ts";
 import type { SpaceKind } from "@skein/shared/space/membership-operation.ts";
 import { after, isDeletedLocally, type Parting, type Stay } from "@skein/shared/space/parting.ts";
 import type { KeptTerm } from "@skein/shared/space/membership-terms.ts";
@@ -75,6 +76,8 @@ export interface SpaceRecord extends Stay {
     readonly by: MemberId;
     readonly isAccepted: boolean;
   }[];
+  /** The keys of conversations that this device no longer has, for members who had not joined them. */
+  readonly partingHandovers?: readonly PartingHandover[];
   /**
    * For a direct conversation: the user opened it on this device, so it is listed even while empty.
    */
@@ -115,6 +118,12 @@ export interface SpaceRecord extends Stay {
   readonly endingsUnpublished?: number;
   /** Invite links created on this device. No other device can show them again. */
   readonly links: readonly OwnLink[];
+}
+
+export interface PartingHandover {
+  readonly conversation: SpaceTag;
+  readonly awaited: readonly MemberId[];
+  readonly handover: Handover;
 }
 
 /** The key pair of this device in the space, certified by the device. */
@@ -254,5 +263,6 @@ export function recordAfter(record: SpaceRecord, event: Parting): SpaceRecord {
   if (next === record || !isDeletedLocally(next)) return next;
   const seeds = { role: "reader", read: new Uint8Array() } as const;
   const name = next.left === "away" ? next.name : "";
-  return { ...next, name, seeds, contentKeys: [], certificates: [], links: [] };
+  const { partingHandovers: _handovers, ...kept } = next;
+  return { ...kept, name, seeds, contentKeys: [], certificates: [], links: [] };
 }

@@ -73,7 +73,8 @@ async function detach(spaces: Spaces, { core, within }: OpenSpace, stay?: Stay):
   const parent = (await spaces.records()).find(({ key }) => key === within);
   const parentName = (within && spaces.space(within)?.name.get()) ?? parent?.value.name ?? "";
   const space = Array.from(parentName).slice(0, nameCodePointsMax).join("");
-  const spaceName = withoutIsolates(t("{space} (private notes)", { space }));
+  const spaceName =
+    space === "" ? t("Private notes") : withoutIsolates(t("{space} (private notes)", { space }));
   if (core.mayWrite && core.record.get().name === onlyMeName)
     await core.appendMembership({ kind: "name", spaceName });
   await detachSpace(core.device, [core], core.tag, spaceName, stay);

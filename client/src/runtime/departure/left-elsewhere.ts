@@ -12,6 +12,7 @@ import { kindOf } from "../core/space-kind.ts";
 import { untilWritten } from "../core/until-written.ts";
 import { isUnshared, loadFamily, readDeparture, type Spaces } from "./departure-record.ts";
 import { keepLeftNotes } from "./kept-notes.ts";
+import { leaveKeysBehind } from "./parting-handovers.ts";
 
 const readBytesMax = 65_536;
 const writtenWithinMs = 3_000;
@@ -27,7 +28,10 @@ export async function keepIfUnsent(spaces: Spaces, tag: SpaceTag): Promise<boole
   if (core.device.troubles.saving.get())
     await untilWritten(cores, writtenWithinMs, schedulerOf(core.device));
   const atRisk = await Promise.all(cores.map((each) => wouldLoseChanges(spaces, each)));
-  if (!atRisk.includes(true)) return false;
+  if (!atRisk.includes(true)) {
+    if (core.record.get().left === undefined) await leaveKeysBehind(spaces, tag);
+    return false;
+  }
   await markKept(spaces, core);
   // These private notes could not be detached, so they can only be exported.
   for (const [at, each] of cores.entries())

@@ -21,7 +21,7 @@ import { isDeletedLocally, nextStep } from "@skein/shared/space/parting.ts";
 import { type EngineDevice, schedulerOf } from "../core/engine-device.ts";
 import type { OwnIdentity } from "../core/identity.ts";
 import { copySeeds, fits } from "../invites/invites.ts";
-import { withKeysOfRelay } from "../core/key-record.ts";
+import { type IncomingKeys, withKeysOfRelay } from "../core/key-record.ts";
 import { type Observable, sameValue } from "../../platform/observable.ts";
 import { awaitsAddress, movedRecord } from "../relays/moved-record.ts";
 import { publishDeviceInfo } from "./own-devices.ts";
@@ -36,6 +36,7 @@ import { isByRevoked, isSigned, setSigned } from "./signed-settings.ts";
 import { signOut } from "./signing-out.ts";
 import type { EngineCore } from "../core/engine-core.ts";
 import { type SpaceRecord, SpaceRecords } from "../core/space-records.ts";
+import { onlyMeName } from "../core/space-kind.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { markIfNew } from "./own-revocations.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
@@ -51,6 +52,8 @@ export interface OwnSpacesHost {
   enter(tag: SpaceTag, record: Omit<SpaceRecord, "replica">): Promise<void>;
   /** Whether a space that another device has left must stay for now, because of unsent changes. */
   keepIfUnsent?(tag: SpaceTag): Promise<boolean>;
+  /** Keeps private notes whose parent space was left on a device that did not have them. */
+  keepLeftNotes?(tag: SpaceTag): Promise<void>;
   /** Leaves a space that the list marks as left, by this or another device. */
   follow(tag: SpaceTag): Promise<void>;
   /** Adopts the user's name from the settings. */
@@ -211,12 +214,26 @@ export class OwnSpaces {
         return this.#compareSpaces(personal, isOut);
       }
       const within = record?.within ?? (listing?.state === "in" ? listing.within : undefined);
-      const step = nextStep(record, listing?.state ?? "nothing", within && recordByTag.get(within));
+      const isOrphan = areOrphanedNotes(personal, listing);
+      const parent = within && !isOrphan ? recordByTag.get(within) : undefined;
+      const step = nextStep(record, listing?.state ?? "nothing", parent);
       if (step === "enter" && listing?.state === "in" && !isOut) {
         if (record?.retained === undefined) await this.#enter(tag, listing);
         else await this.#reopen(tag, listing.keys);
       }
       if (record === undefined || record.retained !== undefined) continue;
+      if (step === "list" && isOrphan && this.#knowsFounder(tag)) {
+        await this.#host.keepLeftNotes?.(tag);
+        // The record is out of date if the notes have just become a space of their own.
+        if (
+          record.within !==
+          this.#cores
+            .get()
+            .find((core) => core.tag === tag)
+            ?.record.get().within
+        )
+          continue;
+      }
       if (step === "follow" && (await this.#host.keepIfUnsent?.(tag))) continue;
       if (step === "list") await this.#syncKeys(personal, tag, record, listing);
       else if (step === "list as left") await this.#listAsLeft(personal, tag, record);
@@ -226,6 +243,11 @@ export class OwnSpaces {
         return this.#compareSpaces(personal, isOut);
       if (step === "list as left" || step === "follow") await this.#host.follow(tag);
     }
+  }
+
+  /** The listed name is only a hint that a space holds private notes. */
+  #knowsFounder(tag: SpaceTag): boolean {
+    return this.#cores.get().some((core) => core.tag === tag && core.membership.get().founding);
   }
 
   /**
@@ -351,6 +373,13 @@ export class OwnSpaces {
   }
 }
 
+function areOrphanedNotes(personal: PersonalSettings, listing: OwnSpace | undefined): boolean {
+  if (listing?.state !== "in" || listing.kind !== "direct" || listing.name !== onlyMeName)
+    return false;
+  const parent = listing.within && listedIn(personal, listing.within);
+  return parent !== "unknown" && parent?.state === "left";
+}
+
 const isTopLevel = (
   listing: OwnSpace | undefined,
 ): listing is OwnSpace & { state: "in"; kind: "shared" } =>
@@ -380,7 +409,7 @@ function trustedListing(
   return isHere && !isLeft && isByRevoked(personal, ownSpaceKey(tag)) ? undefined : listing;
 }
 
-function withOwnKeys(record: SpaceRecord, keys: InviteKeys): SpaceRecord {
+export function withOwnKeys(record: SpaceRecord, keys: IncomingKeys): SpaceRecord {
   const { seeds, certificates, contentKeys } = keys;
   const isThere = (certificate: Uint8Array) =>
     certificates.some((each) => equalBytes(each, certificate));

@@ -8,6 +8,7 @@ import type { BlobId } from "@skein/shared/id/id.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { isListed } from "../devices/space-list.ts";
 import { leave } from "../keys/key-change.ts";
+import { appointHeir } from "../keys/appoint-heir.ts";
 import { derived, nested, type Observable, until } from "../../platform/observable.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import type { EngineCore } from "../core/engine-core.ts";
@@ -102,10 +103,20 @@ async function sendRemaining(core: EngineCore, context: LeavingContext): Promise
     : until(derived([core.givesUp, core.record, status], isUnsentGivenUp), isUnsentGivenUp).then(
         () => true,
       );
+  if (core.record.get().partingHandovers !== undefined)
+    await Promise.race([shutOut, untilRegisterSent(core, context, () => true)]);
   // A read-only member announces the departure in a register, which the leader tab writes.
   if (isLeaving) await Promise.race([shutOut, until(core.record, () => core.mayWrite)]);
   // Private notes have nobody to tell, and nobody who could readmit the user if another device has more.
-  if (isLeaving && core.mayWrite && kindOf(core) !== "private notes") await leave(core);
+  if (isLeaving && core.mayWrite && kindOf(core) !== "private notes") {
+    const hasEqualOwners = kindOf(core) === "workspace" && !core.membership.get().ranks;
+    if (hasEqualOwners) await appointHeir(core);
+    await leave(core);
+    if (hasEqualOwners && !(await Promise.race([core.untilSent(core.head.get()), shutOut]))) {
+      const { settleCrossedDepartures } = await import("../keys/crossed-departures.ts");
+      await settleCrossedDepartures(core, status, shutOut);
+    }
+  }
   // The user may keep writing in another tab meanwhile.
   for (let isOver = false; !isOver && !context.isClosed();) {
     const head = core.head.get();
@@ -125,24 +136,30 @@ function isShutOut({ tag }: EngineCore, status: Observable<LeaderStatus>): boole
 const untilShutOut = (core: EngineCore, status: Observable<LeaderStatus>): Promise<void> =>
   until(status, () => isShutOut(core, status));
 
-/**
- * Waits until a read-only member's departure is in their register and has had time to be sent over
- * a live connection.
- */
-async function untilLeftAsReader(core: EngineCore, { status }: LeavingContext): Promise<void> {
-  const isAnnounced = (): boolean => {
+function untilLeftAsReader(core: EngineCore, context: LeavingContext): Promise<void> {
+  const isAnnounced = (): boolean =>
+    !core.mayWrite && hasLeftBy(core, core.board.introductions.get(core.replica)?.plain);
+  return untilRegisterSent(core, context, isAnnounced);
+}
+
+/** Waits until a register is written, and has had time to be sent over a live connection. */
+async function untilRegisterSent(
+  core: EngineCore,
+  { status }: LeavingContext,
+  isWritten: () => boolean,
+): Promise<void> {
+  const isOffered = (): boolean => {
     const space = status.get().spaces.get(core.tag);
     const isConnected =
       space?.network.kind === "connected" || (space?.peers.direct.length ?? 0) > 0;
-    const introduction = core.board.introductions.get(core.replica)?.plain;
-    return isConnected && !core.mayWrite && hasLeftBy(core, introduction);
+    return isConnected && isWritten();
   };
   const changes = derived(
     [status, core.record, core.membership, core.registersVersion],
     (...all) => all,
   );
   do {
-    await until(changes, isAnnounced);
+    await until(changes, isOffered);
     await schedulerOf(core.device).sleep(registerSendDelayMs);
-  } while (!isAnnounced());
+  } while (!isOffered());
 }

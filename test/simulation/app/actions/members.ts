@@ -50,14 +50,6 @@ export async function join(
 export async function leave(turn: Turn, audience: Audience): Promise<void> {
   const { device, model } = turn;
   await turn.sim.kernel.sleep(dialogMs);
-  // The dialog warns that members who have not received a conversation yet would never get it.
-  const conversations = turn.space(model.workspace).innerSpaces.get();
-  const left = conversations.filter(
-    ({ space }) => audience === model.workspace || space === audience.tag,
-  );
-  const isWarned = left.some(({ awaited }) => awaited.length > 0);
-  if (isWarned) turn.sim.excuse("a member stays because another has not received a conversation");
-  skipUnless(!isWarned);
   device.savedKeys = (await copyKeys(turn.sim, device)).spaces;
   await turn.attempt(turn.app.leave(audience.tag), turn.is("reader", audience));
   model.rule(turn.did(`leaves ${audience.name}`), audience, turn.person, undefined);

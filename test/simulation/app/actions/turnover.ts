@@ -29,13 +29,14 @@ function mayLoseGroups(model: Model, person: Person, act: Act): void {
   }
 }
 
-/** Devices obey a ruling until they learn that it is void, and access that they end stays ended. */
+/** A host's device that receives a ruling before the one that voids it closes their guest links. */
 function mayHaveApplied({ model, sim }: Turn, { target, role }: Ruling, act: Act): void {
   if (role === "editor") return;
-  sim.excuse("a void ruling may have ended group conversations and guest links");
-  if (role === undefined) mayLoseGroups(model, target, act);
-  for (const { created, isRevoked } of model.links)
-    if (created.device.person === target) isRevoked.write(act, true, () => "maybe");
+  for (const { created, isRevoked } of model.links) {
+    if (created.device.person !== target) continue;
+    sim.excuse("a guest link's host may have received a void ruling before the one that voids it");
+    isRevoked.write(act, true, () => "maybe");
+  }
 }
 
 async function readmit(turn: Turn): Promise<void> {

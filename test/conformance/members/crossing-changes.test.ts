@@ -1,0 +1,242 @@
+/** Nothing is lost or left behind when a change of membership crosses other changes. */
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import * as Y from "yjs";
+import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import { HandingOver } from "@skein/client/runtime/conversations/handing-over.ts";
+import type { DocumentId, MemberId, SpaceTag } from "@skein/shared/id/id.ts";
+import {
+  another,
+  eventually,
+  inviteFrom,
+  joined,
+  openGeneral,
+  spaceOf,
+  type Talker,
+  talking,
+  textsIn,
+  untilMembers,
+  untilNewKeys,
+  withoutRanks,
+} from "../../support/app-people.ts";
+import { AppWorld, type RelayHost } from "../../support/app-world.ts";
+import { conversationOf, expectShown, idle, newcomer, remove } from "../../support/chatting.ts";
+import { recoverableOnDevice } from "../../support/recoverable.ts";
+import { alsoOn } from "../../support/second-device.ts";
+
+let world: AppWorld;
+let relay: RelayHost;
+beforeEach(() => {
+  world = new AppWorld();
+  relay = world.relay();
+});
+afterEach(() => world.end());
+
+const idOf = ({ space }: Talker): MemberId => space.core.me;
+
+async function settle(...people: Talker[]): Promise<void> {
+  await new Promise((done) => setTimeout(done, 15_000));
+  await idle(...people);
+}
+
+async function type(space: LiveSpace, id: DocumentId, text: string): Promise<void> {
+  const note = await space.openNote(id);
+  const paragraph = new Y.XmlElement("paragraph");
+  paragraph.insert(0, [new Y.XmlText(text)]);
+  note.doc.getXmlFragment(note.fragment).push([paragraph]);
+  await note.close();
+}
+
+async function enter(person: Talker, tag: SpaceTag): Promise<Talker> {
+  const space = await vi.waitFor(() => spaceOf(person.tab, tag), eventually);
+  return { ...person, space, channel: await openGeneral(space) };
+}
+
+const bySeniority = (
+  { space }: Talker,
+  [one, other]: readonly [Talker, Talker],
+): [Talker, Talker] => (space.members.get()[1]?.id === idOf(one) ? [one, other] : [other, one]);
+
+const untilGone = ({ tab }: Talker, tag: SpaceTag): Promise<void> =>
+  expect.poll(() => tab.app.space(tag), eventually).toBeUndefined();
+
+it("a reader with changes that cannot be sent erases the messages and notes that an owner deletes", async () => {
+  const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
+  const note = await ana.space.createNote("Contacts");
+  await type(ana.space, note, "treasurer");
+  await cleo.channel.post("insult");
+  await idle(ana, ben, cleo);
+  ben.browser.online.set(false);
+  await ben.channel.post("Written on the train");
+  await ana.space.setRole(idOf(ben), "reader");
+  await untilNewKeys(ana.space, 2);
+  ben.browser.online.set(true);
+  await settle(ana, ben);
+  await remove(ana, "insult");
+  await ana.space.trashNote(note, true);
+  await ana.space.deleteNotes([note]);
+  await settle(ana, ben);
+  expect(ben.space.sync.get().mayOnlyRead).toBe(true);
+  const stored = await recoverableOnDevice(ben.space.core);
+  expect(["insult", "treasurer", "train"].filter((word) => stored.includes(word))).toEqual([
+    "train",
+  ]);
+});
+
+it.each([
+  ["leaves it", "editor"],
+  ["leaves the space", "editor"],
+  ["leaves the space", "reader"],
+  ["deletes the space here", "editor"],
+] as const)(
+  "an offline member gets a conversation whose only other participant %s, as %s",
+  async (action, role) => {
+    const [ana, ben] = await talking(world, "Ana", "Ben");
+    if (role === "reader") await ana.space.setRole(idOf(ben), role);
+    await idle(ana, ben);
+    ana.tab.close();
+    ben.browser.online.set(false);
+    const { app } = ben.tab;
+    const tag = await app.converse(ben.space.tag, { kind: "direct", others: [idOf(ana)] });
+    await (await enter(ben, tag)).channel.post("The key is under the pot");
+    const left = action === "leaves it" ? tag : ben.space.tag;
+    await (action === "deletes the space here" ? app.putAway(left) : app.leave(left));
+    ben.browser.online.set(true);
+    await settle(ben);
+    await untilGone(ben, left);
+    ben.tab.close();
+    await expectShown([await enter(await another(ana), tag)], ["The key is under the pot"]);
+  },
+);
+
+it("a member who was offered a group's old keys by someone who left takes a participant's newer ones", async () => {
+  const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
+  cleo.tab.close();
+  const [anas, bens] = await conversationOf("private", ana, ben);
+  const { tag } = anas.space;
+  await anas.space.admit([idOf(cleo)]);
+  await idle(ana, ben);
+  await ana.tab.app.leave(tag);
+  // Ben's device offers the new keys only when it next starts.
+  const offering = vi.spyOn(HandingOver.prototype, "handoverOf").mockResolvedValue(undefined);
+  await settle(ana, ben);
+  await bens.channel.post("later");
+  await idle(ben);
+  ben.tab.close();
+  offering.mockRestore();
+  const back = await another(cleo);
+  await vi.waitFor(() => spaceOf(back.tab, tag), eventually);
+  back.browser.online.set(false);
+  const returned = await another(ben);
+  await settle(returned);
+  returned.tab.close();
+  back.browser.online.set(true);
+  await expectShown([await enter(back, tag)], ["hello", "later"]);
+});
+
+it.each(["is void", "is followed by Restore access", "is void, but a participant also decided it"])(
+  "a private channel takes a member back only if it dropped them for a void removal: it %s",
+  async (outcome) => {
+    const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
+    await ana.space.setRole(idOf(ben), "owner");
+    const [bens, cleos] = await conversationOf("private", ben, cleo);
+    await idle(ana, ben, cleo);
+    ana.browser.online.set(false);
+    if (outcome.startsWith("is void")) await ana.space.setRole(idOf(ben), "editor");
+    if (outcome.endsWith("decided it")) await bens.space.removeMember(idOf(cleo));
+    await ben.space.removeMember(idOf(cleo));
+    await untilMembers(bens.space, 1);
+    await bens.channel.post("meanwhile");
+    await idle(ben);
+    ana.browser.online.set(true);
+    if (outcome.endsWith("Restore access")) await ben.space.setRole(idOf(cleo), "editor");
+    for (let round = 0; round < 3; round++) await settle(ana, ben);
+    cleo.tab.app.connectNow();
+    await settle(ana, ben, cleo);
+    expect(cleo.space.isRemoved.get()).toBe(false);
+    expect(textsIn(cleos.channel)).toEqual(
+      outcome === "is void" ? ["hello", "meanwhile"] : ["hello"],
+    );
+    expect(bens.space.members.get()).toHaveLength(outcome === "is void" ? 2 : 1);
+  },
+);
+
+it("new and returning devices do not accept what a member wrote after their removal", async () => {
+  const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
+  cleo.browser.online.set(false);
+  ana.browser.online.set(false);
+  await ana.space.removeMember(idOf(ben));
+  await ben.channel.post("Late");
+  await idle(ben);
+  ana.browser.online.set(true);
+  await settle(ana);
+  const read = relay.store.read.bind(relay.store);
+  vi.spyOn(relay.store, "read").mockImplementation(async (space, replica, ...rest) => {
+    if (replica === ana.space.core.log) await new Promise((done) => setTimeout(done, 500));
+    return read(space, replica, ...rest);
+  });
+  cleo.browser.online.set(true);
+  await settle(ana, cleo);
+  const dev = await newcomer(world, "Dev", ana);
+  await settle(ana, cleo, dev);
+  for (const { channel } of [ana, cleo, dev]) expect(textsIn(channel)).not.toContain("Late");
+});
+
+it("the remaining member can change the keys after the last two owners leave at the same time", async () => {
+  const [ana, ben, cleo] = await talking(withoutRanks(world), "Ana", "Ben", "Cleo");
+  await ana.space.setRole(idOf(ben), "owner");
+  await idle(ana, ben, cleo);
+  for (const { browser } of [ana, ben]) browser.online.set(false);
+  for (const { tab, space } of [ana, ben]) await tab.app.leave(space.tag);
+  await settle(ana, ben);
+  for (const { browser } of [ana, ben]) browser.online.set(true);
+  await expect.poll(() => cleo.space.myRole.get(), eventually).toBe("owner");
+  await untilNewKeys(cleo.space, 3);
+});
+
+it("the owner role passes on if the last owner's successor has left at the same time", async () => {
+  const [ana, ...others] = await talking(withoutRanks(world), "Ana", "Ben", "Cleo");
+  const [heir, last] = bySeniority(ana, others);
+  heir.browser.online.set(false);
+  await heir.tab.app.leave(heir.space.tag);
+  for (let count = 0; count < 3; count++) await ana.channel.post("Goodbye");
+  await ana.tab.app.leave(ana.space.tag);
+  await untilGone(ana, ana.space.tag);
+  heir.browser.online.set(true);
+  await untilGone(heir, heir.space.tag);
+  await untilMembers(last.space, 1);
+  await expect.poll(() => last.space.myRole.get(), eventually).toBe("owner");
+});
+
+it("a removal by the last owner's successor stands when that owner returns", async () => {
+  const [ana, ben, cleo] = await talking(withoutRanks(world), "Ana", "Ben", "Cleo");
+  const { tag } = ana.space;
+  const [heir, other] = bySeniority(ana, [ben, cleo]);
+  await ana.tab.app.leave(tag);
+  await untilGone(ana, tag);
+  await settle(ben, cleo);
+  await heir.space.removeMember(idOf(other));
+  await idle(heir);
+  await joined(ana.tab, await inviteFrom(heir.space));
+  await settle(ana, heir);
+  expect(heir.space.members.get().map(({ id }) => id)).toEqual([idOf(ana), idOf(heir)]);
+  expect(heir.space.myRole.get()).toBe("owner");
+});
+
+it("keeps private notes that only a lost device had, when their author leaves on another", async () => {
+  const [, ben] = await talking(world, "Ana", "Ben");
+  const phone = await alsoOn(world, ben);
+  await idle(ben, phone);
+  ben.browser.online.set(false);
+  const own = spaceOf(phone.tab, await phone.tab.app.onlyMe(phone.space.tag));
+  await own.createNote("Diary");
+  await settle(phone);
+  phone.tab.close();
+  await ben.tab.app.leave(ben.space.tag);
+  ben.browser.online.set(true);
+  await settle(ben);
+  expect(ben.tab.app.spaces.get().map(({ name }) => name)).toEqual([
+    expect.stringMatching(/private notes/i),
+  ]);
+  const kept = spaceOf(ben.tab, own.tag);
+  await expect.poll(() => kept.notes.get(), eventually).toMatchObject([{ title: "Diary" }]);
+});
