@@ -26,8 +26,10 @@ const kinds = {
   erase: 0x3a,
 } as const satisfies Record<Amendment["kind"], number>;
 
+const eraseFileKind = 0x3b;
+
 export const isAmendment = (kind: number): boolean =>
-  (kind >= kinds.edit && kind <= kinds.unpin) || kind === kinds.expire || kind === kinds.erase;
+  (kind >= kinds.edit && kind <= kinds.unpin) || (kind >= kinds.expire && kind <= eraseFileKind);
 
 /** The most additions of one emoji that a removal can list: one per device, with a margin. */
 export const observedMax = 64;
@@ -48,6 +50,7 @@ export function encodeAmendment(op: Amendment): RawOperation {
     return { kind: kinds.expire, payload };
   }
   writeStamp(writer, op.message);
+  if (op.kind === "erase" && op.isFile) return { kind: eraseFileKind, payload: writer.finish() };
   if (op.kind === "edit") writer.varint(op.timeMs).text(op.text);
   if (op.kind === "react" || op.kind === "unreact") writer.text(op.emoji);
   if (op.kind === "unreact") writer.list(op.observed.slice(-observedMax), writeId);
@@ -96,6 +99,8 @@ function readAmendment(kind: number, reader: Reader): Amendment {
         timeMs: reader.varint(),
         parent: reader.list(1, readStamp)[0],
       };
+    case eraseFileKind:
+      return { kind: "erase", message, timeMs: 0, parent: undefined, isFile: true };
     case kinds.react:
       return { kind: "react", message, emoji: readEmoji(reader) };
     case kinds.unreact: {

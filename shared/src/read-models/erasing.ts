@@ -106,13 +106,13 @@ async function collect(
   const beside = await new ReadModels(kv).besideMessages(keyring.space, channel, lamport, lamport);
   const found: Erased[] = [];
   for (const erasure of beside.amendments.filter((each) => isErasure(authors, each))) {
-    const { message } = erasure.op;
+    const { message, isFile } = erasure.op;
     const stamps = stampsOf(authors, vector, erasure);
     if (stamps.length === 0) return undefined;
     const ids = new Set(stamps.map(({ id }) => keyOfId(id)));
     const edits = beside.amendments.filter((each) => isEditOf(authors, message, each));
     const files = beside.files.filter(({ id, file }) =>
-      ids.has(keyOfId({ ...id, index: id.index - file.back })),
+      ids.has(keyOfId({ ...id, index: id.index - (isFile ? 0 : file.back) })),
     );
     const entries: OpenedEntry[] = [];
     try {
@@ -130,7 +130,7 @@ async function collect(
   return found;
 }
 
-/** Whether the entry holds only the post or edit at `stamp`, and not other imported messages. */
+/** Whether the entry holds only the post, edit or file at `stamp`, and not other imported messages. */
 function holdsOnly({ plain }: OpenedEntry, stamp: Stamp, message: Stamp): boolean {
   if (plain?.lamport !== stamp.lamport || stamp.id.index >= plain.operations.length) return false;
   const isPost = stamp.lamport === message.lamport;
@@ -139,9 +139,12 @@ function holdsOnly({ plain }: OpenedEntry, stamp: Stamp, message: Stamp): boolea
     const distance = index - stamp.id.index;
     if (distance === 0) {
       if (op?.kind === "edit") return compareStamps(op.message, message) === 0;
-      return isPost && operation.kind === postKind;
+      return isPost && (operation.kind === postKind || operation.kind === fileKind);
     }
-    if (operation.kind === fileKind) return isPost && fileOf(operation)?.back === distance;
+    if (operation.kind === fileKind) {
+      const isOfPost = plain.operations[stamp.id.index]?.kind === postKind;
+      return isOfPost && fileOf(operation)?.back === distance;
+    }
     if (op?.kind === "answer") return isPost && distance === 1;
     return operation.kind === clockKind || op?.kind === "expire";
   });
@@ -201,6 +204,8 @@ async function replaceRows(
     }
     tx.put(stores.expiries, [space, doneErasures, orderKey(erasure)], id);
   }
+  if (erasure.op.isFile && stamps[0] !== undefined)
+    tx.put(stores.expiries, [space, doneErasures, orderKey(erasure)], stamps[0].id);
   await invalidateSearchIndex(tx, space, channel, [message.lamport]);
 }
 

@@ -105,6 +105,14 @@ it.each([
   },
 );
 
+it("the operation that erases a note's file encodes to the expected bytes and back", () => {
+  const message = { lamport: 4_711, id: { replica, seq: 300, index: 1 } };
+  const erase = { kind: "erase", message, timeMs: 0, parent: undefined, isFile: true } as const;
+  const expected = { kind: 0x3b, payload: bytes("e724", replica, "ac02", "01") };
+  expect(encodeAmendment(erase)).toEqual(expected);
+  expect(amendmentOf(expected)).toEqual(erase);
+});
+
 it("encodes and decodes an owner's announcement that a space has moved to another relay", async () => {
   const [first, second, to] = ["https://a.example", "https://b.example", "https://c.example"];
   const written: RawOperation[] = [];

@@ -1,6 +1,7 @@
 /** Runs one space of the app in the leader tab: the engine, with the features of chat and notes. */
-import { objectsOf } from "@skein/shared/chat/file.ts";
+import type { PlacedFile } from "@skein/shared/chat/file.ts";
 import { postKind } from "@skein/shared/chat/post.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
@@ -14,6 +15,7 @@ import type { SpaceCore } from "../app-core/space-core.ts";
 import type { FileCommand } from "../blobs/file-keeper.ts";
 import { runDeletionTask } from "../erasure/deletion-task.ts";
 import type { KeepLateEdits } from "../erasure/erase-with-files.ts";
+import type { FilesInUse } from "../erasure/unused-files.ts";
 import { LeaderFiles } from "../files/leader-files.ts";
 import type { EngineStart } from "../leader/engine-services.ts";
 import { type EngineHost, EngineSpace, loadEngineStart } from "../leader/engine-space.ts";
@@ -33,6 +35,7 @@ export class LeaderSpace extends EngineSpace<LeaderSnapshots, SpaceCore> {
   readonly handing: Handing;
   readonly #states: StateComparison;
   readonly #files: LeaderFiles;
+  #filesInUse: FilesInUse | undefined;
   readonly #expiry: LeaderExpiry;
   readonly #keepLateEdits: KeepLateEdits;
 
@@ -78,6 +81,7 @@ export class LeaderSpace extends EngineSpace<LeaderSnapshots, SpaceCore> {
       sessions,
       isAtRest: () => replica.isAtRest,
       renewMore: (relay) => snapshots.keeper.renewOffered(relay),
+      onRenewed: (isClosed) => this.#eraseUnusedFiles(isClosed),
       onLoss: () => host.onFilesLost?.(),
       onChanged: () => host.onChanged(),
     });
@@ -85,8 +89,9 @@ export class LeaderSpace extends EngineSpace<LeaderSnapshots, SpaceCore> {
       core,
       beforeGoing: (entries) =>
         Promise.all([this.#files.dropOf(entries), forgetEdits(core, entries)]),
-      beforeErasing: async ({ channel, stamps, files }) => {
-        await this.#files.dropUnnamed(files.flatMap(({ file }) => objectsOf(file)));
+      beforeErasing: async ({ channel, erasure, stamps, files }) => {
+        if (erasure.op.isFile) await this.#keepFilesInUse(channel, files);
+        await this.#files.dropPlaced(files);
         await forgetEditsIn(
           core,
           channel,
@@ -168,6 +173,19 @@ export class LeaderSpace extends EngineSpace<LeaderSnapshots, SpaceCore> {
   /** Announces entries that a feature has added to the read models. */
   #onRestored(entries: readonly ReadyEntry[]): void {
     this.onApplied(entries, this.replica.applied);
+  }
+
+  async #eraseUnusedFiles(isClosed: () => boolean): Promise<void> {
+    if (!this.core.mayWrite) return;
+    const { eraseUnusedFiles } = await import("../erasure/unused-files.ts");
+    await eraseUnusedFiles(this.core, isClosed);
+  }
+
+  async #keepFilesInUse(channel: DocumentId, files: readonly PlacedFile[]): Promise<void> {
+    if (files.length === 0) return;
+    const { FilesInUse: Loaded } = await import("../erasure/unused-files.ts");
+    this.#filesInUse ??= new Loaded(this.core);
+    await this.#filesInUse.keep(files.map((file) => ({ ...file, channel })));
   }
 
   async #eraseNotes(isClosed: () => boolean): Promise<boolean> {

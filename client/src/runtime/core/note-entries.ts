@@ -15,14 +15,7 @@ const entryOperationsMax = 64;
 /** An operation's header: kind, length and peer. */
 const operationHeadBytes = 32;
 
-/**
- * @param before operations of another kind that go first, such as the files that the text refers
- * to.
- */
-export function noteEntries(
-  operations: Taken<NotePeer>["updates"],
-  before: readonly RawOperation[] = [],
-): readonly Build[] {
+export function noteEntries(operations: Taken<NotePeer>["updates"]): readonly Build[] {
   const entries: Build[] = [];
   let entry: ((position: WriterPosition) => RawOperation)[] = [];
   let bytes = 0;
@@ -38,7 +31,6 @@ export function noteEntries(
     entry.push(build);
     bytes += size;
   };
-  for (const operation of before) put(operation.payload.length, () => operation);
   for (const { peer, update } of operations) {
     put(update.length, ({ seq, openedAt }) => ({
       kind: updateKind,

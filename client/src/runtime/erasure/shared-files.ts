@@ -2,6 +2,7 @@
  * Keeps files that other notes use when a note is erased. A copied or pasted file has its key only
  * in the note that it was first added to.
  */
+import { orderKey } from "@skein/shared/crdt/order-key.ts";
 import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import { type ChannelFile, filesAfter } from "@skein/shared/read-models/file-rows.ts";
 import { readStoredVersions, versionText } from "@skein/shared/read-models/version-rows.ts";
@@ -24,31 +25,46 @@ export async function filesOf(
   return all.filter(({ channel }) => wanted.has(channel));
 }
 
+/** The documents that are not deleted, each with the number of its last update. */
+export async function remainingNotes(core: SpaceCore): Promise<Map<DocumentId, number>> {
+  const deleted = new Set(core.rules.deletions.notesAt("confirm", "erase"));
+  const tails = await core.device.models.tails(core.tag);
+  const remaining = tails.filter(
+    ({ document }) => document !== core.documents.catalog && !deleted.has(document),
+  );
+  return new Map(remaining.map(({ document, upTo }) => [document, upTo]));
+}
+
 /**
  * Attaches each file to a remaining note whose text or history refers to it. If that note is
  * deleted, the file is passed on again.
  */
-export async function keepSharedFiles(
+export const keepSharedFiles = (core: SpaceCore, going: readonly ChannelFile[]): Promise<void> =>
+  handOver(core, going, async (note, files) => {
+    const names = `${await namesInUpdates(core, note)} ${await namesInVersions(core, note)}`;
+    return files.filter(({ file }) => names.includes(nameOfObject(file.object)));
+  });
+
+/** Attaches each file, unless it has another key, to the first remaining note that uses it. */
+export async function handOver(
   core: SpaceCore,
   going: readonly ChannelFile[],
+  usedBy: (note: DocumentId, files: readonly ChannelFile[], upTo: number) => Promise<ChannelFile[]>,
 ): Promise<void> {
   if (going.length === 0 || !core.mayWrite) return;
-  const deleted = new Set(core.rules.deletions.notesAt("confirm", "erase"));
-  const notes = (await core.device.models.tails(core.tag))
-    .map(({ document }) => document)
-    .filter((note) => note !== core.documents.catalog && !deleted.has(note));
-  const files = new Map(going.map(({ file }) => [nameOfObject(file.object), file]));
-  for (const { file } of await filesOf(core, notes)) files.delete(nameOfObject(file.object));
-  for (const note of notes) {
+  const notes = await remainingNotes(core);
+  const keys = new Set(going.map(orderKey));
+  const files = new Map(going.map((placed) => [nameOfObject(placed.file.object), placed]));
+  for (const placed of await filesOf(core, [...notes.keys()]))
+    if (!keys.has(orderKey(placed))) files.delete(nameOfObject(placed.file.object));
+  for (const [note, upTo] of notes) {
     if (files.size === 0) break;
-    const names = await fileNamesIn(core, note);
-    for (const [name, file] of files) {
-      if (!names.includes(name)) continue;
+    for (const { file } of await usedBy(note, [...files.values()], upTo)) {
       // A program's document is never erased, so it would keep the file forever.
       const { isProgramDocument } = await import("../notes/program-documents.ts");
       if (await isProgramDocument(core, note)) break;
       await new NoteFiles(core, note).attach([file]);
-      files.delete(name);
+      files.delete(nameOfObject(file.object));
     }
   }
   const head = core.head.get();
@@ -62,17 +78,27 @@ export async function keepSharedFiles(
  * Every stored format contains file names as plain hexadecimal text, so no document needs to be
  * loaded.
  */
-async function fileNamesIn(
-  { device: { kv, models }, tag }: SpaceCore,
+const namesIn = (texts: readonly string[]): string =>
+  texts.flatMap((text) => text.match(/[0-9a-f]{64,}/gu) ?? []).join();
+
+/** The files in a note's text and named versions, and those that its stored updates have removed. */
+export async function namesInUpdates(
+  { device: { models }, tag }: SpaceCore,
   note: DocumentId,
 ): Promise<string> {
   const { snapshot, updates } = await models.document(tag, note);
   const named = await models.operations(tag, note);
   const decoder = new TextDecoder();
-  const texts = [snapshot?.bytes, ...[...updates, ...named].map(({ payload }) => payload)].map(
-    (bytes) => decoder.decode(bytes),
-  );
+  const all = [snapshot?.bytes, ...[...updates, ...named].map(({ payload }) => payload)];
+  return namesIn(all.map((bytes) => decoder.decode(bytes)));
+}
+
+export async function namesInVersions(
+  { device: { kv }, tag }: SpaceCore,
+  note: DocumentId,
+): Promise<string> {
+  const texts: string[] = [];
   for (const number of (await readStoredVersions(kv, tag, note)).versions.keys())
     texts.push((await versionText(kv, tag, note, number))?.content ?? "");
-  return texts.flatMap((text) => text.match(/[0-9a-f]{64,}/gu) ?? []).join();
+  return namesIn(texts);
 }

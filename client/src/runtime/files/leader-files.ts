@@ -36,6 +36,8 @@ const deleteKind = 0x32;
 
 export interface LeaderFilesOptions extends FileKeeperOptions {
   readonly core: SpaceCore;
+  /** Called daily while the device is in sync, if the space has attachments. */
+  readonly onRenewed?: (isClosed: () => boolean) => Promise<void>;
 }
 
 export class LeaderFiles implements LeaderFeature {
@@ -53,7 +55,11 @@ export class LeaderFiles implements LeaderFeature {
       batches: () => this.#batches(),
       drafted: () => new DraftFiles(device.kv, tag).names(),
       onDropped: () => setHasRelayBlobs(device.kv, tag, true),
-      onRenewed: (relay) => this.#reclaim(relay),
+      onRenewed: async (relay) => {
+        await this.#reclaim(relay);
+        if ((await this.#batches().next()).done === true) return;
+        await options.onRenewed?.(() => this.#keeper.isClosed);
+      },
     });
     this.shelf = this.#keeper.shelf;
     this.transfers = this.#keeper.transfers;
@@ -100,10 +106,6 @@ export class LeaderFiles implements LeaderFeature {
     return this.#keeper.free(objects);
   }
 
-  dropUnnamed(objects: readonly ObjectRef[]): Promise<void> {
-    return this.#keeper.dropUnnamed(objects);
-  }
-
   /**
    * Deletes the files of entries that are about to be erased, unless a remaining message has them
    * too.
@@ -116,8 +118,7 @@ export class LeaderFiles implements LeaderFeature {
   }
 
   /**
-   * Deletes the files of notes that are about to be erased, unless another note or a message has
-   * them.
+   * Deletes files that are about to be erased, unless another note or message has them.
    */
   async dropPlaced(files: readonly PlacedFile[]): Promise<void> {
     if (files.length === 0) return;
@@ -139,7 +140,7 @@ export class LeaderFiles implements LeaderFeature {
         }
       }
     }
-    await this.dropUnnamed(deleted);
+    await this.#keeper.dropUnnamed(deleted);
   }
 
   async #isDeleted(channel: DocumentId, { id, lamport, file }: PlacedFile): Promise<boolean> {

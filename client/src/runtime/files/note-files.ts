@@ -25,13 +25,15 @@ export class NoteFiles implements NoteFilesApi {
     this.#note = note;
   }
 
-  async attach(files: readonly AttachedFile[]): Promise<void> {
+  /** @param shares whether the entries may share a commit with others. */
+  async attach(files: readonly AttachedFile[], shares = false): Promise<void> {
     // `back` points before the entry's first operation, which means that the file belongs to no
     // message.
-    const operations = files.map((file, at) =>
-      encodeFile({ ...file, back: at + 1, standsIn: false }),
+    const operations = files.map((file) => encodeFile({ ...file, back: 1, standsIn: false }));
+    // Each has an entry of its own, so that it can be erased alone.
+    await Promise.all(
+      operations.map((operation) => this.#core.append(this.#note, () => [operation], { shares })),
     );
-    await this.#core.append(this.#note, () => operations);
     this.#learn(files);
   }
 

@@ -2,7 +2,7 @@
  * Writes the initial content of a newly created note to the log, without opening the note. Loads
  * Yjs.
  */
-import { encodeFile, type AttachedFile } from "@skein/shared/chat/file.ts";
+import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { markInitialText } from "@skein/shared/note/initial-text.ts";
 import { noteContent } from "@skein/shared/note/note-schema.ts";
@@ -14,6 +14,7 @@ import { markImport } from "./import-mark.ts";
 import { noteEntries } from "../core/note-entries.ts";
 import type { NotePeer, NotePeers } from "../core/note-peers.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
+import { NoteFiles } from "../files/note-files.ts";
 import { rosterOf } from "../messages/member-roster.ts";
 import { bindAssignees } from "../../model/tasks/bind-assignees.ts";
 
@@ -57,12 +58,12 @@ export async function writeFirstText(
   session.close();
   // Untranslated: an error for developers.
   if (damage !== undefined) throw new Error(`The text cannot be stored in a note: ${damage}`);
-  // These files belong to no message.
-  const attached = files.map((file) => encodeFile({ ...file, back: 1, standsIn: false }));
-  const builds = noteEntries(operations, attached);
   // Let the entries share a commit, because an import writes many notes at once.
-  const written = builds.map((build) => core.append(note, build, { shares: true }));
-  const seq = (await Promise.all(written)).at(-1)?.head.to;
+  const [, ...written] = await Promise.all([
+    new NoteFiles(core, note).attach(files, true),
+    ...noteEntries(operations).map((build) => core.append(note, build, { shares: true })),
+  ]);
+  const seq = written.at(-1)?.head.to;
   const resumable = session.resumable();
   if (resumable !== undefined && seq !== undefined)
     peers.giveBack(note, resumable.peer, resumable.clock, seq);

@@ -277,11 +277,11 @@ export async function storeNoteHistory(
   seen: VersionVector | undefined,
 ): Promise<void> {
   const { versions, replaced, newest, moved } = await readNoteHistory(core, note, seen);
-  if (versions.every(({ number }) => number !== undefined)) return;
   const all = versions.map(({ version }) => version);
   // History from another device does not say whether its oldest version was imported.
   const pinned = all[0]?.from === undefined ? all.findLastIndex(isInitial) : 0;
   const gone = thinned(all, core.device.env.clock.now(), pinned);
+  if (gone.size === 0 && versions.every(({ number }) => number !== undefined)) return;
   const told = new Map<number, StoredVersion>();
   const added: (StoredVersion & { readonly text: VersionText })[] = [];
   let absorbed: StoredVersion | undefined;

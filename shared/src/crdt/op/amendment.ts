@@ -51,6 +51,8 @@ export type Amendment =
       readonly timeMs: number;
       /** The message it replied to. */
       readonly parent: Stamp | undefined;
+      /** `message` is the operation that attached a file to a note. Nothing precedes or replaces it. */
+      readonly isFile?: true;
     }
   /** Sets when the whole entry expires. */
   | ({ readonly kind: "expire" } & Expiry);

@@ -66,13 +66,14 @@ function withoutErased(
   all: readonly SnapshotOperation[],
 ): { readonly operations: readonly SnapshotOperation[]; readonly due: readonly Erasure[] } {
   const erased = new Set<OrderKey>();
+  const erasedFiles = new Set<OrderKey>();
   const due: Erasure[] = [];
   const marked = all.map((operation) => {
     const op = amendmentOf(operation);
     if (op?.kind !== "erase") return operation;
     const erasure = { ...operation, op };
     if (!isErasure(authors, erasure)) return operation;
-    erased.add(orderKey(op.message));
+    (op.isFile ? erasedFiles : erased).add(orderKey(op.message));
     if (operation.timeMs === undefined || stampsOf(authors, applied, erasure).length === 0)
       return operation;
     due.push(erasure);
@@ -84,13 +85,18 @@ function withoutErased(
     if (op?.kind === "edit")
       return erased.has(orderKey(op.message)) && isEditOf(authors, op.message, { id, lamport, op });
     const file = kind === fileKind ? fileOf(operation) : undefined;
+    if (file && erasedFiles.has(orderKey({ id: signedId(authors, id), lamport }))) return true;
     const back = op?.kind === "answer" ? 1 : file?.back;
     if (back === undefined) return false;
     return erased.has(
       orderKey({ id: signedId(authors, { ...id, index: id.index - back }), lamport }),
     );
   };
-  return { operations: erased.size === 0 ? all : marked.filter((each) => !isErased(each)), due };
+  return {
+    operations:
+      erased.size + erasedFiles.size === 0 ? all : marked.filter((each) => !isErased(each)),
+    due,
+  };
 }
 
 /** The channel with placeholders for these messages; undefined if there are none. */
