@@ -124,6 +124,9 @@ it("a recurring task repeats once when two members complete it concurrently", as
   await untilIdle(ana.browser, ben.browser);
   await shows([bins]);
   expect(rows()[0]?.task.due).toBe("2027-01-06");
+  await expect
+    .poll(async () => (await exported(ana.space)).match(/- \[ .*/gu), eventually)
+    .toEqual([`- [ ] ${bins} 📅 2027-01-06`]);
   await (await ben.space.tasks()).change(note, rows()[0]!.task, { due: "2027-01-07" });
   await expect
     .poll(async () => (await exported(ana.space)).match(/- \[.*/gu), eventually)

@@ -1,7 +1,10 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
+import { Element, plainText } from "../content/content.ts";
 import { frontMatterText } from "../content/merge-properties.ts";
+import { propertiesLanguage } from "../note/source-syntax.ts";
 import { changeEvent } from "./change-event.ts";
+import { plainLine, withCurrentEvent } from "./event-content.ts";
 import { eventYaml, readEvent, withEvent, withValues } from "./event-properties.ts";
 import { parseTime } from "./event-time.ts";
 import { hasConflictAt, lastDayFrom } from "./series-facts.ts";
@@ -69,6 +72,30 @@ describe("occurrences", () => {
     const event = readEvent("when: 2024-02-29/P1D\nrepeat: FREQ=YEARLY");
     expect(nextOccurrence(event, Date.parse("2024-03-05"), "UTC").key).toBe("2028-02-29");
   });
+});
+
+it.each([
+  ["all", "02", "03-04T19:00", "04T19 11T19 18T19"],
+  ["following", "09", "03-11T19:00", "02T19 11T19 18T19"],
+  ["all", "02", "03-09T19:00", "09T19 16T19"],
+])(
+  "a series with an end drops no date when %s move from day %s to %s",
+  (scope, day, start, days) => {
+    const repeat = "FREQ=WEEKLY;UNTIL=20270316";
+    const yaml = weekly.replace("FREQ=WEEKLY", repeat);
+    expect(march(after(yaml, move(scope, day, start, { repeat })))).toBe(days);
+  },
+);
+
+it("restoring a version keeps the event, also beside other properties", () => {
+  const note = (yaml: string) => [
+    new Element("codeBlock", { language: propertiesLanguage }, plainLine(yaml)),
+  ];
+  const restored = withCurrentEvent(
+    note("room: 1\nwhen: 2027-01-01/P1D"),
+    note(`${weekly}\nroom: 2`),
+  );
+  expect(plainText(restored)).toBe(`${weekly}\nroom: 1`);
 });
 
 describe("properties", () => {

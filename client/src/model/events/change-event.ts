@@ -1,7 +1,7 @@
 /** Moves, cancels and restores one occurrence of an event, the following ones, or all. */
 import type { CalendarEvent, EventChange, Schedule } from "./event.ts";
-import { addDays, dayOf, onDay, timeText } from "./event-time.ts";
-import { formerSchedulesMax, successorOf } from "./moved-keys.ts";
+import { addDays, dayOf, daysBetween, onDay, timeText } from "./event-time.ts";
+import { formerSchedulesMax, frequencyOf, successorOf } from "./moved-keys.ts";
 import {
   daysOf,
   firstKey,
@@ -100,8 +100,9 @@ function moveFrom(event: CalendarEvent, move: Move, isWhole: boolean): CalendarE
         : { ...event, followingPlaces: withKey(earlierPlaces, from, place) };
   if (timeText(onDay(old.when, key)) === timeText(when) && old.repeat === repeat) return placed;
 
-  const schedule = { when, repeat: repeat && withRemainingCount(repeat, old, key) };
   const former = { when: onDay(old.when, key), repeat: old.repeat };
+  const rule = repeat && withRemainingCount(repeat, old, key);
+  const schedule = withMovedEnd({ when, repeat: rule }, former);
   const keepsDays = day === key && withUntil(old.repeat, "") === withUntil(repeat, "");
   const kept = Object.fromEntries(
     Object.entries(event.following ?? {}).flatMap(([other, next]): [string, typeof next][] => {
@@ -158,6 +159,21 @@ function withSameEdit(later: Schedule, before: Schedule, after: Schedule): Sched
     when: timeText(before.when) === timeText(after.when) ? later.when : onDay(after.when, day),
     repeat: hasNewEnd ? withUntil(later.repeat, until) : later.repeat,
   };
+}
+
+/** Extends an end that the user left alone, if the last occurrence would move past it. */
+function withMovedEnd(schedule: Schedule, former: Schedule): Schedule {
+  const { when, repeat } = schedule;
+  const [first, until] = [dayOf(when.start), untilOf(former.repeat)];
+  if (until === "" || until !== untilOf(repeat) || frequencyOf(schedule) !== frequencyOf(former))
+    return schedule;
+  const days = daysOf(former, dayOf(former.when.start), until);
+  // A start at or after the second occurrence is meant to skip some.
+  if (first === days[0] || first >= (days[1] ?? first)) return schedule;
+  // The first Wednesday of a month can be six days after the day that the shift suggests.
+  const limit = addDays(until, daysBetween(dayOf(former.when.start), first) + 7);
+  const last = daysOf({ when, repeat: withUntil(repeat, "") }, first, limit)[days.length - 1] ?? "";
+  return last > until ? { when, repeat: withUntil(repeat, last) } : schedule;
 }
 
 function withRemainingCount(rule: string, old: Part, key: string): string {

@@ -8,7 +8,7 @@ export const formerSchedulesMax = 4;
 const has = (schedule: Schedule, key: string): boolean =>
   isDay(key) && daysOf(schedule, key, key).length > 0;
 
-const frequencyOf = ({ repeat = "" }: Schedule): string | undefined =>
+export const frequencyOf = ({ repeat = "" }: Schedule): string | undefined =>
   repeat
     .match(/FREQ=\w+|INTERVAL=(?!1\b)\d+/gu)
     ?.sort()

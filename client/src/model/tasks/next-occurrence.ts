@@ -1,6 +1,7 @@
 /** Turns the text of a repeating task into that of its next occurrence. */
 import { countingDates, dueInsertion, redated, removal, type TextEdit } from "./due-date.ts";
 import { nextDay, type RepeatRule, repeatRuleIn, writtenRule } from "./repeat-rule.ts";
+import { type Move, usualDayEdits, usualDayOf } from "./usual-day.ts";
 
 /** Obsidian's block id, task id, dependencies, and created, done and cancelled dates. */
 const ofOneOccurrence =
@@ -40,21 +41,28 @@ export const dateRowsIn = (text: string): ReturnType<typeof countingDates>[] =>
     .map((kind) => countingDates(text, kind))
     .filter((row) => row.length > 0);
 
+const startOf = (rows: ReturnType<typeof dateRowsIn>): number =>
+  Math.min(...rows.flat().map(({ from }) => from));
+
 /** In Org and Logseq, each date moves by its own repeater, and a date without one stays. */
 function byRepeaters(text: string, today: string): NextOccurrence | undefined {
   const edits = fieldRemovals(text);
+  const rows = dateRowsIn(text);
+  const moves: Move[] = [];
   let isRelative = false;
-  for (const row of dateRowsIn(text)) {
+  for (const row of rows) {
     const [date] = row;
     const rule = date && repeatRuleIn(text.slice(date.from, date.to));
     if (rule === undefined) continue;
     if (rule === "unknown" || date?.day === undefined) return undefined;
-    const next = nextDay(rule, date.day, today);
+    const usualDay = usualDayOf(text, rule, date.day);
+    const next = nextDay(rule, date.day, today, usualDay);
     if (next === undefined) return undefined;
+    moves.push({ usualDay, next });
     edits.push(...redated(text, row, next));
     isRelative ||= rule.from !== "date";
   }
-  return { edits, isRelative };
+  return { edits: [...edits, ...usualDayEdits(text, moves, startOf(rows))], isRelative };
 }
 
 /**
@@ -70,7 +78,8 @@ export function nextOccurrence(
   const hasRepeater = rows.some(([date]) => date && repeatRuleIn(text.slice(date.from, date.to)));
   if (hasRepeater && !writtenRule.test(text)) return byRepeaters(text, today);
   const day = rows[0]?.[0]?.day ?? today;
-  const next = nextDay(rule, day, today);
+  const usualDay = usualDayOf(text, rule, day);
+  const next = nextDay(rule, day, today, usualDay);
   if (next === undefined || rows.some(([date]) => date?.day === undefined)) return undefined;
   const shiftMs = Date.parse(next) - Date.parse(day);
   const moved = rows.flatMap((row) => {
@@ -78,7 +87,10 @@ export function nextOccurrence(
     return redated(text, row, date.toISOString().slice(0, 10));
   });
   const removed = fieldRemovals(text);
-  if (rows.length > 0) return { edits: [...moved, ...removed], isRelative: rule.from !== "date" };
+  if (rows.length > 0) {
+    const usual = usualDayEdits(text, [{ usualDay, next }], startOf(rows));
+    return { edits: [...moved, ...removed, ...usual], isRelative: rule.from !== "date" };
+  }
   // At the end of the line, because the block id is removed.
   const [line = ""] = text.split("\n", 1);
   const added = dueInsertion(line.replaceAll("^", "_"), next);

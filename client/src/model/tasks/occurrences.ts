@@ -22,12 +22,12 @@ const edited = (text: string, edits: readonly TextEdit[]): string =>
     text,
   );
 
-const textOf = (task: Y.XmlElement): string =>
+export const textOf = (task: Y.XmlElement): string =>
   segmentsOf(task)
     .map(({ part }) => part.text)
     .join("");
 
-const undated = (text: string): string =>
+export const undated = (text: string): string =>
   edited(
     text,
     dateRowsIn(text).flatMap((row) => row.map((date) => removal(text, date))),

@@ -66,23 +66,33 @@ function onDayOfMonth(words: string): RepeatRule["isOn"] {
       : Math.ceil(date.getUTCDate() / step) === Number(number));
 }
 
-/** All days are `YYYY-MM-DD`. Undefined if the rule has no further day. */
-export function nextDay(rule: RepeatRule, day: string, today: string): string | undefined {
+/**
+ * All days are `YYYY-MM-DD`. Undefined if the rule has no further day.
+ * @param usualDay the day of the month, if `day` is earlier because its month is short.
+ */
+export function nextDay(
+  rule: RepeatRule,
+  day: string,
+  today: string,
+  usualDay?: number,
+): string | undefined {
   const start = new Date(rule.from === "today" ? today : day);
-  let next = rule.isOn ? nextSelected(rule, start) : shifted(start, rule.count, rule.unit);
+  let next = rule.isOn
+    ? nextSelected(rule, start)
+    : shifted(start, rule.count, rule.unit, usualDay);
   const passedMs = rule.from === "future" ? Date.parse(today) : -Infinity;
   for (let times = 2; next && next.getTime() <= passedMs; times++)
-    next = shifted(start, times * rule.count, rule.unit);
+    next = shifted(start, times * rule.count, rule.unit, usualDay);
   return next && next.getUTCFullYear() <= 9999 ? next.toISOString().slice(0, 10) : undefined;
 }
 
 /** A day that the month lacks becomes its last day. */
-function shifted(date: Date, count: number, unit: Unit): Date {
+function shifted(date: Date, count: number, unit: Unit, day = date.getUTCDate()): Date {
   if (unit === "day" || unit === "week")
     return new Date(date.getTime() + count * (unit === "week" ? 7 : 1) * dayMs);
   const year = date.getUTCFullYear();
   const month = date.getUTCMonth() + count * (unit === "year" ? 12 : 1);
-  return new Date(Math.min(Date.UTC(year, month, date.getUTCDate()), Date.UTC(year, month + 1, 0)));
+  return new Date(Math.min(Date.UTC(year, month, day), Date.UTC(year, month + 1, 0)));
 }
 
 function nextSelected({ count, unit, isOn }: RepeatRule, start: Date): Date | undefined {

@@ -6,6 +6,7 @@ import { LiveContent } from "../content/live-content.ts";
 import { noteMarkdown } from "../export/note-markdown.ts";
 import { readMarkdown } from "../export/read-markdown.ts";
 import { contentOf, type SavedNode } from "../export/space-file.ts";
+import { removeConcurrentCopies } from "./concurrent-copies.ts";
 import { updateOccurrences } from "./occurrences.ts";
 import { offeredRuleOf } from "./repeat-field.ts";
 import { openTasksIn, setDueDate, setRepeatRule, taskElements } from "./task-elements.ts";
@@ -172,9 +173,7 @@ it.each([
   ["every 10 days", "2026-12-30", "2027-01-09"],
   ["every week", "2026-12-30", "2027-01-06"],
   ["Every other week", "2026-12-30", "2027-01-13"],
-  ["every month", "2027-01-31", "2027-02-28"],
-  ["every 3 months", "2027-11-30", "2028-02-29"],
-  ["every year", "2028-02-29", "2029-02-28"],
+  ["every month", "2027-02-28", "2027-03-28"],
   ["every weekday", "2027-01-01", "2027-01-04"],
   ["every Sunday", "2027-01-03", "2027-01-10"],
   ["every Mon and Thu", "2027-01-04", "2027-01-07"],
@@ -206,7 +205,7 @@ it.each([
   ],
   [
     "SCHEDULED: <2027-01-05 Tue +1w> DEADLINE: <2027-01-31 Sun +1m>",
-    "SCHEDULED: <2027-01-12 Tue +1w> DEADLINE: <2027-02-28 Sun +1m>",
+    "[day:: 31] SCHEDULED: <2027-01-12 Tue +1w> DEADLINE: <2027-02-28 Sun +1m>",
   ],
   [
     "🆔 card at the office 🔁 every year 📅 2027-01-05",
@@ -246,6 +245,42 @@ it.each([
   tick();
   expect(unescaped(markdown())).toBe(`- [x] Bins ${rule}`);
 });
+
+it.each([
+  ["🔁 every month 📅 §", "2027-01-31", "2027-02-28", "2027-03-31", "2027-04-30", "2027-05-31"],
+  ["🔁 every 3 months 📅 §", "2027-11-30", "2028-02-29", "2028-05-30"],
+  ["🔁 every year 📅 §", "2028-02-29", "2029-02-28", "2030-02-28", "2031-02-28", "2032-02-29"],
+  ["[repeat:: every month] [due:: §]", "2027-01-30", "2027-02-28", "2027-03-30"],
+  ["DEADLINE: <§ +1m>", "2027-01-31", "2027-02-28", "2027-03-31"],
+])("the task %j returns to its day after a short month", (form, first, ...later) => {
+  const { tick, tasks, markdown } = note(`- [ ] Rent ${form.replace("§", first)}`);
+  for (const [at, due] of later.entries()) {
+    tick(at);
+    expect(tasks().map(([, day]) => day)).toEqual([due]);
+  }
+  const last = unescaped(markdown()).split("\n").at(-1);
+  expect(last).toBe(`- [ ] Rent ${form.replace("§", later.at(-1)!)}`);
+});
+
+it.each(["every week", "every week when done"])(
+  "concurrent ticks leave one next occurrence of %j, and a deliberate copy stays",
+  (rule) => {
+    const ana = note(`- [ ] Bins 🔁 ${rule} 📅 2027-01-05\n- [ ] Sow`);
+    const ben = note(ana.doc);
+    ana.tick();
+    ben.tick(0, true, "2027-01-08");
+    for (let round = 0; round < 2; round++) {
+      Y.applyUpdate(ana.doc, Y.encodeStateAsUpdate(ben.doc));
+      Y.applyUpdate(ben.doc, Y.encodeStateAsUpdate(ana.doc));
+      for (const { doc } of [ana, ben]) removeConcurrentCopies(noteContent(doc));
+    }
+    expect(ana.markdown().match(/\[ \] Bins/gu)).toHaveLength(1);
+    expect(ben.markdown()).toBe(ana.markdown());
+    const copied = note(ana.markdown().replace(/^- \[ \] Bins.*\n/mu, "$&$&"));
+    removeConcurrentCopies(noteContent(copied.doc));
+    expect(copied.markdown().match(/\[ \] Bins/gu)).toHaveLength(2);
+  },
+);
 
 it("unchecking a recurring task keeps a next occurrence that is done or was edited", () => {
   const line = "Bins 🔁 every day 📅 2027-01-0";

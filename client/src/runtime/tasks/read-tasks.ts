@@ -4,6 +4,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { noteContent } from "@skein/shared/note/note-schema.ts";
 import { NoteSession } from "@skein/shared/note/note-session.ts";
 import { eventIn } from "../../model/events/event-content.ts";
+import { concurrentCopies } from "../../model/tasks/concurrent-copies.ts";
 import { finishedTasksIn, openTasksIn } from "../../model/tasks/task-elements.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import type { IndexedNote } from "./stored-tasks.ts";
@@ -13,10 +14,14 @@ const decoder = new TextDecoder();
 const isRelevant = (update: Uint8Array): boolean =>
   /taskItem|skein:properties/u.test(decoder.decode(update));
 
-/** Undefined while part of the note has not arrived. */
+/**
+ * Undefined while part of the note has not arrived.
+ * @param onCopies called if concurrent ticks have left a next occurrence twice.
+ */
 export async function readTasks(
   { device, tag }: SpaceCore,
   note: DocumentId,
+  onCopies?: () => void,
 ): Promise<IndexedNote | undefined> {
   const { snapshot, updates, upTo, pending } = await device.models.document(tag, note);
   if (pending) return undefined;
@@ -32,6 +37,7 @@ export async function readTasks(
   const tasks = openTasksIn(noteContent(session.doc));
   const finished = finishedTasksIn(noteContent(session.doc));
   const event = eventIn(noteContent(session.doc));
+  if (concurrentCopies(noteContent(session.doc)).length > 0) onCopies?.();
   session.close();
   return event ? [upTo, tasks, finished, event] : [upTo, tasks, finished];
 }

@@ -33,6 +33,8 @@ export class TaskIndex implements SpaceTasks {
   readonly #status = new Cell<Pick<TaskList, "state">>({ state: "reading" });
   /** The notes that `list` omits because they repeat an imported event, each with the listed one. */
   #twins: ReadonlyMap<DocumentId, DocumentId> = new Map();
+  /** The notes in which concurrent ticks have left a next occurrence twice. */
+  readonly #withCopies = new Set<DocumentId>();
   readonly #checkedTwins = new Set<DocumentId>();
   /** Whether `#stale` is known to have every changed note. */
   #isCompared = false;
@@ -202,6 +204,7 @@ export class TaskIndex implements SpaceTasks {
     this.#queue = this.#queue
       .then(() => this.#readStale(backlogMin))
       .then(() => this.#trashTwins())
+      .then(() => this.#removeCopies())
       .catch(() => {
         this.#isCompared = false;
         this.#status.set({ state: "failed" });
@@ -216,6 +219,14 @@ export class TaskIndex implements SpaceTasks {
     for (const [note] of twins) this.#checkedTwins.add(note);
     const { trashTwins } = await import("./trash-twins.ts");
     await trashTwins(this.#core, this.#catalog, this.#open, twins);
+  }
+
+  async #removeCopies(): Promise<void> {
+    for (const note of this.#withCopies) {
+      this.#withCopies.delete(note);
+      if (!this.#core.mayWrite || !this.#catalog.tree.get().isListed(note)) continue;
+      await (await import("./task-edits.ts")).removeSurplusTasks(this.#open, note);
+    }
   }
 
   async #compare(): Promise<void> {
@@ -251,7 +262,7 @@ export class TaskIndex implements SpaceTasks {
   async #read(note: DocumentId): Promise<boolean> {
     const { readTasks } = await import("./read-tasks.ts");
     this.#stale.delete(note);
-    const now = await readTasks(this.#core, note);
+    const now = await readTasks(this.#core, note, () => this.#withCopies.add(note));
     if (now === undefined) {
       this.#incomplete.add(note);
       return false;

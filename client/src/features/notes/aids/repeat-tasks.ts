@@ -4,6 +4,7 @@ import type { Transaction } from "@tiptap/pm/state";
 import { AttrStep, ReplaceAroundStep } from "@tiptap/pm/transform";
 import { ySyncPluginKey } from "@tiptap/y-tiptap";
 import type * as Y from "yjs";
+import { removeConcurrentCopies } from "../../../model/tasks/concurrent-copies.ts";
 import { localDay } from "../../../model/tasks/due-date.ts";
 import { updateOccurrences } from "../../../model/tasks/occurrences.ts";
 import { isDone, readTask, taskElements } from "../../../model/tasks/task-elements.ts";
@@ -22,6 +23,9 @@ function tickedAt({ steps, before, doc }: Transaction): number | undefined {
   return isTask && old.attrs["checked"] !== now.attrs["checked"] ? at : undefined;
 }
 
+const isTaskList = (type: Y.XmlFragment): boolean =>
+  "nodeName" in type && type.nodeName === "taskList";
+
 /** Returns a function that stops it. */
 export function repeatTasks(editor: Editor, content: Y.XmlFragment): () => void {
   const follow = ({ transaction }: EditorEvents["update"]): void => {
@@ -37,5 +41,17 @@ export function repeatTasks(editor: Editor, content: Y.XmlFragment): () => void 
     );
   };
   editor.on("update", follow);
-  return () => void editor.off("update", follow);
+  const settle = (): void => {
+    if (editor.isEditable) removeConcurrentCopies(content);
+  };
+  const watch = (events: readonly Y.YEvent<Y.XmlFragment>[], { local }: Y.Transaction): void => {
+    // After the editor has shown the arrival.
+    if (!local && events.some(({ target }) => isTaskList(target))) queueMicrotask(settle);
+  };
+  content.observeDeep(watch);
+  settle();
+  return () => {
+    editor.off("update", follow);
+    content.unobserveDeep(watch);
+  };
 }
