@@ -9,7 +9,7 @@ const order: readonly string[] = [
   ...within("client/src", "language platform storage transport"),
   ...within(
     "client/src/model",
-    "text places settings metadata files note chat content search mentions tasks events reminders calls history export import backup",
+    "text places settings metadata files note chat content search mentions tasks events reminders calls history crossings export import backup",
   ),
   ...within(
     "client/src/runtime",

@@ -108,9 +108,11 @@ function folderOn(
       keepsLocation = false,
       root: folder = root,
       isConfirmed = true,
+      /** Does not wait for the other devices, which may be offline. */
+      isApart = false,
       wrap = (kv: Kv) => kv,
     } = {}) => {
-      for (const other of everyone) if (other !== joined) await deliver(other, joined);
+      for (const other of everyone) if (other !== joined && !isApart) await deliver(other, joined);
       const lines: string[] = [];
       const report = (...parts: string[]) => void lines.push(parts.join(": "));
       const sync = new FolderSync(wrap(state.open()), {
@@ -131,7 +133,7 @@ function folderOn(
         await sync.syncAll(restores);
         while (isConfirmed && sync.hasUnsent) await joined.sync().then(() => sync.syncSome([], []));
       } finally {
-        await deliver(joined, everyone[0]);
+        if (!isApart) await deliver(joined, everyone[0]);
       }
       return lines.sort();
     },

@@ -52,6 +52,7 @@ export function notesFacade(space: LiveSpace, life: Lifetime): Notes {
     id: DocumentId,
     task: (live: LiveContent, isReadOnly: boolean, doc: Doc) => Result | Promise<Result>,
   ): Promise<Result> => {
+    await space.crossings.settle(id);
     const open = await space.openNote(id);
     const live = new LiveContent(open.doc.getXmlFragment(open.fragment));
     try {

@@ -38,12 +38,14 @@ export function runtimeOf(facade: FullSpace): SpaceRuntime {
 
 export function spaceFacade(app: LiveApp, space: LiveSpace, life: Lifetime): FullSpace {
   const { core } = space;
-  const base = baseSpaceFacade(app, space, life, {
+  const base: ReturnType<typeof baseSpaceFacade> = baseSpaceFacade(app, space, life, {
     inTurn: (write) => inTurn(space, life, write),
     inner: space.inner.all,
     async finishSync(inSync) {
       await unlessUnsendable(app, space, inSync);
       await space.catalog.untilCurrent();
+      // The program may exit next, and be the only one to have both of two edits that crossed.
+      if (await space.crossings.finish()) await base.sync();
     },
   });
   const content: Omit<FullSpace, keyof typeof base> = {

@@ -4,6 +4,7 @@
  * root map `comments`, so that they move with the text.
  */
 import type * as Y from "yjs";
+import { repeatedSettlements, settlementPrefix } from "./settlements.ts";
 
 /** The commented range, and the text that it held when it was anchored. */
 export interface CommentPlace {
@@ -19,6 +20,8 @@ export interface CommentMark {
   /** Undefined for a comment on the note as a whole. */
   readonly place: CommentPlace | undefined;
   readonly isResolved: boolean;
+  /** Another comment keeps the same losing value (settlements.ts). */
+  readonly isRepeat?: true;
 }
 
 /** The format version of an anchor. Anchors of any other version are ignored. */
@@ -32,6 +35,7 @@ const resolvedKey = (comment: string): string => `resolved ${comment}`;
 export function commentMarks(doc: Y.Doc): ReadonlyMap<string, CommentMark> {
   const marks = new Map<string, CommentMark>();
   for (const [key, value] of marksOf(doc)) {
+    if (key.startsWith(settlementPrefix)) continue;
     const [prefix, ...rest] = key.split(" ");
     const isResolution = prefix === "resolved" && rest.length === 1;
     const comment = isResolution ? rest.join() : key;
@@ -39,6 +43,13 @@ export function commentMarks(doc: Y.Doc): ReadonlyMap<string, CommentMark> {
     const change = isResolution ? { isResolved: value === true } : { place: placeIn(value) };
     marks.set(comment, { ...before, ...change });
   }
+  for (const comment of repeatedSettlements(doc).flatMap(({ comments }) => comments))
+    marks.set(comment, {
+      place: undefined,
+      isResolved: false,
+      ...marks.get(comment),
+      isRepeat: true,
+    });
   return marks;
 }
 

@@ -18,12 +18,12 @@ beforeEach(() => {
 });
 afterEach(() => world.end());
 
-async function compact({ core, catalog }: LiveSpace) {
+async function compact({ core, catalog, crossings }: LiveSpace) {
   const leaderEpoch = await core.device.kv.read([stores.leadership], (tx) =>
     tx.get(stores.leadership, "epoch"),
   );
   const options = {
-    ...{ core, catalog, leaderEpoch: leaderEpoch as number },
+    ...{ core, catalog, crossings, leaderEpoch: leaderEpoch as number },
     readMark: () => new Map(),
     onFenced: () => {},
   };

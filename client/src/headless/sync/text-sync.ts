@@ -10,12 +10,12 @@ import type { Found } from "../../model/export/surroundings.ts";
 import { tagsInText } from "../../model/import/foreign-text.ts";
 import { parseFrontMatter } from "../../model/import/front-matter.ts";
 import { createFileDownloader } from "../../runtime/api/file-downloader.ts";
+import { postConflicts } from "../../runtime/notes/conflict-comments.ts";
 import { checkWritable } from "../../sdk/channels.ts";
 import { SkeinError } from "../../sdk/errors.ts";
 import { elementsIn, parseNote } from "../../sdk/note-text.ts";
 import { download, upload } from "./attachments.ts";
 import { committedBase } from "./committed-base.ts";
-import { postConflicts } from "./conflict-comments.ts";
 import { attempt, batchesOf, commit, type Context } from "./context.ts";
 import { asideOf, savingMs, type TextFile } from "./disk.ts";
 import { checkDisplaced, readRival, recoverWrite, written } from "./displaced.ts";
@@ -189,6 +189,15 @@ export class TextSync {
     return { unsent: head.get(), lastEdit: { replica: log, seq: head.get(), atMs: Date.now() } };
   }
 
+  /** Settles edits that crossed, so that a file never gets both values. */
+  async #settle(id: DocumentId): Promise<void> {
+    const { records, space, isDryRun } = this.#context;
+    if (isDryRun) return;
+    const head = space.core.head.get();
+    await space.crossings.settle(id);
+    if (space.core.head.get() > head) records.update(id, { unsent: space.core.head.get() });
+  }
+
   async #keepOverwritten(path: string, text: string): Promise<void> {
     const { disk, isDryRun, onChange } = this.#context;
     const copy = disk.trashPath(`overwritten/${path}`);
@@ -203,7 +212,7 @@ export class TextSync {
     if (edit.conflicts.length === 0 && !edit.hasPropertyConflict) return;
     checkWritable(space);
     if (!isDryRun) {
-      await write(() => postConflicts(space, id, edit.conflicts));
+      await write(() => postConflicts(space.core, id, edit.conflicts));
       records.update(id, { unsent: space.core.head.get() });
     }
     onChange("keep conflicting text in a comment", path);
@@ -297,6 +306,7 @@ export class TextSync {
       base !== undefined &&
       (base !== record.base || record.version !== (await versionOf(space, id)));
     if (isBehind && !isDryRun) {
+      await this.#settle(id);
       // The merged text needs the paths of attachments that have arrived.
       const { content, spelling } = await readNote(space, id);
       await this.#download(id, content, spelling, (file) => !context.attachments.get(file));
@@ -397,9 +407,11 @@ export class TextSync {
     const context = this.#context;
     const { records, space, disk } = context;
     const { id, path } = record;
+    if ((await versionOf(space, id)) === record.version && !this.hasStaleLinks(record))
+      return undefined;
+    await this.#settle(id);
     // Read the version before the content, so that an edit in between is not missed.
     const version = await versionOf(space, id);
-    if (version === record.version && !this.hasStaleLinks(record)) return undefined;
     const stored = await readNote(space, id);
     const content = merged ?? stored.content;
     const shared = (merged && record.base?.spelling) ?? stored.spelling;

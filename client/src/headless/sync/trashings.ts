@@ -6,25 +6,24 @@
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import { authoredChanges } from "@skein/shared/read-models/authored-updates.ts";
-import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
-import { openHeld } from "@skein/shared/device/opening.ts";
-import { type DocumentId, prefixOf } from "@skein/shared/id/id.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { NoteGesture } from "@skein/shared/catalog/catalog-history.ts";
 import type { LiveSpace } from "../../runtime/compose/space.ts";
+import { Causality } from "../../runtime/notes/causality.ts";
 import type { LastEdit, Position } from "./records.ts";
 
 const recentGestures = 20;
-const entriesReadMax = 2_000;
 
 /** Caches what it reads, so create a new one each time the files and notes are compared. */
 export class Trashings {
   readonly #space: LiveSpace;
   readonly #gestures = new Map<number, Promise<readonly NoteGesture[]>>();
-  readonly #entries = new Map<string, Promise<OpenedEntry["plain"]>>();
+  readonly #causality: Causality;
   #positions: Promise<Map<string, Position>> | undefined;
 
   constructor(space: LiveSpace) {
     this.#space = space;
+    this.#causality = new Causality(space.core);
   }
 
   /** Whether the note or an ancestor in the tree was trashed by a device that had `edit`. */
@@ -35,7 +34,7 @@ export class Trashings {
       const gesture = (await this.#find(at, recentGestures)) ?? (await this.#find(at, Infinity));
       if (gesture === undefined) return true;
       const position = (await (this.#positions ??= this.#readPositions())).get(gesture.hash);
-      const depends = position && (await this.#dependsOn(position, edit));
+      const depends = position && (await this.#causality.follows(position, edit));
       // If the logs cannot tell, compare clocks. The catalog's times are whole seconds.
       if (depends ?? gesture.timeMs + 1_000 > edit.atMs) return true;
     }
@@ -65,35 +64,4 @@ export class Trashings {
     }
     return positions;
   }
-
-  /** Whether entry `start` causally follows `edit`. Undefined if entries are gone or too many. */
-  async #dependsOn(start: Position, edit: Position): Promise<boolean | undefined> {
-    const logs = Map.groupBy(this.#space.core.vector.get().keys(), prefixOf);
-    const lamportMin = (await this.#read(edit))?.lamport ?? 0;
-    const queue = new Map([[keyOf(start), start]]);
-    let isCertain = true;
-    for (const { replica, seq } of queue.values()) {
-      if (replica === edit.replica && seq >= edit.seq) return true;
-      if (replica === edit.replica || seq === 0) continue;
-      if (queue.size > entriesReadMax) return undefined;
-      const plain = await this.#read({ replica, seq });
-      if (plain === undefined) isCertain = false;
-      if (plain === undefined || plain.lamport <= lamportMin) continue;
-      const named = plain.deps.flatMap((each) =>
-        (logs.get(each.replica) ?? []).map((log) => ({ replica: log, seq: each.seq })),
-      );
-      for (const each of [...named, { replica, seq: seq - 1 }]) queue.set(keyOf(each), each);
-    }
-    return isCertain ? false : undefined;
-  }
-
-  #read({ replica, seq }: Position): Promise<OpenedEntry["plain"]> {
-    const { keyring, device } = this.#space.core;
-    return getOrInsert(this.#entries, keyOf({ replica, seq }), async () => {
-      const [entry] = await openHeld({ keyring, store: device.store }, replica, seq, 1);
-      return entry?.seq === seq ? entry.plain : undefined;
-    });
-  }
 }
-
-const keyOf = ({ replica, seq }: Position): string => `${replica} ${seq}`;

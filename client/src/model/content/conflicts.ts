@@ -4,7 +4,7 @@
  */
 import type { Hunk } from "./hunks.ts";
 import { changeOneValue } from "./values.ts";
-import { isInsideWord, type Word, wordHunks } from "./words.ts";
+import { isInsideWord, type Word, wordHunks, wordsOf } from "./words.ts";
 
 /** The sentence as each side wrote it. */
 export interface Conflict {
@@ -162,6 +162,18 @@ function sentenceEnd(tokens: readonly Token[], from: number, to: number): number
   let end = Math.max(from, to - 1);
   while (end < Math.min(tokens.length, to + contextTokensMax) && !endsSentence(tokens, end)) end++;
   return end;
+}
+
+/** The sentence around a range of a text, in UTF-16 units. */
+export function sentenceAround(text: string, from: number, to: number): string {
+  const side = wordsOf(text);
+  const start = from + Math.max(0, text.slice(from, to).search(/\S/u));
+  const [at, until] = [wordsOf(text.slice(0, start)).length, wordsOf(text.slice(0, to)).length];
+  return side
+    .slice(sentenceStart(side, at), sentenceEnd(side, at, until) + 1)
+    .map(({ key }) => key)
+    .join("")
+    .trim();
 }
 
 /** The sentence around a change, as its side wrote it. Empty if the side deleted it. */

@@ -7,7 +7,8 @@ interface Change extends Hunk {
   readonly added: readonly Word[];
 }
 
-const numeral = String.raw`[\p{N}零一二两兩三四五六七八九十百千万萬亿億兆]`;
+export const hanNumerals = "零一二两兩三四五六七八九十百千万萬亿億兆";
+const numeral = String.raw`[\p{N}${hanNumerals}]`;
 const startsWithNumeral = new RegExp(`^${numeral}`, "u");
 /** Numerals, with any groups of three digits after a space. */
 const wholeNumber = new RegExp(String.raw`^${numeral}+(?:[^\S\n]\p{Nd}{3})*(?:[.,]\p{Nd}+)?$`, "u");

@@ -5,6 +5,7 @@
  * `ashelm`. The first word has to use the space after it.
  */
 import { type Hunk, hunksOf } from "./hunks.ts";
+import { hanNumerals } from "./values.ts";
 import { unspacedLetter, type Word, wordsOf } from "./words.ts";
 
 /** Returns the edits, with offsets in UTF-16 units. */
@@ -34,12 +35,15 @@ export function startsOf(words: readonly Word[], start: number): readonly number
 const letter = String.raw`(?:(?!${unspacedLetter})[\p{L}\p{N}_]\p{M}*)`;
 /** Matches a word, including dates, amounts, addresses and hyphenated words. */
 const value = new RegExp(
-  String.raw`(${letter}+(?:(?:[.:/@'’\-]|(?<=\d),(?=\d))${letter}+)*%?)`,
+  String.raw`(${letter}+(?:(?:[.:/@'’\-]|(?<=\d),(?=\d)|(?<=\d)[^\S\n](?=\d{3}(?!\d)))${letter}+)*%?)`,
   "u",
 );
 
-const unitsOf = (text: string): readonly Word[] =>
-  text.split(value).flatMap((key, at) => (at % 2 === 1 ? [{ key, isBlank: false }] : wordsOf(key)));
+/** Also matches a number in Han characters, which takes no space along. */
+const unit = new RegExp(`(${value.source.slice(1, -1)}|[${hanNumerals}]+)`, "u");
+
+export const unitsOf = (text: string): readonly Word[] =>
+  text.split(unit).flatMap((key, at) => (at % 2 === 1 ? [{ key, isBlank: false }] : wordsOf(key)));
 
 /** Stays within `before[start, end)`, which no other edit touches. */
 function withSpace(hunk: Hunk, before: string, now: string, start: number, end: number): Hunk {

@@ -26,6 +26,8 @@ export interface WriteOptions {
   readonly movesLines?: boolean;
   /** Replace a changed word, number or front matter property as a whole. */
   readonly wholeWords?: boolean;
+  /** Mark the edit as a program's, so that one that crosses it is settled (model/crossings). */
+  readonly isProgram?: boolean;
 }
 
 interface Writer {

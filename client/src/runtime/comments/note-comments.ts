@@ -139,5 +139,6 @@ function threadsOf(
   }
   return [...threads]
     .filter(([, thread]) => thread.some(({ isDeleted }) => !isDeleted))
+    .filter(([name, thread]) => thread.length > 1 || marks.get(name)?.isRepeat !== true)
     .map(([name, thread]) => ({ name, mark: marks.get(name) ?? unmarked, messages: thread }));
 }

@@ -16,6 +16,7 @@ import type { SpaceCore } from "../app-core/space-core.ts";
 import { SpaceDeletion } from "../erasure/space-deletion.ts";
 import { lazyFiles } from "../files/lazy-files.ts";
 import { CommentedNotes } from "../notes/commented-notes.ts";
+import { Crossings } from "../notes/crossings.ts";
 import { LeaderRestrictions } from "../moderation/leader-restrictions.ts";
 import { LeaderDocuments } from "../notes/leader-documents.ts";
 import { NoteCopies } from "../notes/note-copies.ts";
@@ -51,6 +52,7 @@ export class SpaceServices {
   readonly reads: ReadReporter;
   readonly peers: NotePeers;
   readonly notes: OpenNotes;
+  readonly crossings: Crossings;
   readonly publishing: PublishedNotes;
   readonly inner: Conversations;
   readonly deletion: SpaceDeletion;
@@ -100,11 +102,14 @@ export class SpaceServices {
         onWanted: this.want,
       }),
     );
+    this.crossings = this.#register(
+      new Crossings(core, this.notes, (id) => catalog.tree.get().get(id) !== undefined),
+    );
     this.tasks = lazyTasks(core, catalog, this.notes);
     this.publishing = this.#register(
       new PublishedNotes({ core, link, catalog, notes: this.notes }),
     );
-    this.documents = this.#register(new LeaderDocuments(core, catalog, readMark));
+    this.documents = this.#register(new LeaderDocuments(core, catalog, readMark, this.crossings));
     this.restrictions = this.#register(new LeaderRestrictions(core, catalog));
     this.deletion = this.#register(new SpaceDeletion(core, catalog, this.publishing, this.notes));
     this.preferences = new NotePreferences(tag, settings, settingsByKey);

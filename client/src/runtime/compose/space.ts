@@ -66,6 +66,7 @@ import type { KindOfSpace, SpaceDescription } from "../api/space-kind.ts";
 import { descriptionOf, innerSpacesOf } from "../members/describe-space.ts";
 import { kindOf } from "../core/space-kind.ts";
 import type { NoteAudience } from "../api/audiences.ts";
+import type { Crossings } from "../notes/crossings.ts";
 import type { OpenNotes } from "../notes/open-notes.ts";
 import { audiencesOf, guestNoteOf } from "../conversations/note-audiences.ts";
 import type { NoteGuestLink } from "../api/note-sharing.ts";
@@ -97,6 +98,7 @@ export class LiveSpace extends BaseSpace<SpaceCore> implements Space {
   readonly allAudiences: Observable<readonly NoteAudience[]>;
   readonly guestNote: Observable<DocumentId | undefined>;
   readonly openNotes: OpenNotes;
+  readonly crossings: Crossings;
   readonly requests: ConversationRequests;
   readonly removals: Removals;
   readonly isLoaded: Cell<boolean> = new Cell(false);
@@ -173,6 +175,7 @@ export class LiveSpace extends BaseSpace<SpaceCore> implements Space {
     this.audiences = derived([this.allAudiences], (all) => all.filter((one) => !one.isBlocked));
     this.guestNote = guestNoteOf(this);
     this.openNotes = services.notes;
+    this.crossings = services.crossings;
     this.requests = conversationRequests(core);
     this.noteTimes = noteTimes(core);
     this.news = this.inner.news(services.channels.news);
@@ -294,8 +297,10 @@ export class LiveSpace extends BaseSpace<SpaceCore> implements Space {
     return this.#services.copies.newFromTemplate(template);
   }
 
-  openNote(note: DocumentId): Promise<OpenNote> {
-    return this.#services.notes.open(note);
+  async openNote(note: DocumentId): Promise<OpenNote> {
+    const open = await this.#services.notes.open(note);
+    void this.crossings.settle(note);
+    return open;
   }
 
   get rewinds(): Observable<number> {

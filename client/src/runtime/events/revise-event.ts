@@ -25,7 +25,7 @@ export async function reviseEvent(
     "calendar import",
     (content) => (revised = applyRevision(note, { content, title }, revision))?.content ?? content,
     // Concurrent changes then repeat a property instead of mixing its values.
-    { wholeWords: true },
+    { wholeWords: true, isProgram: true },
   );
   if (revised === undefined || change.kind === "refused") return "refused";
   if (change.kind === "same") return "same";

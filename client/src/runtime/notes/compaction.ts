@@ -3,12 +3,14 @@ import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import { startCompaction, type TailCompaction } from "../core/tail-compaction.ts";
+import type { Crossings } from "./crossings.ts";
 import { hasCarriers } from "./has-carriers.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 
 export interface CompactionOptions extends Omit<TailCompaction, "snapshotOf" | "hasDocuments"> {
   readonly core: SpaceCore;
   readonly catalog: SpaceCatalog;
+  readonly crossings: Pick<Crossings, "finish">;
   /** How far the user has read in a note. */
   readonly readMark: (note: DocumentId) => VersionVector;
 }
@@ -19,14 +21,15 @@ export function compactWhileLeading(options: CompactionOptions): () => void {
 }
 
 export function withSnapshots(options: CompactionOptions): TailCompaction {
-  const { core, catalog, readMark } = options;
+  const { core, catalog, crossings, readMark } = options;
   return {
     ...options,
     hasDocuments: () => hasCarriers(core),
     async snapshotOf(document, shouldStop) {
       if (document === core.documents.catalog) return catalog.snapshot();
       if (core.rules.deletions.erased.get().has(document)) return undefined;
-      // The version history is derived from the updates that are about to be replaced.
+      // Crossings and the version history are derived from the updates that are about to be replaced.
+      await crossings.finish();
       const { storeNoteHistory } = await import("./past.ts");
       await storeNoteHistory(core, document, readMark(document));
       // Each step can block for half a second in a long note.

@@ -8,25 +8,30 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { compactWhileLeading } from "./compaction.ts";
+import type { Crossings } from "./crossings.ts";
 
 export class LeaderDocuments {
   #stopCompacting: () => void = () => {};
   readonly #core: SpaceCore;
   readonly #catalog: SpaceCatalog;
   readonly #readMark: (note: DocumentId) => VersionVector;
+  readonly #crossings: Crossings;
 
   constructor(
     core: SpaceCore,
     catalog: SpaceCatalog,
     readMark: (note: DocumentId) => VersionVector,
+    crossings: Crossings,
   ) {
     this.#core = core;
     this.#catalog = catalog;
     this.#readMark = readMark;
+    this.#crossings = crossings;
   }
 
   lead(leading: { readonly epoch: number; readonly onFenced: () => void } | undefined): void {
     this.#stopCompacting();
+    this.#crossings.lead(leading !== undefined);
     if (leading === undefined) {
       this.#stopCompacting = () => {};
       return this.#catalog.lead(undefined);
@@ -42,6 +47,7 @@ export class LeaderDocuments {
       core,
       catalog,
       readMark,
+      crossings: this.#crossings,
       onFenced,
       leaderEpoch: epoch,
     });

@@ -9,7 +9,7 @@ import {
 import * as Y from "yjs";
 import type { CommentPlace } from "@skein/shared/note/comment-places.ts";
 import { noteCopies } from "@skein/shared/note/note-schema.ts";
-import { Copies, isThere, piecesIn } from "./cuts.ts";
+import { Copies, isThere, piecesIn } from "../../../model/history/cuts.ts";
 
 export interface TextRange {
   readonly from: number;

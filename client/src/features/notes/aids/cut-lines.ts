@@ -23,6 +23,7 @@ import { wroteEvent } from "../editor/quiet-binding.ts";
 import {
   Copies,
   cutBy,
+  deleteChars,
   entriesOf,
   isAmong,
   isText,
@@ -34,7 +35,7 @@ import {
   type CopiedRange,
   piecesIn,
   charIdSetOf,
-} from "./cuts.ts";
+} from "../../../model/history/cuts.ts";
 import { followMovedCaret, keepCaret } from "./kept-caret.ts";
 import { moveStrandedText, hasStrandedText } from "./stranded-text.ts";
 import { findDuplicates } from "./duplicates.ts";
@@ -216,10 +217,4 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
     doc.off("afterTransaction", undone);
     doc.off("afterTransaction", onRemoteChange);
   };
-}
-
-function deleteChars(transaction: Y.Transaction, chars: readonly CharId[]): void {
-  Y.iterateDeletedStructs(transaction, charIdSetOf(chars), (item) => {
-    if (item instanceof Y.Item) item.delete(transaction);
-  });
 }

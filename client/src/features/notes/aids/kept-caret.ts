@@ -6,7 +6,13 @@ import {
   ySyncPluginKey,
 } from "@tiptap/y-tiptap";
 import * as Y from "yjs";
-import { type Copies, isIn, isThere, type CopiedRange, textWith } from "./cuts.ts";
+import {
+  type Copies,
+  isIn,
+  isThere,
+  type CopiedRange,
+  textWith,
+} from "../../../model/history/cuts.ts";
 import { indexAfter, charIdAtIndex } from "./stranded-text.ts";
 
 interface Binding {

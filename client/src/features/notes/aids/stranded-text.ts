@@ -18,7 +18,7 @@ import {
   nameOf,
   type CopiedRange,
   textWith,
-} from "./cuts.ts";
+} from "../../../model/history/cuts.ts";
 
 export interface StrandedSearch {
   /** The Yjs texts to examine. */

@@ -17,7 +17,7 @@ import {
   type CopiedRange,
   charIdSetOf,
   textWith,
-} from "./cuts.ts";
+} from "../../../model/history/cuts.ts";
 import { winnersIn } from "./duplicates.ts";
 
 type Step = Y.UndoManager["undoStack"][number];

@@ -4,7 +4,7 @@
  * id. A `CharId` is the Yjs id of one character.
  */
 import * as Y from "yjs";
-import { adjoining } from "../../../model/history/authorship.ts";
+import { adjoining } from "./authorship.ts";
 
 export interface CharId {
   readonly client: number;
@@ -104,6 +104,12 @@ export function charIdSetOf(chars: readonly CharId[]): CharIdSet {
     set.clients.set(client, ranges);
   }
   return set;
+}
+
+export function deleteChars(transaction: Y.Transaction, chars: readonly CharId[]): void {
+  Y.iterateDeletedStructs(transaction, charIdSetOf(chars), (item) => {
+    if (item instanceof Y.Item) item.delete(transaction);
+  });
 }
 
 /** An interval index that finds pieces by any character that they contain. */

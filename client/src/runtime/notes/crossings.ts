@@ -1,0 +1,133 @@
+/**
+ * Decides when to look for edits of a note that crossed (docs/design/concurrent-editing.md): on their
+ * authors' devices when one arrives, and on any device that reads the note.
+ */
+import type { ReadyEntry } from "@skein/shared/device/store.ts";
+import { updateKind } from "@skein/shared/device/placement.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { isProgramEdit } from "@skein/shared/note/program-edits.ts";
+import type { CoalescedTask, Timer } from "../../platform/scheduler.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
+import { schedulerOf } from "../core/engine-device.ts";
+import { addUpkeep } from "../core/upkeep.ts";
+import { Causality } from "./causality.ts";
+import type { Examined } from "./examined-edits.ts";
+import type { OpenNotes } from "./open-notes.ts";
+import type { Occasion } from "./settle-crossings.ts";
+
+const soonMs = 200;
+/** One of two authors waits this long for the other, so that they seldom both post the comment. */
+const turnMs = 2_000;
+
+export class Crossings {
+  readonly #core: SpaceCore;
+  readonly #notes: OpenNotes;
+  readonly #isNote: (document: DocumentId) => boolean;
+  readonly #examined = new Map<DocumentId, Examined>();
+  readonly #due = new Set<DocumentId>();
+  readonly #soon: CoalescedTask;
+  readonly #later: CoalescedTask;
+  readonly #forget: Timer;
+  readonly #undo: readonly (() => void)[];
+  /** Shared by the notes of one merge, whose edits lie in the same entries. */
+  #causality: Causality | undefined;
+  #running: Promise<unknown> = Promise.resolve();
+  #stopLeading: (() => void) | undefined;
+  #isClosed = false;
+
+  constructor(core: SpaceCore, notes: OpenNotes, isNote: (document: DocumentId) => boolean) {
+    const scheduler = schedulerOf(core.device);
+    const name = "settling crossed edits";
+    this.#core = core;
+    this.#notes = notes;
+    this.#isNote = isNote;
+    this.#soon = scheduler.coalesce(soonMs, () => this.#whenInSync("arrival"), name);
+    this.#later = scheduler.coalesce(turnMs, () => this.#whenInSync("own turn"), name);
+    this.#forget = scheduler.timer();
+    this.#undo = [
+      core.catchUp.isInSync.subscribe(() => this.#due.size > 0 && this.#soon.request()),
+      addUpkeep(core, () => this.finish()),
+    ];
+  }
+
+  lead(isLeading: boolean): void {
+    this.#stopLeading?.();
+    this.#stopLeading = isLeading
+      ? this.#core.onApplied.on((entries) => this.#onApplied(entries))
+      : undefined;
+  }
+
+  /** Settles the crossings that this device knows of. A failure is reported, and does not reject. */
+  async settle(note: DocumentId): Promise<void> {
+    await this.#enqueue(note, "reading");
+  }
+
+  /** Settles the crossings that have arrived, without delay. True if the device wrote meanwhile. */
+  async finish(): Promise<boolean> {
+    const head = this.#core.head.get();
+    const wasDue = this.#due.size > 0;
+    await this.#settleDue("own turn");
+    return wasDue && this.#core.head.get() > head;
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.lead(false);
+    this.#forget.cancel();
+    for (const undo of this.#undo) undo();
+  }
+
+  #onApplied(entries: readonly ReadyEntry[]): void {
+    for (const { replica, document, operations } of entries) {
+      if (document === undefined || replica === this.#core.log) continue;
+      const isWatched = this.#examined.get(document)?.isWatched === true;
+      // An update that deletes nothing ends with a zero.
+      const mayCross = operations.some(
+        ({ kind, payload }) =>
+          kind === updateKind && (isWatched || payload.at(-1) !== 0 || isProgramEdit(payload)),
+      );
+      if (!mayCross || !this.#isNote(document)) continue;
+      this.#due.add(document);
+      this.#soon.request();
+    }
+  }
+
+  /** A device that is behind may be about to receive the settlement. */
+  async #whenInSync(occasion: Occasion): Promise<void> {
+    if (this.#core.catchUp.isInSync.get()) await this.#settleDue(occasion);
+  }
+
+  async #settleDue(occasion: Occasion): Promise<void> {
+    const notes = [...this.#due];
+    this.#due.clear();
+    await Promise.all([this.#running, ...notes.map((note) => this.#enqueue(note, occasion))]);
+  }
+
+  #enqueue(note: DocumentId, occasion: Occasion): Promise<unknown> {
+    const { device } = this.#core;
+    const running = this.#running
+      .then(() => this.#examine(note, occasion))
+      .catch((error: unknown) => {
+        // The user can lose write access, or close the space, at any step.
+        if (this.#core.mayWrite && !this.#isClosed)
+          device.troubles.storage(`crossings ${this.#core.tag}`, error);
+      });
+    this.#running = running;
+    return schedulerOf(device).track("settling crossed edits", running);
+  }
+
+  async #examine(note: DocumentId, occasion: Occasion): Promise<void> {
+    const [core, notes] = [this.#core, this.#notes];
+    if (this.#isClosed || !core.mayWrite || !core.isIntroduced || !this.#isNote(note)) return;
+    const { settleCrossings } = await import("./settle-crossings.ts");
+    const causality = (this.#causality ??= new Causality(core));
+    this.#forget.start(turnMs, () => (this.#causality = undefined));
+    const target = { core, notes, note, causality };
+    const result = await settleCrossings(target, occasion, this.#examined.get(note));
+    core.device.troubles.storage(`crossings ${core.tag}`, undefined);
+    if (result === "other's turn") {
+      this.#due.add(note);
+      this.#later.request();
+    } else if (result !== undefined) this.#examined.set(note, result);
+  }
+}
