@@ -145,7 +145,7 @@ async function walk(
   await screen.check("a published note's address");
   await page.getByRole("button", { name: "Stop publishing" }).click();
   await page.getByRole("button", { name: "Stop publishing" }).click();
-  await keyboard.press("Escape");
+  await expect(page.getByRole("dialog")).toHaveCount(0);
 
   await pasteMarkdown(ana, everyBlock);
   const toggle = page.getByRole("button", { name: "Show or hide content" });

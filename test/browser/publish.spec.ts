@@ -72,8 +72,6 @@ test("an external Yjs editor can edit a published note until it is unpublished",
   await expect(ben.tab.page.getByText("Published by Ana’s device.")).toBeVisible();
   await ben.tab.page.getByRole("button", { name: "Stop publishing" }).click();
   await ben.tab.page.getByRole("button", { name: "Stop publishing" }).click();
-  await ben.tab.page.getByRole("button", { name: "Empty the copy" }).click();
-  await expect(ben.tab.page.getByText("The copy on the relay is empty")).toBeVisible();
   await expect.poll(() => linesOf(fred)).toEqual([]);
   await expect(page.getByRole("button", { name: "Not encrypted" })).toHaveCount(0);
   write(fred, "Is anybody there?");

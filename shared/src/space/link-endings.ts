@@ -1,7 +1,7 @@
 /**
- * An *ending* is a removal that also ends every invite written without knowledge of it, except
- * those that need approval. It changes nobody's membership by itself. Devices act on it with
- * `revoke` and `close`.
+ * An *ending* is a removal, or the key rotation that excludes a revoked device. It ends every invite
+ * written without knowledge of it, except those that need approval. It changes nobody's membership
+ * by itself. Devices act on it with `revoke` and `close`.
  */
 import { equalBytes, toHex } from "../bytes/bytes.ts";
 import type { Stamp } from "../crdt/crdt.ts";
@@ -9,22 +9,23 @@ import type { MemberId } from "../id/id.ts";
 import type { FactOf } from "./membership-sorted.ts";
 import type { Invite, LinkEnding } from "./membership.ts";
 
-/** A `witness` for this id marks the removal in its entry, and lists the code hashes that it spares. */
+/** A `witness` for this id marks its entry as an ending, and lists the code hashes that it spares. */
 export const endingMark = "0".repeat(32) as MemberId;
 
 /** Clocks differ, and someone who opened a link just in time may not have synced yet. */
 const expiryGraceMs = 86_400_000;
 
-/** @param removals the valid ones. */
+/** @param acts the valid ones. A marked `close` stands for the rotation in its entry. */
 export const endingsOf = (
-  removals: readonly FactOf<"removed">[],
+  acts: readonly (FactOf<"removed"> | FactOf<"closed">)[],
   witnessed: readonly FactOf<"witnessed">[],
 ): LinkEnding[] => {
   const marks = new Map(
     witnessed.filter(({ op }) => op.member === endingMark).map(({ entry, op }) => [entry, op]),
   );
-  return removals.flatMap(({ id, lamport, entry, op: { member } }) => {
+  return acts.flatMap(({ id, lamport, entry, op }) => {
     const spared = marks.get(entry)?.entries;
+    const member = op.kind === "removed" ? op.member : endingMark;
     return spared === undefined ? [] : { id, lamport, member, spared };
   });
 };
@@ -49,7 +50,7 @@ export const isEndedBy = (
   offer: FactOf<"invited">,
   knows: (later: Stamp, earlier: Stamp) => boolean,
 ): boolean =>
-  // Newest first, because that ending covers nearly all invites.
+  // A recent ending covers nearly all invites.
   endings.findLast(
     (ending) => !knows(offer, ending) && !ending.spared.includes(toHex(offer.op.codeHash)),
   ) !== undefined && !hasApprovalKey(offer.op);

@@ -203,7 +203,7 @@ function evaluate(
     counting([...done.seen, ...done.removed, ...done.cut]),
     { isSilent, signerOf, revoked },
   );
-  const endings = endingsOf(counting(done.removed), sorted.witnessed);
+  const endings = endingsOf(counting([...done.removed, ...done.closed]), sorted.witnessed);
   const membership: Membership = {
     founding: foundingOf(sorted.founded),
     spaceName: spaceNameOf([...sorted.founded, ...counting(done.named)]),

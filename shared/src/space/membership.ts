@@ -91,7 +91,7 @@ export interface Membership {
   /** Upgrades to ranks that wait for owners' signatures. */
   readonly proposals?: readonly RankProposal[];
   readonly onlyOwnersInvite?: boolean;
-  /** The valid removals that also end links, in order. */
+  /** The valid removals and key rotations that end links. */
   readonly endings?: readonly LinkEnding[];
   /**
    * Someone has dated an operation at the Lamport bound, so the next entry cannot be later than all
@@ -102,7 +102,7 @@ export interface Membership {
 
 /** See `link-endings.ts`. */
 export interface LinkEnding extends Stamp {
-  /** The removed member. */
+  /** The removed member, or `endingMark` for a rotation. */
   readonly member: MemberId;
   /** The code hashes of the invites that stay, in hexadecimal. */
   readonly spared: readonly string[];

@@ -4,6 +4,7 @@ import { afterEach, beforeEach, expect, it } from "vitest";
 import type { InviteLink } from "@skein/client/runtime/api/invites.ts";
 import { arrive, inviteFrom, joined, together, untilMembers } from "../../support/app-people.ts";
 import { AppWorld } from "../../support/app-world.ts";
+import { sharingOf, written } from "../../support/note-places.ts";
 import { untilIdle } from "../../support/idle.ts";
 import { revoke } from "../../support/revoking.ts";
 import { alsoOn } from "../../support/second-device.ts";
@@ -41,3 +42,40 @@ it.each(["editor", "reader"] as const)(
   },
   120_000,
 );
+
+it("a revocation ends other members' guest links and published notes, and so does its key change for those made meanwhile", async () => {
+  const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
+  const phone = await alsoOn(world, ben);
+  const plan = await written(cleo, cleo.space, "Plan", "Dig");
+  const sharing = await sharingOf(cleo, plan);
+  const { tab } = await arrive(world, "Eve");
+  const share = async (): Promise<string[]> => {
+    await cleo.space.publishing.publish(plan.note, undefined);
+    return [await sharing.createLink("reader"), await inviteFrom(cleo.space)];
+  };
+  const open = async (links: readonly string[]): Promise<boolean[]> => {
+    await sleep(20_000);
+    const previews = await Promise.all(links.map((link) => tab.app.readInvite(link)));
+    const isPublished = cleo.space.notes.get()[0]?.published !== undefined;
+    return [isPublished, ...previews.map(({ kind }) => kind === "invite")];
+  };
+  const before = await share();
+  await untilIdle(ana.browser, ben.browser, cleo.browser, phone.browser);
+  ana.browser.online.set(false);
+  await revoke(ben.tab, phone);
+  expect(await open(before)).toEqual([false, false, false]);
+
+  const meanwhile = await share();
+  expect(await open(meanwhile)).toEqual([true, true, true]);
+  ana.browser.online.set(true);
+  expect(await open(meanwhile)).toEqual([false, false, false]);
+  expect(await open(await share())).toEqual([true, true, true]);
+}, 180_000);
+
+it("an owner's link that is created right after their revocation stays open", async () => {
+  const [ana] = await together(world, "Ana");
+  await revoke(ana.tab, await alsoOn(world, ana));
+  const link = await inviteFrom(ana.space);
+  await sleep(20_000);
+  expect(await ana.tab.app.readInvite(link)).toMatchObject({ kind: "invite" });
+});

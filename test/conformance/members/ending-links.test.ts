@@ -178,6 +178,43 @@ it("removing a member unpublishes notes, even those the remover has not seen, bu
   expect(ben.space.publishing.carriers.get().size).toBe(0);
 });
 
+it("a note stops being published when an editor leaves or becomes a reader, but not when a reader leaves", async () => {
+  const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
+  await publish(ben, "Carried by Ben");
+  await idle(ana, ben);
+  await ben.tab.app.leave(ben.space.tag);
+  await expect.poll(() => publishedOn(ana), eventually).toEqual([]);
+  await publish(ana, "Known to Cleo");
+  await ana.space.setRole(cleo.space.core.me, "reader");
+  await expect.poll(() => publishedOn(ana), eventually).toEqual([]);
+  await publish(ana, "Later");
+  await idle(ana, cleo);
+  await cleo.tab.app.leave(cleo.space.tag);
+  await untilMembers(ana.space, 1);
+  await idle(ana);
+  expect(publishedOn(ana)).toEqual(["Later"]);
+});
+
+it("a removed member stops reading a note as its guest, until they are invited again", async () => {
+  const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
+  const plan = await written(ben, ben.space, "Plan", "Dig");
+  const sharing = await sharingOf(ben, plan);
+  const guest = await joined(cleo.tab, await sharing.createLink("reader"));
+  const copyOf = ({ tag }: Person["space"]) => ({ space: tag, note: guestNoteId(tag) });
+  await untilReads(cleo, copyOf(guest), "Dig");
+  await remove(ana, cleo);
+  await idle(ana, ben);
+  await append(ben, plan, "Secret");
+  await expect.poll(() => guest.isRemoved.get(), eventually).toBe(true);
+  await idle(ben, cleo);
+  await untilReads(cleo, copyOf(guest), "Dig");
+
+  const again = await joined(cleo.tab, await sharing.createLink("reader"));
+  await idle(ben, cleo);
+  await append(ben, plan, "Sow");
+  await untilReads(cleo, copyOf(again), "Dig", "Secret", "Sow");
+});
+
 it("removing a member closes a guest link to new guests only, and its creator can replace it", async () => {
   const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
   const plan = await written(ben, ben.space, "Plan", "Dig");

@@ -3,6 +3,7 @@
  *
  * @module-tag slow
  */
+import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import * as Y from "yjs";
 import type { NotePlace } from "@skein/client/runtime/api/note-sharing.ts";
@@ -44,6 +45,7 @@ import {
   untilReads,
   written,
 } from "../../support/note-places.ts";
+import { PeerHub } from "../../support/peer-hub.ts";
 import { alsoOn } from "../../support/second-device.ts";
 import { recoverableAtRelay } from "../../support/recoverable.ts";
 
@@ -498,16 +500,70 @@ it.each(["revoking", "trashing"])(
   },
 );
 
-it("when a guest link's creator leaves, the last edits reach the note, and rejoining does not bring the link back", async () => {
+it.each(["can edit", "cannot read"])(
+  "the comments of a closing guest link follow a note that has moved to where its creator %s it",
+  async (reach) => {
+    const { ana, ben, gus, plan } = await hosting();
+    const audience = await (reach === "can edit"
+      ? ana.tab.app.converse(plan.space, { kind: "direct", others: [ben.space.core.me] })
+      : ana.tab.app.onlyMe(plan.space));
+    await idle(ana, ben);
+    await ben.tab.app.setOffline(true);
+    await comment(gus, gus.copy, ["Why?"]);
+    const sharing = await sharingOf(ana, plan);
+    await sharing.revokeLink(gus.space.tag);
+    const moved = { space: audience, note: await sharing.move(audience) };
+    await idle(ana, gus);
+    await ben.tab.app.setOffline(false);
+    await untilClosed(ana);
+    await idle(ana, ben);
+    const kept = { space: await ben.tab.app.onlyMe(plan.space), note: gus.space.tag.slice(16, 32) };
+    const threads =
+      reach === "can edit" ? threadsAt(ana, moved) : threadsAt(ben, kept as NotePlace);
+    expect(await threads).toEqual([[via("Gus", "Why?")]]);
+    expect(await threadsAt(ana, plan)).toEqual([]);
+  },
+);
+
+it("a guest who is typing as the link closes is offered the text that was not saved", async () => {
+  const { ana, gus, plan } = await hosting();
+  const open = await gus.space.openNote(gus.copy.note);
+  const text = (noteContent(open.doc).get(0) as Y.XmlElement).get(0) as Y.XmlText;
+  await (await sharingOf(ana, plan)).revokeLink(gus.space.tag);
+  await vi.waitUntil(
+    () => {
+      text.insert(text.length, "!");
+      return gus.space.isRemoved.get();
+    },
+    { ...eventually, interval: 20 },
+  );
+  const typed = text.toJSON();
+  const { unfinished } = await gus.tab.app.workJournal();
+  await expect.poll(() => unfinished.get(), eventually).toMatchObject([{ text: typed }]);
+});
+
+it("neither a link's creator nor its guests connect directly, which would reveal their IP addresses", async () => {
+  world.peers = new PeerHub();
+  const { ben, gus, link } = await hosting();
+  const hal = await visit(link, "Hal");
+  await sleep(10_000);
+  const peersIn = ({ tab }: Person, { tag }: Person["space"]) =>
+    tab.app.engine.link.status.get().spaces.get(tag)?.peers.direct.length;
+  expect([ben, gus, hal].map((person) => peersIn(person, gus.space))).toEqual([0, 0, 0]);
+  expect(peersIn(ben, ben.space)).toBe(1);
+});
+
+it("a guest link's creator can leave only online, the last edits then reach the note, and rejoining does not bring the link back", async () => {
   const { ana, ben, gus, plan } = await hosting();
-  await comment(gus, gus.copy, ["Why?"]);
-  await idle(ben, gus);
   await ben.tab.app.setOffline(true);
+  await comment(gus, gus.copy, ["Why?"]);
   await append(ben, gus.copy, "Sow");
-  const { sync } = spaceOf(ben.tab, gus.space.tag);
-  await expect.poll(() => sync.get().network.kind, eventually).not.toBe("connected");
-  await ben.tab.app.leave(ben.space.tag);
+  await idle(ben, gus);
+  await expect(ben.tab.app.leave(ben.space.tag)).rejects.toThrow("Connect before you leave");
   await ben.tab.app.setOffline(false);
+  const { sync } = spaceOf(ben.tab, gus.space.tag);
+  await expect.poll(() => sync.get().network.kind, eventually).toBe("connected");
+  await ben.tab.app.leave(ben.space.tag);
   await untilReads(ana, plan, "Dig", "Sow");
   await expect
     .poll(() => [ben.tab.app.space(plan.space), ana.space.members.get().length], eventually)

@@ -13,6 +13,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from
 import * as Y from "yjs";
 import { spaceOf, together } from "../../support/app-people.ts";
 import { AppWorld } from "../../support/app-world.ts";
+import { append, linesOf } from "../../support/note-places.ts";
 import { startRelay, yjsRooms } from "../../support/relay.ts";
 import { until, YjsEditor } from "../../support/yjs-editor.ts";
 
@@ -258,13 +259,13 @@ describe("note publishing in the app", () => {
 
   /** Ana and Ben, and a note that Ana's device publishes. */
   async function published() {
-    const [ana, { space: there }] = await together(world, "Ana", "Ben");
-    const { space: here } = ana;
+    const [ana, ben] = await together(world, "Ana", "Ben");
+    const [here, there] = [ana.space, ben.space];
     const id = await here.createNote("Bees");
     await until(() => there.notes.get().some((note) => note.id === id));
     await here.publishing.publish(id, "open sesame");
     room = here.notes.get()[0]?.published?.address.room ?? "";
-    return { ana, tag: here.tag, here, there, id };
+    return { ana, ben, tag: here.tag, here, there, id };
   }
 
   it("syncs a published note from the leader tab, and from the next one after a crash", async () => {
@@ -291,13 +292,34 @@ describe("note publishing in the app", () => {
       write(note.doc.getXmlFragment(note.fragment), "from Ana");
       const fred = await stranger();
       await until(() => textOf(contentOf(fred)) === "from Ana");
-      if (which === "former") await here.publishing.stop(id);
+      // As in release 0.5.0, which left the copy.
+      if (which === "former") await here.catalog.unpublishNote(id);
       await here.trashNote(id, true);
       await here.deleteNotes([id]);
       await until(() => contentOf(fred).length === 0);
       expect(textOf(contentOf(await stranger()))).toBe("");
     },
   );
+
+  it("stopping empties the published copy, and keeps outside edits that the note lacks as a private note", async () => {
+    const { ana, ben, here, there, id } = await published();
+    const plan = { space: here.tag, note: id };
+    await append(ana, plan, "from Ana");
+    const fred = await stranger();
+    await until(() => textOf(contentOf(fred)) === "from Ana");
+    await until(() => there.notes.get()[0]?.published !== undefined);
+    ana.tab.close();
+    write(contentOf(fred), "from Fred");
+    const witness = await stranger();
+    await until(() => contentOf(witness).length === 2);
+    await there.publishing.stop(id);
+    await until(() => contentOf(fred).length === 0);
+    const { space } = there.audiences.get()[1]!;
+    const [{ id: note, title } = { id, title: "" }] = space.notes.get();
+    expect(title).toBe("Bees (guest edits)");
+    expect(await linesOf(ben, { space: space.tag, note })).toEqual(["from Ana", "from Fred"]);
+    expect(await linesOf(ben, plan)).toEqual(["from Ana"]);
+  });
 
   it("a device that publishes a note in the background does not mark edits as seen, and another device can take over publishing", async () => {
     const { here, there, id } = await published();

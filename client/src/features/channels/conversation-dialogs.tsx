@@ -3,7 +3,6 @@ import { useState } from "react";
 import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
-import { OfflineHostWarning } from "../common/offline-host-warning.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { useMaybeObservable, useObservable } from "../../ui/observable.ts";
@@ -13,6 +12,7 @@ import { MemberPicker } from "./member-picker.tsx";
 import { SpaceHint } from "./space-hint.tsx";
 import { Form } from "../../ui/form.tsx";
 import { SubmitAction } from "../../ui/dialog-actions.tsx";
+import { SharingRefused } from "../../runtime/api/note-sharing.ts";
 import { useAction } from "../../ui/use-action.ts";
 import { useBlocked } from "../common/moderating.tsx";
 import { formatNames } from "../../model/text/formatting.ts";
@@ -125,7 +125,7 @@ export function LeaveDialog({
   const noteCount = (row?.parts ?? [{ space: conversation }]).flatMap(
     (part) => app.space(part.space)?.notes.get() ?? [],
   ).length;
-  const { busy, failed, run } = useAction(async () => {
+  const { busy, failed, error, run } = useAction(async () => {
     for (const part of row?.parts ?? [{ space: conversation }]) await app.leave(part.space);
     onClose();
     go(chatListPlace(app, space.tag));
@@ -165,10 +165,11 @@ export function LeaveDialog({
             })}
           </p>
         )}
-        {noteCount > 0 && <OfflineHostWarning />}
         {failed && (
           <p className="field-problem">
-            {t("That could not be saved on this device. Please try again.")}
+            {error instanceof SharingRefused
+              ? error.message
+              : t("That could not be saved on this device. Please try again.")}
           </p>
         )}
         <div className="dialog-actions">

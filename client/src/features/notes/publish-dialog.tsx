@@ -21,7 +21,7 @@ import { Disclosure } from "../../ui/disclosure.tsx";
 import { Shape } from "../../ui/shape.tsx";
 import { useOpen } from "../../ui/use-open.ts";
 import { connectionExample, publishingStatus } from "./publishing-status.ts";
-import { Form, FormError } from "../../ui/form.tsx";
+import { Form } from "../../ui/form.tsx";
 import { DoneAction, SubmitAction } from "../../ui/dialog-actions.tsx";
 import "./publish-dialog.css";
 
@@ -34,16 +34,7 @@ const notSaved = t("That could not be saved. Please try again.");
 
 export function PublishDialog({ note, onClose }: PublishDialogProps) {
   const published = useObservable(useSpace().notes).find(({ id }) => id === note)?.published;
-  /** The address of the copy that remains on the relay after publishing was just stopped. */
-  const [left, setLeft] = useState<RoomAddress>();
   const [stopping, setStopping] = useState(false);
-  if (left !== undefined && published === undefined) {
-    return (
-      <Dialog title={t("No longer published")} size="wide" onClose={onClose}>
-        <RemainingCopy address={left} onClose={onClose} />
-      </Dialog>
-    );
-  }
   if (published === undefined) {
     return (
       <Dialog title={t("Publish to other apps")} size="wide" onClose={onClose}>
@@ -53,16 +44,16 @@ export function PublishDialog({ note, onClose }: PublishDialogProps) {
   }
   return stopping ? (
     <Dialog title={t("Stop publishing")} size="wide" onClose={onClose}>
-      <Stop
-        note={note}
-        address={published.address}
-        onBack={() => setStopping(false)}
-        onLeft={setLeft}
-      />
+      <Stop note={note} onBack={() => setStopping(false)} onClose={onClose} />
     </Dialog>
   ) : (
     <Dialog title={t("Published without encryption")} size="wide" onClose={onClose}>
-      <Published note={note} published={published} onStop={() => setStopping(true)} />
+      <Published
+        note={note}
+        published={published}
+        onStop={() => setStopping(true)}
+        onClose={onClose}
+      />
     </Dialog>
   );
 }
@@ -148,11 +139,7 @@ function Consent({
             "Anyone with the address can also edit this note for everyone, even if they are not a member.",
           )}
         </p>
-        <p>
-          {t(
-            "All current and future members can see the address, so read-only members can use it to edit this note.",
-          )}
-        </p>
+        <p>{t("Editors can see the address. Publishing stops when one of them loses access.")}</p>
       </div>
       <p className="text-aside">
         {t("The title, attached files, other notes and channels stay encrypted.")}
@@ -185,9 +172,10 @@ interface PublishedProps {
   readonly note: DocumentId;
   readonly published: PublishedNote;
   readonly onStop: () => void;
+  readonly onClose: () => void;
 }
 
-function Published({ note, published, onStop }: PublishedProps) {
+function Published({ note, published, onStop, onClose }: PublishedProps) {
   const space = useSpace();
   const { publishing } = space;
   const mayWrite = useMayWrite();
@@ -197,15 +185,29 @@ function Published({ note, published, onStop }: PublishedProps) {
   const isOurs = members.some(({ devices }) =>
     devices.some(({ replica, isThis }) => isThis && replica === published.by),
   );
+  const state = (
+    <output className="publish-state">
+      <Shape of={glyph} />
+      {words}
+    </output>
+  );
+  if (!mayWrite) {
+    return (
+      <div className="dialog-content">
+        {state}
+        <p>
+          {t("Only editors can see the address, because anyone who has it can edit this note.")}
+        </p>
+        <DoneAction onPress={onClose} />
+      </div>
+    );
+  }
   const { address } = published;
   const howTo = connectionExample(address);
   return (
     <div className="dialog-content">
-      <output className="publish-state">
-        <Shape of={glyph} />
-        {words}
-      </output>
-      {mayWrite && carrier?.kind === "asking" && (
+      {state}
+      {carrier?.kind === "asking" && (
         <div className="publish-warning">
           <p>
             {t(
@@ -222,7 +224,7 @@ function Published({ note, published, onStop }: PublishedProps) {
           </div>
         </div>
       )}
-      {mayWrite && needsPerson && !isOurs && (
+      {needsPerson && !isOurs && (
         <div>
           <Button onPress={() => attempt(publishing.takeOver(note), notSaved)}>
             {t("Publish from this device")}
@@ -251,11 +253,9 @@ function Published({ note, published, onStop }: PublishedProps) {
         </Button>
       </Disclosure>
       <div className="dialog-actions">
-        {mayWrite && (
-          <Button look="danger" onPress={onStop}>
-            {t("Stop publishing")}
-          </Button>
-        )}
+        <Button look="danger" onPress={onStop}>
+          {t("Stop publishing")}
+        </Button>
         <Button
           look={carrier?.kind === "asking" ? "plain" : "primary"}
           startsFocused
@@ -288,19 +288,18 @@ const addressText = ({ server, room, token }: RoomAddress): string =>
 
 interface StopProps {
   readonly note: DocumentId;
-  readonly address: RoomAddress;
   readonly onBack: () => void;
-  readonly onLeft: (address: RoomAddress) => void;
+  readonly onClose: () => void;
 }
 
-function Stop({ note, address, onBack, onLeft }: StopProps) {
+function Stop({ note, onBack, onClose }: StopProps) {
   const { publishing } = useSpace();
   return (
     <div className="dialog-content">
       <p>{t("The note stays in this space and stops syncing with the published copy.")}</p>
       <p>
         {t(
-          "The copy stays on the relay until its operator deletes it. You can empty it in the next step.",
+          "The copy on the relay is emptied. Edits that have not reached the note become a private note.",
         )}
       </p>
       <div className="dialog-actions">
@@ -311,60 +310,11 @@ function Stop({ note, address, onBack, onLeft }: StopProps) {
           look="danger"
           startsFocused
           onPress={() => {
-            onLeft(address);
+            onClose();
             attempt(publishing.stop(note), notSaved);
           }}
         >
           {t("Stop publishing")}
-        </Button>
-      </div>
-    </div>
-  );
-}
-
-interface RemainingCopyProps {
-  readonly address: RoomAddress;
-  readonly onClose: () => void;
-}
-
-function RemainingCopy({ address, onClose }: RemainingCopyProps) {
-  const { publishing } = useSpace();
-  const [state, setState] = useState<"there" | "emptying" | "emptied" | "failed">("there");
-  const empty = () => {
-    setState("emptying");
-    publishing.empty(address).then(
-      (isEmpty) => setState(isEmpty ? "emptied" : "failed"),
-      () => setState("failed"),
-    );
-  };
-  if (state === "emptied") {
-    return (
-      <div className="dialog-content">
-        <output>
-          {t(
-            "The copy on the relay is empty. Relay backups and previous readers may still have its content.",
-          )}
-        </output>
-        <DoneAction onPress={onClose} />
-      </div>
-    );
-  }
-  return (
-    <div className="dialog-content">
-      <p>
-        {t(
-          "A copy is still on the relay. Anyone with the address can read and edit it, but that no longer changes this note.",
-        )}
-      </p>
-      {state === "failed" && (
-        <FormError>{t("The relay could not be reached, and the copy is still there.")}</FormError>
-      )}
-      <div className="dialog-actions">
-        <Button look="quiet" onPress={onClose}>
-          {t("Keep the copy")}
-        </Button>
-        <Button look="primary" startsFocused isBusy={state === "emptying"} onPress={empty}>
-          {state === "emptying" ? t("Emptying …") : t("Empty the copy")}
         </Button>
       </div>
     </div>

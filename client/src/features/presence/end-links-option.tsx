@@ -38,8 +38,7 @@ export function EndLinksOption({ isOn, onChange }: EndLinksOptionProps): ReactNo
           t(
             "Any invite link that still works would let them read again. Revoke those that they may know under Invite, Options.",
           ),
-        (hasPublished || hasGuestLinks) &&
-          t("They can still open published notes, and guest links that they know."),
+        hasGuestLinks && t("They can still open guest links that they know."),
       ];
   return (
     <div className="field">

@@ -5,7 +5,7 @@
 import { useState } from "react";
 import { t } from "../../language/t.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
-import { OfflineHostWarning } from "../common/offline-host-warning.tsx";
+import { SharingRefused } from "../../runtime/api/note-sharing.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { showNotice } from "../../ui/notices.tsx";
@@ -34,7 +34,13 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
   const isStranded = hasStrandedChanges || (isRemoved && waiting > 0);
   const losesUnsent = lost > 0 || isStranded;
   const [busy, setBusy] = useState<"here" | "everywhere">();
-  const [failed, setFailed] = useState(false);
+  const [problem, setProblem] = useState<string>();
+  const fail = (error: unknown): void =>
+    setProblem(
+      error instanceof SharingRefused
+        ? error.message
+        : t("That could not be saved on this device. Please try again."),
+    );
   const others = members.filter(({ isMe }) => !isMe);
   // The list is empty while it loads, and after joining until the first sync.
   const isAlone = members.length > 0 && others.length === 0;
@@ -63,15 +69,15 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
         const [next] = app.spaces.get();
         if (next !== undefined) go({ kind: "space", space: next.tag, list: undefined });
       },
-      () => {
+      (error: unknown) => {
         setBusy(undefined);
-        setFailed(true);
+        fail(error);
       },
     );
   };
 
   const end = () => {
-    space.setEnding(true).then(onClose, () => setFailed(true));
+    space.setEnding(true).then(onClose, fail);
   };
 
   return (
@@ -129,7 +135,6 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
               {mustHandOver &&
                 ` ${t("You are the primary owner. Before you leave, open Members and make another owner the primary owner.")}`}
             </p>
-            <OfflineHostWarning />
           </div>
           <Button
             look="danger"
@@ -156,9 +161,7 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
             </Button>
           </section>
         )}
-        {failed && (
-          <FormError>{t("That could not be saved on this device. Please try again.")}</FormError>
-        )}
+        {problem !== undefined && <FormError>{problem}</FormError>}
         <div className="dialog-actions">
           <Button look="quiet" onPress={() => show({ kind: "export" })}>
             {t("Export it first")}

@@ -86,7 +86,7 @@ export interface Publishing {
   publish(note: DocumentId, token: string | undefined): Promise<void>;
   /** Makes this device the carrier in place of another. */
   takeOver(note: DocumentId): Promise<void>;
-  /** Stops publishing. The copy remains on the relay. */
+  /** Stops publishing. This device empties the copy once it reaches the relay. */
   stop(note: DocumentId): Promise<void>;
   /** Empties the relay's copy of an unpublished note. False if the relay is unreachable. */
   empty(address: RoomAddress): Promise<boolean>;

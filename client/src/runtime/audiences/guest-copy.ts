@@ -21,7 +21,8 @@ import { guestHeader } from "../../model/chat/imported.ts";
 import { copyComments } from "./copy-comments.ts";
 import type { LinkRecord } from "./records.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { onlyMe } from "../conversations/only-me.ts";
+import { savePrivately } from "./save-privately.ts";
+import { successorsOf } from "./successors.ts";
 
 /**
  * The size, in characters, to which guests can grow a note. Edits beyond it stay in the guests'
@@ -110,19 +111,24 @@ export async function keepGuestWork(
   { created, isHostLeaving }: LinkRecord,
   isForced: boolean,
 ): Promise<boolean> {
-  await space.catalog.catchUp();
-  if (created === undefined || space.deletedNotes.get().has(created.note)) return true;
+  if (created === undefined) return true;
   const from = { space: guests, note: guestNoteId(guests.tag) };
   // An earlier attempt has saved it.
   if (guests.deletedNotes.get().has(from.note)) return true;
-  const source = { space, note: created.note };
+  const original = { space, note: created.note };
+  const source = await currentPlace(held, original);
+  if (source === "deleted") return true;
   const isEditable = created.role === "editor";
   const mayWrite =
-    created.host === space.core.me && space.core.mayWrite && !parentOf(held, space).isRemoved.get();
+    source !== "out of reach" &&
+    created.host === space.core.me &&
+    source.space.core.mayWrite &&
+    !parentOf(held, space).isRemoved.get();
   if (mayWrite) {
     if (
       isEditable &&
       isHostLeaving &&
+      source === original &&
       !space.tree.get().is("trashed", created.note) &&
       !(await syncGuestCopy(source, guests, "editor", { isLast: true, isForced }))
     )
@@ -136,29 +142,33 @@ export async function keepGuestWork(
       (copy) => !isSame(copy.base(from.note)?.content ?? [], copy.text.content),
     ));
   const hasComments = !mayWrite && (await readThreads(guests.core, from.note)).size > 0;
-  const kept = (hasEdits || hasComments) && (await savePrivately(held, from));
+  const kept = (hasEdits || hasComments) && (await keepCopy(held, from));
   if (kept && hasComments) await copyComments(from, kept, guestHeader);
   return true;
 }
 
-async function savePrivately(held: NoteSpaces, from: NoteRef): Promise<NoteRef | undefined> {
-  const guests = from.space;
-  const space = guests.within && held.space(await onlyMe(held, guests.within));
-  if (!space) return undefined;
-  // The id is derived from the guest space, so that a retry finds the same note.
-  const to = { space, note: guests.tag.slice(16, 32) as DocumentId };
-  await space.core.ready;
+/** Follows the note through its moves. Someone may have moved it to an audience without the host. */
+async function currentPlace(
+  held: NoteSpaces,
+  ref: NoteRef,
+  visited: readonly DocumentId[] = [],
+): Promise<NoteRef | "deleted" | "out of reach"> {
+  const { space, note } = ref;
   await space.catalog.catchUp();
-  if (space.deletedNotes.get().has(to.note)) return undefined;
-  if (space.tree.get().get(to.note)) return to;
-  await withPair(from, to, async ({ text: { content } }, kept) => {
-    await copyFiles(from, to, content);
-    kept.text.put(content, copyOrigin);
-    await kept.commit();
-    const title = withoutIsolates(t("{title} (guest edits)", { title: guests.name.get() }));
-    await space.catalog.createNotes([{ id: to.note, title }]);
-  });
-  return to;
+  const isDeleted = space.deletedNotes.get().has(note);
+  if (!isDeleted && !space.tree.get().is("trashed", note)) return ref;
+  const next = (await successorsOf(held, ref)).find((each) => !visited.includes(each.note));
+  if (next !== undefined) return currentPlace(held, next, [...visited, note]);
+  const moves = space.core.rules.deletions.moves.get();
+  if (moves.some(({ original, step }) => original === note && step !== "withdraw"))
+    return "out of reach";
+  return isDeleted ? "deleted" : ref;
+}
+
+function keepCopy(held: NoteSpaces, from: NoteRef): Promise<NoteRef | undefined> {
+  const { tag, name } = from.space;
+  const title = withoutIsolates(t("{title} (guest edits)", { title: name.get() }));
+  return savePrivately(held, { from, id: tag.slice(16, 32) as DocumentId, title });
 }
 
 /** A guest must not obtain another file of the space by putting its name into the note. */

@@ -32,6 +32,7 @@ import {
   untilReadable,
   watchDocument,
 } from "./records.ts";
+import { recordInvite } from "./removed-guests.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { schedulerOf } from "../core/engine-device.ts";
 import { readerEndings } from "../core/reader-endings.ts";
@@ -56,14 +57,8 @@ export async function createGuestLink(
   const { core } = source.space;
   await source.space.catalog.catchUp();
   const row = checkShareable(parent, source);
-  // The new space's first keys exclude the devices that are revoked in its parent, so pending
-  // revocations must finish first.
-  if (!(await awaitRevocations(parent.core, held.personal.get())))
-    throw new SharingRefused(
-      t(
-        "The link was not created: a device revocation is still being sent; try again when in sync.",
-      ),
-    );
+  // The new space's first keys exclude the devices that are revoked in its parent.
+  await untilRevoked(held, source.space);
   // Untranslated: stored as a name.
   const name = Array.from(row.title.trim()).slice(0, nameCharactersMax).join("") || "Untitled";
   const { tag } = await held.found("shared", name, core.identity(), {
@@ -78,7 +73,7 @@ export async function createGuestLink(
     await (await import("./guest-copy.ts")).syncGuestCopy(source, space, role);
     await endExposedInvites(source.space, space);
     await recordLink(core, tag, { note: source.note, role });
-    return await inviteGuests(space, role);
+    return await inviteGuests([source.space, parent], space, role);
   } catch (error) {
     await recordClosed(core, tag);
     // Marked as removed, so that leaving does not wait for a relay that refuses the space.
@@ -101,11 +96,24 @@ export async function renewGuestLink(
   const guests = held.space(space);
   if (guests === undefined || !hostsGuests(guests.core))
     throw new SharingRefused(t("Only the member who created a link can replace it."));
+  await untilRevoked(held, source.space);
   await endExposedInvites(source.space, guests);
-  return inviteGuests(guests, role);
+  return inviteGuests([source.space, parentOf(held, source.space)], guests, role);
 }
 
-/** Ends the invites from before a removal that ends links. Guests who have joined stay. */
+/** A pending revocation would end a new link at once. */
+async function untilRevoked(held: NoteSpaces, source: NoteSpace): Promise<void> {
+  const spaces = [...new Set([parentOf(held, source), source])];
+  const waits = spaces.map(({ core }) => awaitRevocations(core, held.personal.get()));
+  if ((await Promise.all(waits)).includes(false))
+    throw new SharingRefused(
+      t(
+        "The link was not created: a device revocation is still being sent; try again when in sync.",
+      ),
+    );
+}
+
+/** Ends the invites from before a removal or a device revocation. Guests who have joined stay. */
 export async function endExposedInvites(source: NoteSpace, guests: NoteSpace): Promise<void> {
   const { core } = guests;
   const count = readerEndings(source.core).length;
@@ -142,14 +150,20 @@ function checkShareable(parent: NoteSpace, { space, note }: NoteRef): CatalogNot
   return row;
 }
 
-async function inviteGuests(space: NoteSpace, role: GuestRole): Promise<string> {
+async function inviteGuests(
+  sources: readonly NoteSpace[],
+  space: NoteSpace,
+  role: GuestRole,
+): Promise<string> {
   await untilConnected(space);
   const expiresMs = space.core.device.env.clock.now() + linkLifeMs;
   const invite = await space.createInvite({ role, expiresMs, uses: undefined });
-  if (invite.kind === "link") return invite.url;
-  throw new SharingRefused(
-    t("The relay did not accept the link ({detail}).", { detail: invite.detail }),
-  );
+  if (invite.kind !== "link")
+    throw new SharingRefused(
+      t("The relay did not accept the link ({detail}).", { detail: invite.detail }),
+    );
+  await recordInvite(sources, space, invite.id);
+  return invite.url;
 }
 
 /** A private relay refuses a new space at first, until the parent space has vouched for it. */
@@ -256,7 +270,23 @@ export async function dismissGuestsOf(held: NoteSpaces, leaving: SpaceTag): Prom
   const hosted = all
     .filter((space) => hostsGuests(space.core) && space.core.record.get().left === undefined)
     .filter(({ within, tag }) => within === leaving || sources.has(tag));
+  await Promise.all(hosted.map((guests) => checkReachable(sources.get(guests.tag), guests)));
   await Promise.all(hosted.map((guests) => closeNow(held, sources.get(guests.tag), guests)));
+}
+
+/** After leaving, the host could not add the edits and comments that wait at the relay. */
+async function checkReachable(source: NoteSpace | undefined, guests: NoteSpace): Promise<void> {
+  if (source?.core.mayWrite !== true || source.core.record.get().isLeftElsewhere) return;
+  const grant = (await linkOf(source, guests))?.grant;
+  if (grant?.role !== "editor" || source.tree.get().is("trashed", grant.note)) return;
+  if (guests.sync.get().network.kind === "connecting") await untilConnected(guests);
+  const { kind } = guests.sync.get().network;
+  if (kind !== "connected" && kind !== "refused")
+    throw new SharingRefused(
+      t(
+        "Connect before you leave, so that your guests’ latest edits and comments reach the notes.",
+      ),
+    );
 }
 
 /**

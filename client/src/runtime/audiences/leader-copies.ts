@@ -29,6 +29,7 @@ import {
   watchDocument,
 } from "./records.ts";
 import { hasSentAll, retireOriginal } from "./retire-original.ts";
+import { dismissRemovedMembers } from "./removed-guests.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
 
 type Stop = () => void;
@@ -75,6 +76,13 @@ export class LeaderCopies {
       if (!this.#isClosed && !this.#running.has(key)) this.#running.set(key, start());
     };
     const spaces = this.#held.all.get();
+    for (const space of spaces) {
+      const { replica, record } = space.core;
+      const stopped = derived([record], ({ stoppedRooms }) => stoppedRooms?.length ?? 0);
+      ensure(`rooms ${replica}`, () => stopped.subscribe(() => this.#update.request()));
+      if (stopped.get() > 0)
+        ensure(`rooms ${replica} ${stopped.get()}`, () => this.#emptyRooms(space));
+    }
     const unrecorded = new Set(spaces.filter(({ core }) => hostsGuests(core)));
     // Every move and link involves a space inside another (`within`), so without one there is
     // nothing to read.
@@ -157,6 +165,17 @@ export class LeaderCopies {
     });
   }
 
+  #emptyRooms(space: NoteSpace): Stop {
+    return startCopyJob({
+      status: this.#status,
+      source: space,
+      target: space,
+      isClaimed: () => true,
+      watch: () => [],
+      run: async () => (await import("./stopped-rooms.ts")).emptyStoppedRooms(this.#held, space),
+    });
+  }
+
   /**
    * A removed member's new device cannot read the record of their link, but must still end it. The
    * copy stays, so that a device with the record can save the guests' work.
@@ -223,6 +242,7 @@ export class LeaderCopies {
         if (grant === undefined || !space.core.mayWrite)
           return closeLink(this.#held, space, target);
         await endExposedInvites(space, target);
+        await dismissRemovedMembers([space, parent], target);
         await space.catalog.catchUp();
         const tree = space.tree.get();
         const nowMs = space.core.device.env.clock.now();

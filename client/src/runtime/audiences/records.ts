@@ -70,9 +70,7 @@ export async function readRecords(core: SpaceCore): Promise<Records> {
       const isHostLeaving = version === "leaving" && by === created?.host && wasInUse;
       links.set(id, { space: id as SpaceTag, by, grant, created, isHostLeaving, isClosed });
     } else if (kind === "moved" && version === "1") {
-      const copied = new Map(
-        rest.map((log) => [log.slice(0, 32) as ReplicaId, Number(log.slice(33))]),
-      );
+      const copied = parsePositions(rest);
       moves.set(id, { note: id as DocumentId, original: note as DocumentId, by, copied });
     } else if (kind === "late") {
       if (version === "1") lateEdits.set(id as DocumentId, note as DocumentId);
@@ -151,24 +149,46 @@ export const recordCloser = (core: SpaceCore): Promise<void> =>
   write(core, "closer", String(core.device.env.clock.now()));
 
 /**
- * How many link-ending removals the user knew of when they last invited guests, or ended the
+ * How many link-ending events the user knew of when they last invited guests, or ended the
  * invites. It is the setting `endings` in the guests' space.
  */
 export async function readEndings(core: SpaceCore): Promise<number> {
-  await core.ready;
-  const operations = await core.device.models.operations(core.tag, core.documents.settings);
-  const counts = operations.map((operation) => {
-    const setting = understandSetting(operation);
-    const isOwn = core.memberOf(operation.id.replica) === core.me;
-    return isOwn && setting.kind === "known" && setting.op.key === "endings"
-      ? Number(new TextDecoder().decode(setting.op.value))
-      : 0;
-  });
-  return counts.reduce((a, b) => Math.max(a, b), 0);
+  return (await ownValues(core, "endings")).reduce((most, text) => Math.max(most, Number(text)), 0);
 }
 
 export const recordEndings = (core: SpaceCore, count: number): Promise<void> =>
   write(core, "endings", String(count));
+
+/** The removals that the user knew of when they created that invite to the guests' space. */
+export async function readKnownRemovals(core: SpaceCore, invite: string): Promise<VersionVector> {
+  const [text] = await ownValues(core, `removals/${invite}`);
+  return parsePositions(text?.split(" ") ?? []);
+}
+
+export function recordKnownRemovals(
+  core: SpaceCore,
+  invite: string,
+  known: VersionVector,
+): Promise<void> {
+  const logs = Array.from(known, (log) => log.join(":")).slice(-logsMax);
+  return write(core, `removals/${invite}`, logs.join(" "));
+}
+
+const parsePositions = (logs: readonly string[]): VersionVector =>
+  new Map(logs.map((log) => [log.slice(0, 32) as ReplicaId, Number(log.slice(33))]));
+
+/** Guests can write settings too, so only the user's own values count. */
+async function ownValues(core: SpaceCore, key: string): Promise<string[]> {
+  await core.ready;
+  const operations = await core.device.models.operations(core.tag, core.documents.settings);
+  return operations.flatMap((operation) => {
+    const setting = understandSetting(operation);
+    const isOwn = core.memberOf(operation.id.replica) === core.me;
+    return isOwn && setting.kind === "known" && setting.op.key === key
+      ? new TextDecoder().decode(setting.op.value)
+      : [];
+  });
+}
 
 async function write(core: SpaceCore, key: string, text: string): Promise<void> {
   const value = new TextEncoder().encode(text);

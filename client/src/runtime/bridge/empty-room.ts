@@ -1,6 +1,8 @@
 /** Removes a published note's copy from the relay, as far as the y-websocket protocol allows. */
 import type * as Y from "yjs";
 import { newDocument } from "@skein/shared/crdt/engine/yjs-document.ts";
+import { type Content, isSame } from "../../model/content/content.ts";
+import { LiveContent } from "../../model/content/live-content.ts";
 import type { RoomAddress } from "../api/notes.ts";
 import { bridgesOf, carrierKey, commonOf, connectRoom, contentOf, noCarrier } from "./room.ts";
 import { Scheduler } from "../../platform/scheduler.ts";
@@ -10,14 +12,18 @@ const answerWithinMs = 10_000;
 /**
  * Empties the note's public Yjs room, and flags it so that no device copies the note there again.
  * True once the relay confirms that it is empty. False if the relay is unreachable or refuses.
+ * @param keep first receives the room's content, if it has edits that never reached the note.
  */
 export async function emptyRoom(
   address: RoomAddress,
   newSocket: (address: string) => WebSocket,
   scheduler = new Scheduler(),
+  keep?: (content: Content) => Promise<void>,
 ): Promise<boolean> {
   const fragments = (room: Y.Doc) => [contentOf(room), commonOf(room)];
-  const isReached = await withRoom(address, newSocket, scheduler, (room) => {
+  const isReached = await withRoom(address, newSocket, scheduler, async (room) => {
+    const content = read(contentOf(room));
+    if (content.length > 0 && !isSame(content, read(commonOf(room)))) await keep?.(content);
     room.transact(() => {
       bridgesOf(room).set(carrierKey, noCarrier);
       for (const fragment of fragments(room)) fragment.delete(0, fragment.length);
@@ -36,6 +42,13 @@ export async function emptyRoom(
       scheduler.deadline(answerWithinMs, () => done(false));
     });
   });
+}
+
+function read(fragment: Y.XmlFragment): Content {
+  const live = new LiveContent(fragment);
+  const { content } = live;
+  live.close();
+  return content;
 }
 
 async function withRoom(

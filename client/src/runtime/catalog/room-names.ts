@@ -1,24 +1,24 @@
 /**
- * Names the rooms of published notes. After a removal that ends links, a name's last two bytes are
- * a checksum of those removals, which shows whether a removed member can know it.
+ * Names the rooms of published notes. Once someone has lost access, a name's last two bytes are a
+ * checksum of those events, which shows whether that person or device can know it.
  */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { yjsRoomBytes } from "@skein/shared/catalog/catalog-view.ts";
 import { sha256 } from "@skein/shared/crypto/sha256.ts";
 import type { EngineCore } from "../core/engine-core.ts";
-import { readerEndings } from "../core/reader-endings.ts";
+import { addressEndings } from "../core/reader-endings.ts";
 
 const checksumDigits = 4;
 
 export const newRoom = (core: EngineCore): string =>
   withChecksum(core, toHex(core.device.env.random.bytes(yjsRoomBytes)));
 
-/** Whether the room was named without knowledge of such a removal. */
+/** Whether the room was named without knowledge of such an event. */
 export const isRoomEnded = (core: EngineCore, room: string): boolean =>
   room !== withChecksum(core, room);
 
 function withChecksum(core: EngineCore, room: string): string {
-  const removed = readerEndings(core).map(({ member }) => member);
+  const removed = addressEndings(core).map(({ target }) => target);
   if (removed.length === 0) return room;
   const random = room.slice(0, -checksumDigits);
   const hash = sha256(new TextEncoder().encode(random + removed.sort().join("")));

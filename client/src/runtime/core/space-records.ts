@@ -10,7 +10,7 @@ import { beginningWith } from "@skein/shared/device/key.ts";
 import type { Kv, Writing } from "@skein/shared/device/kv.ts";
 import { deviceStores, stores } from "@skein/shared/device/stores.ts";
 import { Records } from "@skein/shared/device/records.ts";
-import type { DeviceId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
+import type { DeviceId, DocumentId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { Handover } from "@skein/shared/space/handover-format.ts";
 import type { SpaceKind } from "@skein/shared/space/membership-operation.ts";
 import { after, isDeletedLocally, type Parting, type Stay } from "@skein/shared/space/parting.ts";
@@ -116,6 +116,8 @@ export interface SpaceRecord extends Stay {
   readonly terms?: readonly KeptTerm[];
   /** How many of its own link-ending removals this device has unpublished notes for (ended-rooms.ts). */
   readonly endingsUnpublished?: number;
+  /** The rooms of notes that this device has unpublished, until it has emptied them. */
+  readonly stoppedRooms?: readonly StoppedRoom[];
   /** Invite links created on this device. No other device can show them again. */
   readonly links: readonly OwnLink[];
 }
@@ -263,6 +265,13 @@ export function recordAfter(record: SpaceRecord, event: Parting): SpaceRecord {
   if (next === record || !isDeletedLocally(next)) return next;
   const seeds = { role: "reader", read: new Uint8Array() } as const;
   const name = next.left === "away" ? next.name : "";
-  const { partingHandovers: _handovers, ...kept } = next;
+  const { partingHandovers: _handovers, stoppedRooms: _rooms, ...kept } = next;
   return { ...kept, name, seeds, contentKeys: [], certificates: [], links: [] };
+}
+
+export interface StoppedRoom {
+  readonly note: DocumentId;
+  readonly server: string;
+  readonly room: string;
+  readonly token: string | undefined;
 }

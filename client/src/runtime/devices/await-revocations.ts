@@ -1,15 +1,21 @@
 /**
- * Delays a new invite until the user's device revocations are in the space's log. A revocation
- * closes every invite that precedes it there, so publishing it later would close the new one.
+ * Delays a new invite until the user's device revocations are in the space's log, and briefly until
+ * the keys have changed. Both end every earlier invite.
  */
 import { covers } from "@skein/shared/clock/version-vector.ts";
+import { devicesToDeny, isExposed } from "@skein/shared/space/denials.ts";
 import { revokedDevices } from "@skein/shared/space/membership-revocation.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import type { EngineCore } from "../core/engine-core.ts";
 import { OwnRevocations } from "./own-revocations.ts";
+import { loggedEpochs } from "./personal-keys.ts";
+import { hashOf } from "../core/key-record.ts";
 import { schedulerOf } from "../core/engine-device.ts";
 
 const waitMsMax = 20_000;
+/** An owner who is online changes the keys within this time. */
+const otherOwnerMsMax = 5_000;
+const pollMs = 250;
 
 export const revocationPending = "a device revocation is still being sent; try again when in sync";
 
@@ -33,5 +39,16 @@ export async function awaitRevocations(
   const stops = [core.membership.subscribe(check), core.vector.subscribe(check)];
   const stop = (): void => stops.forEach((each) => each());
   check();
-  return (await schedulerOf(core.device).within(waitMsMax, promise).finally(stop)) ?? false;
+  const scheduler = schedulerOf(core.device);
+  if ((await scheduler.within(waitMsMax, promise).finally(stop)) !== true) return false;
+  const isOwner = core.record.get().seeds.role === "owner";
+  await scheduler.poll(pollMs, () => areKeysSafe(core), isOwner ? waitMsMax : otherOwnerMsMax);
+  return true;
+}
+
+async function areKeysSafe(core: EngineCore): Promise<boolean> {
+  if (devicesToDeny(core.membership.get()).length === 0) return true;
+  const { certificates, ahead } = core.record.get();
+  const epoch = (await loggedEpochs(core)).get(hashOf(core.device.suite, certificates.at(-1)));
+  return ahead === undefined && !isExposed(core.membership.get(), epoch);
 }

@@ -26,6 +26,7 @@ import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import { causeMark } from "@skein/shared/space/membership-sorted.ts";
 import { hashOf, withKeysAhead } from "../core/key-record.ts";
 import type { EngineCore } from "../core/engine-core.ts";
+import { sparedCodes } from "../invites/ending-links.ts";
 import { denialsOf, isRevocationPending, recipientsOf } from "./revocation-plan.ts";
 import { endingMark, hasApprovalKey, isUnexpired } from "@skein/shared/space/link-endings.ts";
 
@@ -100,12 +101,18 @@ export const changeMember = (
     // The relay must get these keys first only if someone else holds the admin key and could submit
     // competing ones.
     if (takesAdminKey) core.announceKeys();
-    const revocations = revocationsFor(core.membership.get(), change, env.clock.now());
+    // Until this rotation, a revoked device could read every link that was posted in the space.
+    const spared = change?.spared ?? (isRevocation ? await sparedCodes(core) : undefined);
+    const revocations = revocationsFor(core.membership.get(), change, spared, env.clock.now());
+    const ending: MembershipOperation[] =
+      isRevocation && !isRemoval ? [{ kind: "close", invites: [], members: [] }] : [];
     const sight =
       asksForSight(after) || revocations.length > 0
         ? ({ kind: "seen", logs: [] } as const)
         : undefined;
-    await appendKeyChange(core, change ?? sight, [...revocations, ...epochs]);
+    const [first = sight, ...more] = [...(change ? [change] : []), ...ending];
+    const operations = [...more.map(encodeMembershipOperation), ...revocations, ...epochs];
+    await appendKeyChange(core, first, operations);
     const coming = { ...keys, contentKeys: [keys.contentKey] };
     await core.changeRecord((record) => withKeysAhead(record, coming, true));
     return true;
@@ -146,6 +153,7 @@ export const leave = (core: EngineCore): Promise<void> =>
 function revocationsFor(
   membership: Membership,
   change: MemberChange | undefined,
+  spared: readonly string[] | undefined,
   nowMs: number,
 ): readonly RawOperation[] {
   const { invites, events } = membership;
@@ -156,7 +164,6 @@ function revocationsFor(
     ),
   );
   const open = invites.filter(({ revoked }) => !revoked);
-  const spared = change?.spared;
   const ends = (offer: Invite): boolean =>
     spared?.includes(toHex(offer.codeHash)) === false &&
     !hasApprovalKey(offer) &&

@@ -12,6 +12,7 @@ import type { PeerTransport } from "../../transport/peer-transport.ts";
 import type { RelayTransport } from "../../transport/relay-transport.ts";
 import { type EngineDevice, schedulerOf } from "../core/engine-device.ts";
 import { shownKeys } from "../core/key-record.ts";
+import { hostsGuests } from "../core/space-kind.ts";
 import type { EngineSpace } from "./engine-space.ts";
 
 const pollMs = 50;
@@ -188,7 +189,8 @@ export class LedSpaces<Space extends EngineSpace = EngineSpace> {
     // Keys may have changed while the database was read.
     const shown = shownKeys(core.record.get()).certificates;
     if (shown.length !== access.certificates.length) this.renewAccess(space);
-    peers.add(peerSpace);
+    // A direct connection would show the host's IP address to guests.
+    if (!hostsGuests(core)) peers.add(peerSpace);
     device.troubles.storage(`leading ${tag}`, undefined);
     this.#options.onChanged();
     this.#beginAdded();

@@ -1,15 +1,18 @@
-/** Stops publishing the notes whose addresses a removed member knows. Runs in the leader tab. */
+/** Stops publishing the notes whose addresses a former editor or a revoked device knows. Runs in the leader tab. */
+import type { ReplicaId } from "@skein/shared/id/id.ts";
+import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import { isRoomEnded } from "../catalog/room-names.ts";
 import { schedulerOf } from "../core/engine-device.ts";
-import { readerEndings } from "../core/reader-endings.ts";
+import { addressEndings } from "../core/reader-endings.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
 import type { NoteRow } from "../api/notes.ts";
+import { stopPublishing } from "./stop-publishing.ts";
 
 /**
- * A device unpublishes the notes that it carries. It may be away or removed, so the remover
- * unpublishes everyone's until it has synced. Later it must not: a conversation can receive a new
+ * A device unpublishes the notes that it carries, or whose carrier can no longer write. A carrier may
+ * be away, so the remover unpublishes everyone's until it has synced. Later it must not: a conversation can receive a new
  * room before its space receives the removal that the room's name accounts for.
  */
 export class EndedRooms {
@@ -36,7 +39,7 @@ export class EndedRooms {
 
   get #ownEndings(): number {
     const own = [this.#core.log, this.#core.outer?.()?.log];
-    return readerEndings(this.#core).filter(({ id }) => own.includes(id.replica)).length;
+    return addressEndings(this.#core).filter(({ id }) => own.includes(id.replica)).length;
   }
 
   get #isRemover(): boolean {
@@ -48,7 +51,7 @@ export class EndedRooms {
     return (this.#catalog.hasPublished ? this.#catalog.notes.get() : []).filter(
       ({ published }) =>
         published &&
-        (published.by === core.replica || this.#isRemover) &&
+        (published.by === core.replica || this.#isRemover || !mayCarry(core, published.by)) &&
         isRoomEnded(core, published.address.room),
     );
   }
@@ -61,7 +64,15 @@ export class EndedRooms {
     const endingsUnpublished = this.#ownEndings;
     const isLast = this.#isRemover && core.catchUp.equalsRelayNow;
     await this.#catalog.untilCurrent();
-    for (const { id } of this.#due) await this.#catalog.unpublishNote(id);
+    for (const { id } of this.#due) await stopPublishing(core, this.#catalog, id);
     if (isLast) await core.changeRecord((record) => ({ ...record, endingsUnpublished }));
   }
+}
+
+function mayCarry(core: SpaceCore, carrier: ReplicaId | undefined): boolean {
+  const membership = core.membership.get();
+  if (carrier === undefined || isRevokedLog(membership, carrier)) return false;
+  const id = core.memberOf(carrier);
+  const member = id && membership.members.get(id);
+  return member !== undefined && !member.hasLeft && member.role !== "reader";
 }

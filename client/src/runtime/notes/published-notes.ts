@@ -15,6 +15,7 @@ import type { SpaceCore } from "../app-core/space-core.ts";
 import { schedulerOf } from "../core/engine-device.ts";
 import { readerEndings } from "../core/reader-endings.ts";
 import type { NoteCarriers } from "./note-carriers.ts";
+import { stopPublishing } from "./stop-publishing.ts";
 
 export interface PublishedNotesOptions {
   readonly core: SpaceCore;
@@ -66,7 +67,7 @@ export class PublishedNotes implements Publishing {
   }
 
   stop(note: DocumentId): Promise<void> {
-    return this.#options.catalog.unpublishNote(note);
+    return stopPublishing(this.#options.core, this.#options.catalog, note);
   }
 
   async empty(address: RoomAddress): Promise<boolean> {

@@ -11,6 +11,7 @@ import type { EngineCore } from "../core/engine-core.ts";
 import type { LeaderPresence } from "../peers/leader-presence.ts";
 import type { PresentDevices } from "./present-devices.ts";
 import type { SyncProgress } from "./sync-progress.ts";
+import { kindOf } from "../core/space-kind.ts";
 
 interface PeerSources {
   readonly core: EngineCore;
@@ -39,9 +40,10 @@ export function peerSpaceOf(
     },
     isWelcome: (replica) => devices.isWelcome(replica),
     memberOf: (replica) => core.memberOf(replica),
+    // Guests are strangers to each other, and must not exchange IP addresses.
     present: () =>
-      [...new Set([...devices.present(), ...carried.reachable()])].filter((replica) =>
-        devices.isWelcome(replica),
+      [...new Set([...devices.present(), ...carried.reachable()])].filter(
+        (replica) => devices.isWelcome(replica) && kindOf(core) !== "guest copy",
       ),
     hasRelay: () => progress.hasRelay,
     whisper: (to, signal) => {

@@ -2,7 +2,7 @@
 import type { GuestLink, NoteSharing } from "@skein/client/runtime/api/note-sharing.ts";
 import { Audience, type Link, type Note } from "../model/model.ts";
 import { Register } from "../model/register.ts";
-import { counts, isLinkOpen, isUnrevoked } from "../model/rules.ts";
+import { counts, isLinkOpen, isUnrevoked, rotatesAtOnce } from "../model/rules.ts";
 import { all } from "../model/verdict.ts";
 import { type Feature, Refused, skipUnless, Turn } from "../turn.ts";
 import { listedNotes, mayChange, pickNote, type } from "./notes.ts";
@@ -68,6 +68,9 @@ export async function visit({ sim, model, random }: Turn, link: Link): Promise<v
   const crosses = (): boolean =>
     [...model.revocations.values(), ...model.endings].some(
       (each) => !each.sees.has(act) && !act.sees.has(each),
+    ) ||
+    [...model.revocations.values()].some(
+      (each) => !each.sees.has(act) && !rotatesAtOnce(model, each),
     );
   link.guests.roleOf(turn.person).write(act, link.role, () => (crosses() ? "maybe" : "yes"));
 }

@@ -51,7 +51,10 @@ export async function leave(turn: Turn, audience: Audience): Promise<void> {
   const { device, model } = turn;
   await turn.sim.kernel.sleep(dialogMs);
   device.savedKeys = (await copyKeys(turn.sim, device)).spaces;
-  await turn.attempt(turn.app.leave(audience.tag), turn.is("reader", audience));
+  // The host of a guest link has to be connected.
+  const isHost = model.links.some(({ created }) => created.device.person === turn.person);
+  const mayLeave = all(turn.is("reader", audience), isHost ? turn.reachesRelay : "yes");
+  await turn.attempt(turn.app.leave(audience.tag), mayLeave);
   model.rule(turn.did(`leaves ${audience.name}`), audience, turn.person, undefined);
 }
 

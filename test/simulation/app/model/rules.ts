@@ -102,18 +102,34 @@ export function isLinkOpen(model: Model, { note, created, isRevoked }: Link): Ve
   );
 }
 
-/** Whether an address is free of the revocations that close it: its own, and its creator's devices'. */
+/** Whether an address is free of the revocations that close it: its own, and those of devices. */
 export function isUnrevoked(model: Model, invite: Invite): Verdict {
   const { created, isRevoked } = invite;
   const audience = model.links.find(({ invites }) => invites.includes(invite))?.note.audience;
+  const isShared = (audience ?? model.workspace) === model.workspace;
   const ends = model.endings.map((act): Verdict => {
     if (created.sees.has(act)) return "no";
     // In a conversation, a guest link ends only if the target has ever been a participant.
-    const isShared = (audience ?? model.workspace) === model.workspace;
     return surelyIf(isShared && act.sees.has(created) && !act.mayBeLost);
   });
-  const closes = [...model.revocations]
-    .filter(([device]) => device.person === created.device.person)
-    .map(([, act]): Verdict => (created.sees.has(act) ? "no" : surelyIf(act.sees.has(created))));
+  const closes = [...model.revocations].map(([{ person }, act]): Verdict => {
+    if (created.sees.has(act)) return rotatesAtOnce(model, act) ? "no" : "maybe";
+    const isOwn = person === created.device.person;
+    const staysMember = !model.workspace.roleOf(person).since(act.sees).includes(undefined);
+    return surelyIf(
+      act.sees.has(created) && (isOwn || (isShared && staysMember && !act.mayBeLost)),
+    );
+  });
   return not(any(endsTrue(isRevoked), ...closes, ...ends));
+}
+
+/**
+ * Whether the key rotation that ends links follows a revocation at once. Otherwise it waits for an
+ * owner, or is repeated after a concurrent one.
+ */
+export function rotatesAtOnce(model: Model, revocation: Act): boolean {
+  const isOrdered = (act: Act): boolean =>
+    act.device === revocation.device || act.sees.has(revocation) || revocation.sees.has(act);
+  const roles = model.workspace.roleOf(revocation.device.person).since(revocation.sees);
+  return roles.every((role) => role === "owner") && model.rulings.every(isOrdered);
 }
