@@ -4,14 +4,12 @@
  * recovery words), so a stolen device cannot rotate first.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
-import { seedsForRole } from "@skein/shared/crypto/access-keys.ts";
 import { isExposed } from "@skein/shared/space/denials.ts";
 import { Epochs } from "@skein/shared/space/epochs.ts";
 import { revokedDevices } from "@skein/shared/space/membership-revocation.ts";
 import type { RevokedDevice } from "@skein/shared/space/membership.ts";
-import { nextPersonalKeys, personalKeysAt } from "@skein/shared/space/personal-epoch.ts";
 import { contentKeyOf } from "@skein/shared/space/rotation.ts";
-import { hashOf, knownCertificate, withKeysOfRelay } from "../core/key-record.ts";
+import { hashOf } from "../core/key-record.ts";
 import type { EngineCore } from "../core/engine-core.ts";
 import type { SpaceRecord } from "../core/space-records.ts";
 
@@ -46,43 +44,6 @@ export async function isPersonalSafe(core: EngineCore): Promise<boolean> {
     !isExposed(core.membership.get(), epoch)
   );
 }
-
-/** For a device whose keys the relay has refused. False if it cannot derive newer ones. */
-export async function deriveNextKeys(core: EngineCore): Promise<boolean> {
-  const [{ seed }, before] = [core.identity(), core.record.get()];
-  if (seed === undefined || before.kind !== "personal" || !core.mayWrite) return false;
-  const keys = await nextPersonalKeys(core.device.suite, seed, newestOf(before));
-  const coming = { ...keys, contentKeys: [keys.contentKey] };
-  await core.changeRecord((record) =>
-    endsAlike(core, record, before)
-      ? withKeysOfRelay(record, record.certificates.length - 1, coming)
-      : record,
-  );
-  return true;
-}
-
-/**
- * Stores the admin key only while the device has an unencrypted seed, or until a rotation is
- * delivered.
- */
-export async function updateAdminKey(core: EngineCore): Promise<void> {
-  await core.ready;
-  const [{ seed, member }, before] = [core.identity(), core.record.get()];
-  const { suite } = core.device;
-  if (seed !== undefined && before.seeds.role !== "owner") {
-    const { n } = knownCertificate(suite, newestOf(before));
-    const { seeds } = await personalKeysAt(suite, seed, n);
-    if (!equalBytes(seeds.read, before.seeds.read)) return;
-    await core.changeRecord((held) => (endsAlike(core, held, before) ? { ...held, seeds } : held));
-  } else if (seed === undefined && member === undefined && hasUnusedAdminKey(before)) {
-    await core.changeRecord((held) =>
-      hasUnusedAdminKey(held) ? { ...held, seeds: seedsForRole(held.seeds, "editor") } : held,
-    );
-  }
-}
-
-const hasUnusedAdminKey = ({ seeds, undelivered }: SpaceRecord): boolean =>
-  seeds.role === "owner" && undelivered === undefined;
 
 type Chain = Pick<SpaceRecord, "certificates">;
 

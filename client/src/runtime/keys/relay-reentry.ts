@@ -10,7 +10,6 @@ import { isDeletedLocally } from "@skein/shared/space/parting.ts";
 import type { Network } from "../api/sync.ts";
 import { hashOf, isTooFarAhead, shownKeys } from "../core/key-record.ts";
 import { kindOf } from "../core/space-kind.ts";
-import { deriveNextKeys } from "../devices/personal-keys.ts";
 import { hasOutdatedKeys } from "./outdated-keys.ts";
 import { encryptKeyRequest } from "./key-requests.ts";
 import { type LeaderKeysOptions, keyRequestMsMax, never } from "./key-options.ts";
@@ -152,7 +151,9 @@ export class RelayReentry {
     // known certificate.
     const stepsMax =
       core.record.get().entered === undefined ? recoveryStepsMax : limits.certificatesMax - 1;
-    if (isCertain && certificates.length - entered < stepsMax && (await deriveNextKeys(core))) {
+    const mayDerive =
+      isCertain && kindOf(core) === "personal" && certificates.length - entered < stepsMax;
+    if (mayDerive && (await (await import("../devices/derived-keys.ts")).deriveNextKeys(core))) {
       this.pleas = 0;
       return;
     }
