@@ -205,6 +205,28 @@ it("a permanently deleted folder stays erased despite an offline member's edit a
   await expectListed([ana, ben], ["Minutes"]);
 });
 
+it("erases a removed member's late edit with its note, although nobody applied it", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const note = await noteOf(ana, "Contacts", "Shopping");
+  await untilKept(ana.space, ben.space);
+  await goOffline(ana);
+  await ana.space.removeMember(ben.space.core.me);
+  await write(ben, note, secret);
+  await expect
+    .poll(() => recoverableAtRelay(ben.space.core, relay.store), eventually)
+    .toContain(secret);
+  await ana.tab.app.setOffline(false);
+  await expectReadable([ana], [secret], [secret]);
+  const { log, head } = ben.space.core;
+  const applied = (): number | undefined => ana.space.core.vector.get().get(log);
+  expect(applied()).toBeLessThan(head.get());
+  const before = applied();
+
+  await destroy(ana, note);
+  await expectReadable([ana], [secret], []);
+  expect(applied()).toBe(before);
+});
+
 it("does not delete notes that were restored or moved out while the owner was offline", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const folder = await ana.space.createFolder("Committee");

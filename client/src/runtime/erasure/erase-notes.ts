@@ -3,7 +3,7 @@
  * from, so the logs are scanned: completely for a new deletion, and afterwards from where the last scan ended.
  */
 import { Writer } from "@skein/shared/bytes/writer.ts";
-import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
+import { seqOf, type VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
 import {
   deleteDocumentRows,
@@ -77,6 +77,7 @@ export async function eraseNotes(options: EraseOptions): Promise<boolean> {
   const scan = new Scan(core);
   const { vector } = await store.applied(core.tag);
   if (!(await scan.readLocal(before.scannedTo, vector, isClosed))) return false;
+  await scan.readDeferred(vector);
   const documents = [...new Set([...added, ...scan.documents])];
   const dropFiles = await prepareFiles?.(documents);
   if (isClosed() || core.rules.deletions.erased.get() !== erased) return false;
@@ -86,7 +87,7 @@ export async function eraseNotes(options: EraseOptions): Promise<boolean> {
   await deleteDocumentRows(kv, core.tag, documents);
   await eraseEntries(kv, suite, core.tag, scan.entries, (log) => mayOrderDrops(core, log));
   for (const document of documents) core.tellFilled(document);
-  if (documents.length > 0) onErased();
+  if (documents.length + scan.entries.length > 0) onErased();
 
   const scannedAtRelay = new Set(before.scannedAtRelay);
   const isComplete = await eraseBelowBases(options, scannedAtRelay);
@@ -182,6 +183,28 @@ class Scan {
       }
     }
     return true;
+  }
+
+  /**
+   * Adds the late entries of former writers, which are stored but not applied. Their dependencies
+   * are left out, because writing those again would make the earlier late entries count.
+   */
+  async readDeferred(applied: VersionVector): Promise<void> {
+    const { device, keyring, tag, membership } = this.#core;
+    for (const head of await device.store.heads(tag)) {
+      const reach = membership.get().reach.get(head.replica);
+      if (reach === undefined) continue;
+      const first = Math.max(head.from, reach + 1, seqOf(applied, head.replica) + 1);
+      for (let seq = first; seq <= head.to;) {
+        const options = { keyring, store: device.store };
+        const opened = await openHeld(options, head.replica, seq, readBytesMax);
+        // This device lacks the key.
+        if (opened.length === 0) break;
+        for (const { replica, seq: at, hash } of opened.filter((entry) => this.isErased(entry)))
+          this.entries.push({ replica, seq: at, hash });
+        seq += opened.length;
+      }
+    }
   }
 
   /**
