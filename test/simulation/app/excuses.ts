@@ -16,7 +16,6 @@ export const excuseLimits = {
   "a warning offers text that was never sent": 0,
   "a write was concurrent with a change of its author's rights": 137,
   "an awaited member lacks a conversation's keys": 0,
-  "an edit of a deleted note may never have been applied": 3,
   "an edit, pin, setting or the trash depends on a race": 9,
   "an export is refused while the device is not in sync": 0,
   "no owner is left to invite a final reader": 0,

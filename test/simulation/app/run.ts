@@ -11,7 +11,7 @@ import { checkErasure } from "./checks/erasure.ts";
 import { checkExport } from "./checks/export.ts";
 import { checkLinks } from "./checks/links.ts";
 import { checkProfiles } from "./checks/profiles.ts";
-import { countRaces } from "./checks/races.ts";
+import { countRaces, settleDeletions } from "./checks/races.ts";
 import { checkReaders, writeProbes } from "./checks/readers.ts";
 import { checkRelayCopy } from "./checks/relay-copy.ts";
 import { checkRoles } from "./checks/roles.ts";
@@ -145,9 +145,10 @@ async function finish(sim: Simulation, { seed, outlivesRelay }: AppOptions): Pro
   }
   await checkProfiles(sim, survey);
   await checkQuiet(sim);
+  countRaces(sim);
+  settleDeletions(sim, survey);
   await checkErasure(sim, survey);
   await checkLinks(sim);
-  countRaces(sim);
   if (sim.violations.length > 0) return;
   const oldKey = outlivesRelay === true ? await outliveRelay(sim, random) : undefined;
   await checkRelayCopy(sim, survey, random);

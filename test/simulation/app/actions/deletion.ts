@@ -14,10 +14,10 @@ export async function deleteNote(turn: Turn, note: Note): Promise<void> {
   const isAllowed = turn.space(note.audience).mayDeleteNotes.get();
   // The originals are deleted first, so a refusal can come after some are gone.
   const act = turn.did(`deletes ${note.title} in ${note.audience.name}`);
+  const known = new Set([...act.sees, ...turn.model.history.unpublishedBy(turn.device)]);
   for (const each of note.lineage) {
     // A restore that crosses the deletion can keep the note.
-    const staysInTrash = (): Verdict =>
-      any(holds(each.isTrashed.since(act.sees), Boolean), "maybe");
+    const staysInTrash = (): Verdict => any(holds(each.isTrashed.since(known), Boolean), "maybe");
     const isOffered = each === note && isAllowed ? "yes" : "maybe";
     each.isDeleted.write(act, true, () =>
       all(counts(turn.model, act, each.audience, "owner"), staysInTrash(), isOffered),

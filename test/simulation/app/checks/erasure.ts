@@ -2,7 +2,7 @@
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { recoverableAtRelay, recoverableOnDevice } from "../../../support/recoverable.ts";
 import type { Audience, Model, Note, Person } from "../model/model.ts";
-import { endsTrue, lineCounts, reads } from "../model/rules.ts";
+import { endsTrue, reads } from "../model/rules.ts";
 import type { Device } from "../device.ts";
 import { all } from "../model/verdict.ts";
 import { readNote } from "../screen.ts";
@@ -75,16 +75,12 @@ const deletedMessages = ({ model }: Simulation, audience: Audience): Deleted[] =
     .flatMap(({ token, edit }) => [token, ...edit.ever])
     .flatMap((token) => (token === undefined ? [] : { token, copies: [] }));
 
-function deletedLines(sim: Simulation, audience: Audience): Deleted[] {
-  const { model } = sim;
+function deletedLines({ model }: Simulation, audience: Audience): Deleted[] {
   const isGone = ({ isDeleted }: Note): boolean => endsTrue(isDeleted) === "yes";
   return model.lines.flatMap((line) => {
     const copies = copiesOf(model, line.note);
     const here = copies.filter((note) => note.audience === audience);
-    if (here.length === 0 || !here.every(isGone)) return [];
-    if (lineCounts(model, line) === "yes") return { token: line.token, copies };
-    sim.excuse("an edit of a deleted note may never have been applied");
-    return [];
+    return here.length > 0 && here.every(isGone) ? { token: line.token, copies } : [];
   });
 }
 

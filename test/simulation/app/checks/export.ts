@@ -1,7 +1,7 @@
 /** An export contains everything that the device can read, or names what it omits. */
 import type { App } from "@skein/client/runtime/api/app.ts";
 import { exportWithPrivate } from "@skein/client/runtime/api/export-private.ts";
-import { ExportRefused, type ExportTarget } from "@skein/client/runtime/api/transfer.ts";
+import type { ExportTarget } from "@skein/client/runtime/api/transfer.ts";
 import { asText } from "../../../support/recoverable.ts";
 import type { Device } from "../device.ts";
 import { hasRole } from "../model/rules.ts";
@@ -36,11 +36,7 @@ export async function checkExport(sim: Simulation, device: Device, app: App): Pr
       else for await (const bytes of content) archive += asText(bytes);
     },
   };
-  const result = await exportWithPrivate(app, outer, target, {}).catch((error: unknown) => {
-    if (!(error instanceof ExportRefused) || outer.sync.get().equal) throw error;
-  });
-  if (result === undefined)
-    return sim.excuse("an export is refused while the device is not in sync");
+  const result = await exportWithPrivate(app, outer, target, {});
   for (const [name, texts] of readable) {
     const omitted = texts.find((text) => !archive.includes(text));
     if (omitted !== undefined && result.skipped?.includes(name) !== true) {

@@ -1,10 +1,20 @@
 /** Counts the outcomes that the model leaves open. The other checks only require agreement on them. */
 import type { Excuse } from "../excuses.ts";
 import type { Act } from "../model/history.ts";
+import type { Audience } from "../model/model.ts";
 import type { Register } from "../model/register.ts";
-import { counts, isLinkOpen, isUnrevoked, lineCounts, publishes, reads } from "../model/rules.ts";
+import {
+  counts,
+  endsTrue,
+  isLinkOpen,
+  isUnrevoked,
+  lineCounts,
+  publishes,
+  reads,
+} from "../model/rules.ts";
 import { all, type Verdict } from "../model/verdict.ts";
 import type { Simulation } from "../simulation.ts";
+import { readersOf, type Survey, type View } from "../survey.ts";
 
 export function countRaces(sim: Simulation): void {
   const { model } = sim;
@@ -52,5 +62,27 @@ export function countRaces(sim: Simulation): void {
       if (reads(model, audience, person) === "maybe")
         sim.excuse("a person may or may not have a conversation, private notes or a guest copy");
     }
+  }
+}
+
+/** A deletion may lose its race. If it has won, so that no reader shows the item, it must be complete. */
+export function settleDeletions({ model }: Simulation, survey: Survey): void {
+  const settle = (
+    isDeleted: Register<boolean>,
+    audience: Audience,
+    isShown: (view: View) => boolean,
+  ): void => {
+    const readers = readersOf(survey, audience);
+    if (endsTrue(isDeleted) === "maybe" && readers.length > 0 && !readers.some(isShown))
+      isDeleted.settle(true);
+  };
+  for (const { act, channel, isDeleted, token } of model.messages) {
+    const isShown = ({ messages }: View): boolean =>
+      messages.some(({ text }) => text.startsWith(token));
+    if (publishes(model, act, channel) === "yes") settle(isDeleted, channel.audience, isShown);
+  }
+  for (const { created, audience, isDeleted, place } of model.notes) {
+    const isShown = ({ notes }: View): boolean => notes.some(({ id }) => id === place.note);
+    if (counts(model, created, audience, "editor") === "yes") settle(isDeleted, audience, isShown);
   }
 }

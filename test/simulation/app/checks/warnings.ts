@@ -1,7 +1,7 @@
 /** A warning appears if, and only if, something was not saved. */
 import type { App } from "@skein/client/runtime/api/app.ts";
 import type { Device } from "../device.ts";
-import { isLinkOpen, reads } from "../model/rules.ts";
+import { isLinkOpen, lineCounts, reads } from "../model/rules.ts";
 import type { Simulation } from "../simulation.ts";
 import { readersOf, type Survey } from "../survey.ts";
 
@@ -47,7 +47,11 @@ export async function checkWarnings(sim: Simulation, survey: Survey): Promise<vo
 /** A user who becomes a reader while typing is offered the text that was not saved. */
 function hasUnsentLine(sim: Simulation, device: Device, text = ""): boolean {
   const isUnsent = sim.model.lines.some(
-    ({ token, act, wasSent }) => act.device === device && !wasSent && text.includes(token),
+    (line) =>
+      line.act.device === device &&
+      !line.wasSent &&
+      lineCounts(sim.model, line) !== "yes" &&
+      text.includes(line.token),
   );
   if (isUnsent) sim.excuse("a warning offers text that was never sent");
   return isUnsent;

@@ -12,6 +12,7 @@ interface Write<T> {
 export class Register<T> {
   readonly #initial: T;
   readonly #writes: Write<T>[] = [];
+  #outcome: { readonly value: T } | undefined;
 
   constructor(initial: T) {
     this.#initial = initial;
@@ -21,9 +22,14 @@ export class Register<T> {
     this.#writes.push({ act, value, counts });
   }
 
+  /** Records how a race has ended, so that later checks require what follows from it. */
+  settle(value: T): void {
+    this.#outcome = { value };
+  }
+
   /** The values that it can have once all devices have synced. */
   get final(): T[] {
-    return this.#possible(this.#writes, () => true);
+    return this.#outcome ? [this.#outcome.value] : this.#possible(this.#writes, () => true);
   }
 
   /** The values that it may have had at any time. */
