@@ -206,7 +206,7 @@ it("downloads into an existing Attachments directory", async () => {
   expect(await sync({ root })).toEqual([]);
 });
 
-it("keeps a file's mode, owner and group", async () => {
+it("keeps a file's mode, owner, group and extended attributes", async () => {
   const { space, live, sync, at, root } = await withFiles({ "A.md": "a\n" });
   const ownerOf = (path: string) => [fs.statSync(at(path)).uid, fs.statSync(at(path)).gid];
   if (process.getuid?.() === 0) {
@@ -215,10 +215,13 @@ it("keeps a file's mode, owner and group", async () => {
   }
   fs.chmodSync(at("A.md"), 0o640);
   const before = ownerOf("A.md");
+  const xattr = process.platform === "win32" ? undefined : await import("@napi-rs/xattr");
+  await xattr?.setAttribute(at("A.md"), "user.xdg.tags", "garden");
   await space.updateNote("A", "a theirs\n", { overwrite: true });
   await live.createNote("B", await live.createFolder("New"));
   await sync();
   expect([ownerOf("A.md"), fs.statSync(at("A.md")).mode & 0o777]).toEqual([before, 0o640]);
+  if (xattr) expect(String(await xattr.getAttribute(at("A.md"), "user.xdg.tags"))).toBe("garden");
   expect([ownerOf("New"), ownerOf("New/B.md")]).toEqual([ownerOf(""), ownerOf("")]);
 });
 
@@ -228,6 +231,25 @@ it("uploads no local file that another member referenced, even when merging an o
   await sync();
   write("A.md", "a\n\n![[own.txt]]\n");
   expect(await sync()).toEqual(["keep changes that the save lacked: A.md", "update file: A.md"]);
+});
+
+it("deletes the copies of permanently deleted notes from the trash, except an edit that only the folder has", async () => {
+  const names = ["Stays", "Trashed", "Work/Earlier", "Now", "Edited", "Obsidian"];
+  const { sync, live, id, write, at } = await withFiles(
+    Object.fromEntries(names.map((name) => [`${name}.md`, `About ${name}\n`])),
+  );
+  const trash = () => fs.readdirSync(at(".trash"), { recursive: true, encoding: "utf8" }).sort();
+  const deleted = ["Earlier", "Now", "Edited", "Obsidian"].map(id);
+  for (const title of ["Trashed", "Earlier"]) await live.trashNote(id(title), true);
+  await sync();
+  write(".trash/overwritten/Now.md", "About Now\n");
+  write(".trash/Own.md", "Never synced\n");
+  write("Edited.md", "About Edited, and more\n");
+  fs.cpSync(at("Obsidian.md"), at(".trash/Obsidian 2.md"));
+  for (const note of deleted) await live.trashNote(note, true);
+  await live.deleteNotes(deleted);
+  expect(await sync()).toContain("delete file: .trash/Work/Earlier.md");
+  expect(trash()).toEqual(["Edited.md", "Own.md", "Trashed.md"]);
 });
 
 it("uploads photos and videos without their location, and neither rewrites nor uploads the originals again", async () => {

@@ -160,6 +160,7 @@ it("syncs deletions both ways, and keeps a note that was edited concurrently", a
   await live.deleteNotes([id("C")]);
   expect(await sync()).toEqual([
     "create file: E.md",
+    "delete file: .trash/C.md",
     "restore note: B.md",
     "restore note: E.md",
     "trash file: C.md",

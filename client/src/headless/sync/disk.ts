@@ -11,6 +11,7 @@ import { splitName } from "../../model/export/file-names.ts";
 import { folderOf, nameOf } from "../../model/import/vault-map.ts";
 import { SkeinError } from "../../sdk/errors.ts";
 import { markdownBytesMax } from "../../sdk/notes.ts";
+import { copyAttributes } from "./attributes.ts";
 import { decodeFile } from "./encoding.ts";
 import { ignoreFile, ignoring } from "./ignored.ts";
 import { fold, freePath, stepsTo, within } from "./paths.ts";
@@ -208,6 +209,7 @@ export class Disk {
     const old = statOf(this.resolve(path));
     const handle = await open(this.#prepare(staged), "wx");
     try {
+      if (old) await copyAttributes(this.resolve(path), this.resolve(staged));
       if (old) await handle.chmod(Number(old.mode) & 0o777);
       this.#giveOwner(this.resolve(staged), old);
       await writeFile(handle, bytes);
@@ -279,6 +281,12 @@ export class Disk {
     fs.unlinkSync(this.#prepare(path));
   }
 
+  /** Also removes the directories that it leaves empty. */
+  purge(path: string): void {
+    this.remove(path);
+    this.#prune(path);
+  }
+
   hasOtherName(path: string): boolean {
     return (statOf(this.resolve(path))?.nlink ?? 0) > 1;
   }
@@ -295,6 +303,11 @@ export class Disk {
     return fs
       .readdirSync(this.resolve(".skein"))
       .flatMap((name) => (name.endsWith(".old") ? [`.skein/${name}`] : []));
+  }
+
+  listTrash(): string[] {
+    const trash = new Disk(join(this.root, ".trash"));
+    return Array.from(trash.list().files.keys(), (path) => `.trash/${path}`);
   }
 
   /** An unused path in the trash. */

@@ -14,6 +14,7 @@ import { checkNesting } from "./nesting.ts";
 import { titlesTo } from "./observe.ts";
 import { directoriesFor, stepsTo, titleOf } from "./paths.ts";
 import type { Observed, Step } from "./plan.ts";
+import { purgeTrash } from "./purge-trash.ts";
 import type { NoteRecord, Place } from "./records.ts";
 import { tagsOf, type TextSync } from "./text-sync.ts";
 
@@ -53,6 +54,12 @@ export class StepRunner {
   async run(steps: readonly Step[]): Promise<boolean> {
     const context = this.#context;
     let hasProgressed = false;
+    const deleted = steps.flatMap((step) =>
+      step.kind === "forget" && this.#observed.erased.has(step.id)
+        ? (context.records.get(step.id) ?? [])
+        : [],
+    );
+    await purgeTrash(context, deleted);
     for (const batch of batchesOf(steps, createdTogether, context)) {
       for (const step of batch) {
         const label = labelOf(step, context);
@@ -225,7 +232,10 @@ export class StepRunner {
       await this.#text.sync([id]);
     }
     if (hasFile && !disk.trash(path, listing.files.get(path))) return false;
-    records.update(id, { gone: "trashed", unsent: undefined, earlier: undefined });
+    records.update(id, { gone: "trashed", earlier: undefined });
+    // An unsent edit of a note that is being erased may end up only in this file.
+    const { erased, movedAway } = this.#observed;
+    if (!erased.has(id) && !movedAway.has(id)) records.update(id, { unsent: undefined });
     // Commit before another note's file takes the path.
     await commit(this.#context);
     return true;

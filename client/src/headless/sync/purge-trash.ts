@@ -1,0 +1,30 @@
+/** Deletes the copies of permanently deleted notes from the synced folder's `.trash`. */
+import { attempt, type Context } from "./context.ts";
+import { digestOf } from "./history.ts";
+import { isNotePath } from "./paths.ts";
+import type { NoteRecord } from "./records.ts";
+
+/**
+ * A copy is recognised by its text, because an editor may have put it there, under any name. A file
+ * with an edit that never left this device stays.
+ */
+export async function purgeTrash(context: Context, deleted: readonly NoteRecord[]): Promise<void> {
+  const { disk, onChange } = context;
+  if (deleted.length === 0) return;
+  const digests = new Set(deleted.flatMap(syncedDigests));
+  const paths = new Set(deleted.map(({ path }) => `.trash/${path}`));
+  for (const path of disk.listTrash().filter(isNotePath)) {
+    // A file that cannot be read as a note is not a copy of one.
+    const file = await disk.read(path).catch(() => undefined);
+    if (file === undefined || !digests.has(digestOf(file.text))) continue;
+    // All blank notes are alike.
+    if (file.text.trim() === "" && !paths.has(path)) continue;
+    await attempt(context, path, () => {
+      disk.purge(path);
+      onChange("delete file", path);
+    });
+  }
+}
+
+const syncedDigests = ({ base, unsent, pastTexts = [] }: NoteRecord): readonly string[] =>
+  base === undefined || unsent ? pastTexts : [digestOf(base.text), ...pastTexts];
