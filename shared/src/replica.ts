@@ -121,6 +121,8 @@ export interface ReplicaOptions {
   readonly turnToStore?: () => Promise<void> | undefined;
   /** Whether the device has keys from a rotation that it has not applied. */
   readonly isRotationUnread?: () => boolean;
+  /** Whether own entries must pass the gate too. Otherwise they are always applied. */
+  readonly isOwnLogGated?: () => boolean;
   readonly host: ReplicaHost;
   readonly onBug: (error: unknown) => void;
 }
@@ -236,9 +238,10 @@ export class Replica implements ExchangeHost {
   }
 
   #newOpener(before: LogOpener | undefined): LogOpener {
-    const { self, gate, store, tag, keyring, host, onBug } = this.#options;
+    const { self, gate, store, tag, keyring, host, onBug, isOwnLogGated } = this.#options;
     const delivery = new Delivery(this.#applied, (entry) => {
-      if (entry.replica === self || entry.replica === this.#ownLog) return "through";
+      const isOwn = entry.replica === self || entry.replica === this.#ownLog;
+      if (isOwn && isOwnLogGated?.() !== true) return "through";
       return this.#awaitsRemovals ? "held back" : gate.passes(entry);
     });
     return new LogOpener(

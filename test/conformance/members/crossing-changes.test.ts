@@ -46,6 +46,17 @@ async function type(space: LiveSpace, id: DocumentId, text: string): Promise<voi
   await note.close();
 }
 
+async function shownIn(space: LiveSpace) {
+  const notes: string[][] = [];
+  for (const { id, title } of space.notes.get()) {
+    const note = await space.openNote(id);
+    const xml = note.doc.getXmlFragment(note.fragment).toJSON();
+    notes.push([title, xml.replaceAll(/(<[^>]*>)+/g, " ").trim()]);
+    await note.close();
+  }
+  return { channels: space.channels.get().length, notes };
+}
+
 async function enter(person: Talker, tag: SpaceTag): Promise<Talker> {
   const space = await vi.waitFor(() => spaceOf(person.tab, tag), eventually);
   return { ...person, space, channel: await openGeneral(space) };
@@ -80,6 +91,51 @@ it("a reader with changes that cannot be sent erases the messages and notes that
   expect(["insult", "treasurer", "train"].filter((word) => stored.includes(word))).toEqual([
     "train",
   ]);
+});
+
+it("a member who was made a reader while offline sees what the others see, and loses no text", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const note = await ana.space.createNote("Beans");
+  await type(ana.space, note, "runner");
+  await ana.channel.post("Early");
+  await idle(ana, ben);
+  ben.browser.online.set(false);
+  await type(ben.space, note, "broad");
+  await ben.space.renameNote(note, "Peas");
+  await ben.space.createChannel("seeds");
+  await ben.channel.post("Written on the train");
+  await ana.space.setRole(idOf(ben), "reader");
+  await untilNewKeys(ana.space, 2);
+  ben.browser.online.set(true);
+  await settle(ana, ben);
+  const shared = { channels: 1, notes: [["Beans", "runner"]] };
+  expect([await shownIn(ana.space), await shownIn(ben.space)]).toEqual([shared, shared]);
+  const { unfinished } = await ben.tab.app.workJournal();
+  await expect
+    .poll(() => unfinished.get(), eventually)
+    .toMatchObject([
+      { message: expect.stringContaining("private notes"), text: "Written on the train" },
+    ]);
+
+  ben.tab.close();
+  const again = await another(ben);
+  await type(ana.space, note, "dwarf");
+  await settle(ana, again);
+  expect(await shownIn(again.space)).toEqual(await shownIn(ana.space));
+  const own = spaceOf(again.tab, await again.tab.app.onlyMe(ben.space.tag));
+  expect((await shownIn(own)).notes).toEqual([["Peas (late edits)", "runner broad"]]);
+  expect(textsIn(again.channel)).toEqual(["Early", "Written on the train"]);
+  const { key } = again.channel.messages.get()[1]!;
+  expect(again.channel.receipt(key).get().level).toBe("failed");
+
+  await ana.space.setRole(idOf(ben), "editor");
+  await settle(ana, again);
+  await type(again.space, note, "wax");
+  await idle(ana, again);
+  await expectShown([ana, again], ["Early", "Written on the train"]);
+  const accepted = await shownIn(ana.space);
+  expect(accepted).toEqual({ channels: 2, notes: [["Peas", expect.stringMatching(/broad.*wax/)]] });
+  expect(await shownIn(again.space)).toEqual(accepted);
 });
 
 it.each([

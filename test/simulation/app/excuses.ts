@@ -8,7 +8,7 @@ export const excuseLimits = {
   "a device ended while it showed a file as unsent": 0,
   "a guest link's host may have received a void ruling before the one that voids it": 0,
   "a guest link may have closed": 3,
-  "a new reader's device shows changes that it cannot send": 1,
+  "a message's edit was concurrent with its author's demotion": 1,
   "a person may or may not have a conversation, private notes or a guest copy": 21,
   "a refusal depends on what the device has received": 4,
   "a role depends on a race": 0,

@@ -26,8 +26,6 @@ export interface ShownNote {
   readonly trashed: boolean;
   readonly text: string;
   readonly files: readonly string[];
-  /** The note says that others ignore the user's last edit. */
-  readonly isIgnored: boolean;
 }
 
 export interface Screen {
@@ -77,17 +75,16 @@ async function readChannel(space: Space, id: DocumentId): Promise<ShownMessage[]
 export async function readNote(
   space: Space,
   id: DocumentId,
-): Promise<Pick<ShownNote, "text" | "files" | "isIgnored">> {
+): Promise<Pick<ShownNote, "text" | "files">> {
   const note = await space.openNote(id);
   const content = changeContent(note);
   const found = await Promise.all([...fileNamesIn(content)].map((name) => note.files.find(name)));
-  const isIgnored = note.level.get().level === "does not count";
   await note.close().catch((error: unknown) => {
     // Closing reports an edit that this tab could not save because its user became a reader.
     if (space.myRole.get() !== "reader") throw error;
   });
   const attached = found.filter((file) => file !== undefined);
-  return { text: plainText(content), isIgnored, files: await readFiles(space, attached) };
+  return { text: plainText(content), files: await readFiles(space, attached) };
 }
 
 /** Returns the content after the change. */

@@ -91,6 +91,7 @@ export class LeaderTabServices extends LeaderTab<LeaderSpace> {
     const parent = core.outer?.();
     const stops = [
       ...super.onStarted(space),
+      this.#options.watchDemotion(core),
       parent && undoVoidRemovals(core, parent, (members) => admit(core, members)),
       this.#maintainSummary(space),
       publishPhoto(space.core, this.#options.ownSpaces.personal, (photo) => space.setPhoto(photo)),

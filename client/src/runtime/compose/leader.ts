@@ -16,6 +16,7 @@ import type { RemindersHost } from "../reminders/tab-reminders.ts";
 // Loaded together with the leader, so that it sees the first message that is sent.
 export { LeaderPush } from "../push/leader-push.ts";
 export { LeaderCopies } from "../audiences/leader-copies.ts";
+export { watchDemotion } from "../audiences/watch-demotion.ts";
 export { recordLeaving } from "../departure/departure-record.ts";
 export { keepLeftNotes, keepPrivateNotes, prepareDeletion } from "../departure/kept-notes.ts";
 export { leaveKeysBehind } from "../departure/parting-handovers.ts";
@@ -32,6 +33,8 @@ export interface LeaderOptions extends EngineLeaderOptions<SpaceCore> {
   /** Called when another member offers this device the keys of a conversation. */
   readonly onHandedOver: HandingOverHost["enter"];
   readonly keepLateEditsIn: (space: SpaceTag) => KeepLateEdits;
+  /** Starts watching a space for the user's demotion. Returns a function that stops that. */
+  readonly watchDemotion: (core: SpaceCore) => () => void;
   /** Syncs which spaces the user belongs to with their other devices. */
   readonly ownSpaces: OwnSpacesHost;
   /**

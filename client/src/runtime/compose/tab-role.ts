@@ -53,7 +53,7 @@ export class TabRole extends EngineRole<Leader> {
   protected async loadLeader(): Promise<NewLeader<Leader>> {
     const { link, person } = this.#options;
     this.#code = await loadLeader();
-    const { Leader: LeadingTab, keepIfUnsent, keepLeftNotes } = this.#code;
+    const { Leader: LeadingTab, keepIfUnsent, keepLeftNotes, watchDemotion } = this.#code;
     return (options) =>
       new LeadingTab({
         ...options,
@@ -66,6 +66,7 @@ export class TabRole extends EngineRole<Leader> {
           this.#spaces.takeOffer({ tag, entrance, readmission }),
         keepLateEditsIn: (tag) => async (moves) =>
           (await import("../audiences/keep-late-edits.ts")).keepLateEdits(this.#spaces, tag, moves),
+        watchDemotion: (core) => watchDemotion(this.#spaces, core),
         ownSpaces: {
           ...person,
           personal: this.#spaces.personal,

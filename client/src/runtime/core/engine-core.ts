@@ -249,6 +249,17 @@ export class EngineCore<
     return !this.mayWrite && this.record.get().removed === undefined;
   }
 
+  /** Whether this device applies its own entries only as far as the other devices do. */
+  get undoesOwnEntries(): boolean {
+    return this.record.get().undoneTo === this.head.get();
+  }
+
+  /** Whether own entries up to `seq` are applied, except those that are undone. */
+  hasApplied(seq: number): boolean {
+    const cut = this.undoesOwnEntries ? this.membership.get().reach.get(this.log) : undefined;
+    return (this.vector.get().get(this.log) ?? 0) >= Math.min(seq, cut ?? seq);
+  }
+
   /** Whether the user has left or was removed. */
   get hasLeft(): boolean {
     return this.membership.get().members.get(this.me)?.hasLeft === true;

@@ -110,6 +110,8 @@ export interface SpaceRecord extends Stay {
   readonly suppliedFor?: { readonly ids: string; readonly sinceMs: number; readonly atMs: number };
   /** The ids of the `restore` steps that this device has carried out (fetch-bodies.ts). */
   readonly restorations?: readonly string[];
+  /** The head of this device's log when its late changes were set aside (unaccepted-changes.ts). */
+  readonly undoneTo?: number;
   /** Set from restoring entries until the logs have been applied again. */
   readonly mustReapply?: boolean | undefined;
   /** The succession of primary owners that this device has accepted (leader-terms.ts). */

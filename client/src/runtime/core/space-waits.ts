@@ -10,7 +10,7 @@ import { schedulerOf } from "./engine-device.ts";
 const wantAgainMs = 5_000;
 
 export async function untilApplied(core: EngineCore, seq: number, msMax?: number): Promise<void> {
-  const isApplied = () => (core.vector.get().get(core.log) ?? 0) >= seq;
+  const isApplied = () => core.hasApplied(seq);
   if (isApplied()) return;
   core.onAwaited.emit();
   await new Promise<void>((done) => {

@@ -42,7 +42,7 @@ export async function leaveKeysBehind(spaces: Spaces, tag: SpaceTag): Promise<vo
 
 async function handoversOf(parent: SpaceCore, core: SpaceCore): Promise<PartingHandover[]> {
   // The entry that adds the members may just have been written.
-  if ((core.vector.get().get(core.log) ?? 0) < core.head.get()) await untilOwnApplied(core);
+  if (!core.hasApplied(core.head.get())) await untilOwnApplied(core);
   const returning = pendingReadmissions(core);
   const handovers: PartingHandover[] = [];
   const absent = [...core.membership.get().members.values()]

@@ -69,7 +69,7 @@ export async function handOver(
   }
   const head = core.head.get();
   await core.untilApplied(head, appliedMsMax);
-  if ((core.vector.get().get(core.log) ?? 0) < head)
+  if (!core.hasApplied(head))
     // Untranslated: an error for programs.
     throw new Error("Shared files are not saved yet.");
 }

@@ -70,7 +70,7 @@ async function exportNow(
   await core.ready;
   const head = core.head.get();
   await core.untilApplied(head, appliedWithinMs);
-  const lacksOwn = (core.vector.get().get(core.log) ?? 0) < head;
+  const lacksOwn = !core.hasApplied(head);
   await catalog.untilCurrent();
   const { name } = space.description.get();
   const coming = await core.device.models.pending(space.tag);

@@ -7,7 +7,7 @@ import type { SpaceCore } from "../app-core/space-core.ts";
 /** Waits until everything that this device has written is applied. Rejects with the signal's reason. */
 export async function untilCurrent(core: SpaceCore, signal: AbortSignal): Promise<void> {
   const head = core.head.get();
-  while ((core.vector.get().get(core.log) ?? 0) < head) {
+  while (!core.hasApplied(head)) {
     signal.throwIfAborted();
     await core.untilApplied(head, 200);
   }

@@ -212,6 +212,7 @@ export class EngineServices<
           const { certificates } = core.record.get();
           return certificates.length > 1 && !core.mayHaveLogged(certificates.at(-1));
         },
+        isOwnLogGated: () => core.undoesOwnEntries,
         host: space,
         onBug,
       },

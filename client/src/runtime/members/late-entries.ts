@@ -1,7 +1,8 @@
 /**
  * Decides when a reader's device undoes the late entries of removed and demoted members and revoked
  * devices. It waits first, because a writer who has applied them too is about to make them count
- * (seen-entries-reporter.ts). The device's own entries stay, since they may exist nowhere else.
+ * (seen-entries-reporter.ts). The device's own entries stay until their text has been saved
+ * elsewhere (audiences/unaccepted-changes.ts).
  */
 import type { SnapshotCoordinator } from "@skein/shared/device/snapshot/coordinator.ts";
 import { lateEntriesIn } from "@skein/shared/device/snapshot/rewind.ts";
@@ -52,8 +53,14 @@ export class LateEntries {
   }
 
   #schedule(): void {
-    if (this.#waiting.isSet || this.#toUndo().length === 0) return;
-    this.#waiting.start(backoffMs(waitMs, this.#failures), () => void this.#undo());
+    // Own entries have had their wait before they were saved.
+    const isDue = this.#core.undoesOwnEntries && this.#failures === 0;
+    if (this.#waiting.isSet && !isDue) return;
+    const late = this.#toUndo();
+    if (late.length === 0) return;
+    const isNow = isDue && late.some(({ replica }) => replica === this.#core.log);
+    if (this.#waiting.isSet && !isNow) return;
+    this.#waiting.start(isNow ? 0 : backoffMs(waitMs, this.#failures), () => void this.#undo());
   }
 
   async #undo(): Promise<void> {
@@ -80,7 +87,7 @@ export class LateEntries {
     if (this.#isClosed || !core.mayOnlyRead || me?.role !== "reader" || me.hasLeft) return [];
     return lateEntriesIn(this.#replica.applied, core.gate).filter(
       (entry) =>
-        ![core.replica, core.log].includes(entry.replica) &&
+        (core.undoesOwnEntries || ![core.replica, core.log].includes(entry.replica)) &&
         !this.#undone.some((each) => sameValue(each, entry)),
     );
   }

@@ -88,6 +88,7 @@ export class Outbox {
         ask();
       }),
       core.record.subscribe(() => {
+        if (core.undoesOwnEntries) this.#publish();
         if (keptAfter === core.record.get().keptAfter) return;
         ({ keptAfter } = core.record.get());
         this.#oldTo = core.head.get();
@@ -223,7 +224,7 @@ export class Outbox {
       .flatMap((seq) => this.#known.get(seq) ?? [])
       .map((item) => {
         sinceMs = Math.max(sinceMs, item.sinceMs);
-        return { ...item, sinceMs };
+        return { ...item, sinceMs, canTakeBack: item.canTakeBack && !this.#core.undoesOwnEntries };
       });
     this.#waiting.set({ items, silent: seqs.length - items.length });
   }

@@ -26,7 +26,7 @@ export function tabWork(
     return namesWhere({
       "waiting for a leader": status === undefined,
       connecting: status?.network.kind === "connecting",
-      "applying own entries": (core.vector.get().get(core.log) ?? 0) < core.head.get(),
+      "applying own entries": !core.hasApplied(core.head.get()),
     });
   });
   return { pending: [...namesWhere({ saving: device.troubles.saving.get() }), ...ofSpaces] };

@@ -42,8 +42,11 @@ export const moderation: Feature = {
       const cards = model.events.flatMap(({ card }) => card ?? []);
       for (const { channel, isDeleted, act: posted } of [...model.messages, ...cards]) {
         if (channel.audience !== model.workspace || posted.device.person !== author) continue;
+        // A message that crossed its author's demotion may never have left their device.
+        const hasArrived = (): boolean =>
+          act.sees.has(posted) && counts(model, posted, model.workspace, "editor") === "yes";
         isDeleted.write(act, true, () =>
-          all(counts(model, act, model.workspace, "owner"), surelyIf(act.sees.has(posted))),
+          all(counts(model, act, model.workspace, "owner"), surelyIf(hasArrived())),
         );
       }
     },

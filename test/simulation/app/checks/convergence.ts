@@ -8,14 +8,13 @@ const quietMs = 60_000;
 const idleFramesPerPeerMax = 12;
 
 export function checkConvergence(sim: Simulation, survey: Survey): void {
-  const views = comparable(sim, survey);
-  for (const view of survey) {
-    if (view.isReader && !views.includes(view))
-      sim.excuse("a new reader's device shows changes that it cannot send");
-  }
+  const views = survey.filter(({ isReader }) => isReader);
   checkSameContent(sim, views);
-  for (const { device, audience } of views) {
+  for (const view of views) {
+    const { device, audience } = view;
     const sync = device.app.space(audience.tag)?.sync.get();
+    // No relay takes a reader's entries, and the app says so.
+    if (sync?.mayOnlyRead === true && sync.missing === 0 && isReadOnly(sim, view)) continue;
     if (sync?.equal !== true || sync.waiting + sync.missing > 0) {
       sim.fail(
         "a device is not in sync",
@@ -25,15 +24,14 @@ export function checkConvergence(sim: Simulation, survey: Survey): void {
   }
 }
 
-/** The views that must be the same within each audience. */
-export const comparable = (sim: Simulation, survey: Survey): Survey =>
-  survey.filter((view) => view.isReader && !holdsUnsendable(sim, view));
-
 export function checkSameContent(sim: Simulation, views: Survey): void {
   for (const audience of sim.model.audiences) {
-    const [first, ...others] = readersOf(views, audience).map((view) => ({
+    const readers = readersOf(views, audience);
+    const edited = readers.flatMap((view) => unsentEdits(sim, view));
+    edited.forEach(() => sim.excuse("a message's edit was concurrent with its author's demotion"));
+    const [first, ...others] = readers.map((view) => ({
       name: view.device.name,
-      state: sharedState(view),
+      state: sharedState(view, edited),
     }));
     const other = others.find(({ state }) => state !== first?.state);
     if (first !== undefined && other !== undefined) {
@@ -43,20 +41,25 @@ export function checkSameContent(sim: Simulation, views: Survey): void {
   }
 }
 
-/** A member who was made a reader keeps the changes that others will not get, and is told so. */
-export function holdsUnsendable({ model }: Simulation, { device, audience, notes }: View): boolean {
-  const isReader = hasRole(model.workspace, device.person, "editor") !== "yes";
-  const sync = device.app.space(audience.tag)?.sync.get();
-  const isTold = sync?.mayOnlyRead === true || sync?.hasIgnoredChanges === true;
-  return isReader && (isTold || notes.some(({ isIgnored }) => isIgnored));
-}
+const isReadOnly = ({ model }: Simulation, { device }: View): boolean =>
+  hasRole(model.workspace, device.person, "editor") !== "yes";
 
-const sharedState = ({ channels, messages, notes }: View): string =>
+/** The tokens of the messages that a new reader has edited, and that are marked as waiting for it. */
+export const unsentEdits = (sim: Simulation, view: View): string[] =>
+  view.messages.flatMap(({ text, receipt }) =>
+    receipt?.waitsFor === "change" && isReadOnly(sim, view) ? tokenOf(text) : [],
+  );
+
+const tokenOf = (text: string): string => text.split(" ")[0] ?? "";
+
+const sharedState = ({ channels, messages, notes }: View, edited: readonly string[]): string =>
   JSON.stringify([
     channels.map(({ id, topic, isAnnouncementOnly }) => [id, topic, isAnnouncementOnly]),
-    messages.flatMap(({ text, isPinned, poll, isRefused, receipt }) =>
-      isRefused || receipt?.reason?.kind === "does not count" ? [] : [[text, isPinned, poll]],
-    ),
+    messages.flatMap(({ text, isPinned, poll, isRefused, receipt }) => {
+      const reason = receipt?.reason?.kind;
+      if (isRefused || reason === "does not count" || reason === "read only") return [];
+      return [[edited.includes(tokenOf(text)) ? tokenOf(text) : text, isPinned, poll]];
+    }),
     notes.map(({ title, trashed, text }) => [title, trashed, text]),
   ]);
 

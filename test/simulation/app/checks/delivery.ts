@@ -1,19 +1,10 @@
 /** What was shown as sent reaches every reader, with its files, unless someone deleted it. */
 import type { Content, Line, Message, Note } from "../model/model.ts";
-import {
-  counts,
-  endsTrue,
-  isLinkOpen,
-  lineCounts,
-  mayPublish,
-  noteExists,
-  reads,
-} from "../model/rules.ts";
+import { endsTrue, isLinkOpen, lineCounts, mayPublish, noteExists, reads } from "../model/rules.ts";
 import { all, contradicts } from "../model/verdict.ts";
 import { isSent, readScreen, type ShownNote } from "../screen.ts";
 import type { Simulation } from "../simulation.ts";
 import { readersOf, type Survey, type View } from "../survey.ts";
-import { holdsUnsendable } from "./convergence.ts";
 import { checkDocument } from "./documents.ts";
 import { checkEvents } from "./events.ts";
 import { checkAssignment } from "./tasks.ts";
@@ -54,12 +45,7 @@ function checkNote(sim: Simulation, survey: Survey, note: Note): void {
   const due = model.lines.filter((line) => isDueIn(sim, line, note));
   for (const view of readersOf(survey, note.audience)) {
     const shown = view.notes.find(({ id }) => id === note.place.note);
-    const isOwnUnsent =
-      view.device === note.created.device &&
-      counts(model, note.created, note.audience, "editor") === "no" &&
-      holdsUnsendable(sim, view);
-    // Only its author may still see a note that they wrote offline after being made a reader.
-    if (!isOwnUnsent && contradicts(exists, shown !== undefined)) {
+    if (contradicts(exists, shown !== undefined)) {
       const summary = shown ? "a deleted or forbidden note is shown" : "a note is missing";
       sim.fail(summary, `${note.title} of ${note.audience.name} on ${view.device.name}`);
     }

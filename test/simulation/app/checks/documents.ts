@@ -4,12 +4,11 @@ import { counts } from "../model/rules.ts";
 import { contradicts } from "../model/verdict.ts";
 import type { Simulation } from "../simulation.ts";
 import { readersOf, type Survey } from "../survey.ts";
-import { comparable } from "./convergence.ts";
 
 export async function checkDocument(sim: Simulation, survey: Survey): Promise<void> {
   const { workspace, documentEdits } = sim.model;
   if (documentEdits.size === 0) return;
-  for (const { device } of readersOf(comparable(sim, survey), workspace)) {
+  for (const { device } of readersOf(survey, workspace)) {
     const space = device.tabs[0]?.app.space(workspace.tag);
     const tokens = space ? await visitDocument(space) : [];
     for (const [token, act] of documentEdits) {

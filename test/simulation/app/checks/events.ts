@@ -14,7 +14,6 @@ import { all, not, type Verdict } from "../model/verdict.ts";
 import type { Simulation } from "../simulation.ts";
 import { readersOf, type Survey, type View } from "../survey.ts";
 import type { Turn } from "../turn.ts";
-import { comparable } from "./convergence.ts";
 
 const repliedWithinMs = 1_000;
 
@@ -25,7 +24,7 @@ export async function checkEvents(sim: Simulation, survey: Survey): Promise<void
   if (events.length === 0) return;
   for (const audience of audiences) {
     let first: Agenda | undefined;
-    for (const view of readersOf(comparable(sim, survey), audience)) {
+    for (const view of readersOf(survey, audience)) {
       const space = view.device.app.space(audience.tag);
       const agenda = (await (await space?.events())?.read())?.eventsByNote;
       if (!space || !agenda) throw new TypeError("The app lacks events.");

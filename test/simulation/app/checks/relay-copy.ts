@@ -8,7 +8,7 @@ import { hasRole } from "../model/rules.ts";
 import type { Simulation } from "../simulation.ts";
 import { type Survey, takeSurvey } from "../survey.ts";
 import { Turn } from "../turn.ts";
-import { checkConvergence, checkSameContent, comparable } from "./convergence.ts";
+import { checkConvergence, checkSameContent } from "./convergence.ts";
 import { checkDelivery } from "./delivery.ts";
 import { checkNewcomer } from "./newcomer.ts";
 import { checkRoles } from "./roles.ts";
@@ -19,14 +19,13 @@ export async function checkRelayCopy(sim: Simulation, survey: Survey, random: Pr
   const owner = sim.inUse.find(({ person }) => hasRole(workspace, person, "owner") === "yes");
   if (owner === undefined) return sim.excuse("no owner is left to invite a final reader");
   const person = random.pick(people.filter((each) => hasRole(workspace, each, "reader") === "yes"));
-  const before = comparable(sim, survey);
   const inviter = new Turn(sim, owner, random);
   const link = await invite(inviter, "reader");
   await sim.sync();
 
   sim.context = "from the relay alone, ";
-  await readAlone(sim, before, () => join(inviter, link, "reader", "Newcomer"));
-  await readAlone(sim, before, async () => {
+  await readAlone(sim, survey, () => join(inviter, link, "reader", "Newcomer"));
+  await readAlone(sim, survey, async () => {
     const profile = await sim.newProfile();
     await profile.tab.app.link(person.recoveryWords);
     sim.log(`${sim.addDevice(person, profile).name} is recovered from words`);
@@ -46,5 +45,5 @@ async function readAlone(
   checkRoles(sim, survey);
   checkConvergence(sim, survey);
   for (const device of sim.inUse) await checkNewcomer(sim, device);
-  checkSameContent(sim, [...before, ...comparable(sim, survey)]);
+  checkSameContent(sim, [...before, ...survey]);
 }

@@ -1,9 +1,10 @@
 /** No action takes effect without the role, and an allowed one does. */
+import type { Line } from "../model/model.ts";
 import type { Register } from "../model/register.ts";
 import { lineCounts, mayPublish } from "../model/rules.ts";
 import type { Simulation } from "../simulation.ts";
 import type { Survey, View } from "../survey.ts";
-import { holdsUnsendable } from "./convergence.ts";
+import { unsentEdits } from "./convergence.ts";
 
 export function checkRoles(sim: Simulation, survey: Survey): void {
   for (const view of survey.filter(({ isReader }) => isReader)) checkView(sim, view);
@@ -14,7 +15,6 @@ function checkView(sim: Simulation, view: View): void {
   const { device, audience } = view;
   const expectValue = <T>(what: string, subject: string, shown: T, register: Register<T>): void => {
     if (register.final.includes(shown)) return;
-    if (holdsUnsendable(sim, view) && register.refusedFrom(device).includes(shown)) return;
     const values = `${String(shown)}, not ${register.final.map(String).join(" or ")}`;
     sim.fail(
       `${what} is not what the allowed actions made it`,
@@ -44,14 +44,19 @@ function checkView(sim: Simulation, view: View): void {
     if (mayPublish(model, act, channel) === "no") {
       sim.fail("a forbidden message is shown", `${token} on ${device.name}`);
     }
-    expectValue("a message's text", token, shown.text.split(" ")[1], edit);
+    const version = shown.text.split(" ")[1];
+    if (!unsentEdits(sim, view).includes(token) || !edit.refusedFrom(device).includes(version))
+      expectValue("a message's text", token, version, edit);
     expectValue("a pin", token, shown.isPinned, isPinned);
   }
   for (const note of model.notes.filter((each) => each.audience === audience)) {
     const shown = view.notes.find(({ id }) => id === note.place.note);
     if (shown !== undefined) expectValue("the trash", note.title, shown.trashed, note.isTrashed);
   }
-  for (const line of model.lines.filter(({ act }) => act.device !== device)) {
+  // Its author keeps such text in a private note.
+  const isKept = ({ act }: Line): boolean =>
+    audience.kind === "only me" && act.device.person === device.person;
+  for (const line of model.lines.filter((each) => !isKept(each))) {
     if (
       lineCounts(model, line) === "no" &&
       view.notes.some(({ text }) => text.includes(line.token))

@@ -34,7 +34,9 @@ export async function checkWarnings(sim: Simulation, survey: Survey): Promise<vo
           ),
         ...(await app.workJournal()).unfinished
           .get()
-          .flatMap(({ message, text }) => (hasUnsentLine(sim, device, text) ? [] : [message])),
+          .flatMap(({ message, text }) =>
+            hasUnsentLine(sim, device, text) || isOfDemotion(sim, device, message) ? [] : [message],
+          ),
         ...(app.unsaved.get() ? ["unsaved text"] : []),
       ];
       for (const warning of warnings)
@@ -56,6 +58,10 @@ function hasUnsentLine(sim: Simulation, device: Device, text = ""): boolean {
   if (isUnsent) sim.excuse("a warning offers text that was never sent");
   return isUnsent;
 }
+
+const isOfDemotion = ({ model }: Simulation, { person }: Device, message: string): boolean =>
+  message.startsWith("You became a reader") &&
+  model.workspace.roleOf(person).ever.includes("reader");
 
 function hasAccess({ model }: Simulation, { person }: Device, tag: string): boolean {
   const audience = model.audiences.find((each) => each.tag === tag);

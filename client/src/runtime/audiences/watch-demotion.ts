@@ -1,0 +1,49 @@
+/** In the leader tab, notices that the user was made a reader before their changes were accepted. */
+import type { SpaceCore } from "../app-core/space-core.ts";
+import { isCutOff } from "../core/cut-off.ts";
+import { schedulerOf } from "../core/engine-device.ts";
+import { kindOf } from "../core/space-kind.ts";
+import type { NoteSpaces } from "./note-ref.ts";
+
+/** A writer who has applied the changes makes them count within this time. */
+const waitMs = 12_000;
+
+/** Returns a function that stops it. */
+export function watchDemotion(held: NoteSpaces, core: SpaceCore): () => void {
+  const scheduler = schedulerOf(core.device);
+  const waiting = scheduler.timer("setting late changes aside");
+  let handledTo = 0;
+  const isDue = (): boolean => {
+    const head = core.head.get();
+    if (!core.mayOnlyRead || head === handledTo || core.undoesOwnEntries) return false;
+    const isStaying = !core.hasLeft && core.record.get().left === undefined;
+    const isLate = kindOf(core) === "workspace" && isCutOff(core, { replica: core.log, seq: head });
+    return isStaying && isLate && core.catchUp.isInSync.get();
+  };
+  const settingAside = scheduler.retrying(async () => {
+    const head = core.head.get();
+    const { setLateChangesAside } = await import("./unaccepted-changes.ts");
+    if (isDue() && (await setLateChangesAside(held, core))) handledTo = head;
+    return true;
+  }, "setting late changes aside");
+  const showing = scheduler.retrying(async () => {
+    await (await import("./unaccepted-changes.ts")).showUnsentMessages(core);
+    return true;
+  }, "showing unsent messages");
+  const schedule = (): void => {
+    if (!waiting.isSet && isDue()) waiting.start(waitMs, () => settingAside.request());
+  };
+  const show = (): void => {
+    if (core.undoesOwnEntries && !core.mayWrite) showing.request();
+  };
+  const sources = [core.record, core.membership, core.catchUp.isInSync, held.all];
+  const stops = [...sources.map((each) => each.subscribe(schedule)), core.onMissed.on(show)];
+  schedule();
+  show();
+  return () => {
+    waiting.cancel();
+    settingAside.close();
+    showing.close();
+    for (const stop of stops) stop();
+  };
+}
