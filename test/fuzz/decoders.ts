@@ -98,6 +98,7 @@ import {
   type MembershipOperation,
   understandMembership,
 } from "@skein/shared/space/membership-operation.ts";
+import { itemFieldsKind, itemFieldsOf } from "@skein/shared/catalog/item-fields.ts";
 import { nameFault } from "@skein/shared/space/name.ts";
 import { encodeSetting, type SetSetting, understandSetting } from "@skein/shared/space/setting.ts";
 import * as Y from "yjs";
@@ -684,6 +685,16 @@ export const decoders: readonly TargetEntry[] = [
     decode: understood(understandSetting),
     encode: (meaning) =>
       meaning.kind === "parked" ? undefined : bytesOfRaw(encodeSetting(meaning.op)),
+  }),
+  target({
+    name: "item-fields",
+    about: "a note's titles and tags, or fields from the first catalog",
+    seeds: () =>
+      loadVectors<{ payload: readonly Field[] }>("catalog-fields.json").map(({ payload }) =>
+        bytesOf(payload),
+      ),
+    decode: (payload) =>
+      itemFieldsOf({ kind: itemFieldsKind, payload }) ?? new Malformed("not item fields"),
   }),
   target({
     name: "note-update",

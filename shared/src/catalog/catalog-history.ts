@@ -5,15 +5,19 @@
  */
 import type { Handle } from "../crdt/engine/automerge-document.ts";
 import type { DocumentId } from "../id/id.ts";
-import { noteBucket } from "./catalog-genesis.ts";
-
-type Value = string | number | boolean | undefined;
+import {
+  type CatalogItems,
+  type Item,
+  readBucketKey,
+  type Scalar,
+  type Written,
+} from "./catalog-items.ts";
 
 export interface ChangedField {
   readonly name: string;
   /** Undefined if the field was unset. */
-  readonly before: Value;
-  readonly after: Value;
+  readonly before: Scalar;
+  readonly after: Scalar;
 }
 
 export interface ChangedNote {
@@ -35,14 +39,15 @@ export interface NoteGesture {
 /** Lists the actions on notes, newest first. Changes to channels are omitted. */
 export function noteGestures(
   handle: Handle,
+  items: CatalogItems,
   notes: readonly DocumentId[],
   countMax: number,
 ): readonly NoteGesture[] {
-  const byObject = noteByObject(handle, notes);
+  const byPlace = notesByPlace(items, notes);
   const gestures: NoteGesture[] = [];
   const changes = handle.getChangesMeta([]);
   for (let at = changes.length - 1; at >= 0 && gestures.length < countMax; at--) {
-    const gesture = gestureOf(handle, changes[at]?.hash ?? "", byObject);
+    const gesture = gestureOf(handle, items, changes[at]?.hash ?? "", byPlace);
     if (gesture !== undefined && gesture.notes.length > 0) gestures.push(gesture);
   }
   return gestures;
@@ -51,15 +56,17 @@ export function noteGestures(
 /** The field values that undo a change, by note. A note that it created goes to the trash. */
 export function undoFields(
   handle: Handle,
+  items: CatalogItems,
   notes: readonly DocumentId[],
   hash: string,
-): ReadonlyMap<DocumentId, Readonly<Record<string, Value>>> {
-  const gesture = gestureOf(handle, hash, noteByObject(handle, notes));
+): ReadonlyMap<DocumentId, Written> {
+  const gesture = gestureOf(handle, items, hash, notesByPlace(items, notes));
   return new Map(
     (gesture?.notes ?? []).map(({ id, isNew, fields }) => {
       if (isNew) return [id, { trashed: true }] as const;
-      const object = objectOf(handle, id) ?? "";
-      const same = fields.filter(({ name, after }) => valueOf(handle, object, name) === after);
+      const item = items.find("note", id);
+      const current = item && items.read(item);
+      const same = fields.filter(({ name, after }) => scalar(current?.[name]) === after);
       // A position consists of two fields, so restore both or neither.
       const isMoved = (name: string) => name === "parent" || name === "order";
       const isPlaceSame = fields.every((field) => !isMoved(field.name) || same.includes(field));
@@ -69,36 +76,43 @@ export function undoFields(
   );
 }
 
-const objectOf = (handle: Handle, id: DocumentId): string | undefined => {
-  const value = handle.getWithType(noteBucket(id), id);
-  return value?.[0] === "map" ? value[1] : undefined;
-};
-
-const noteByObject = (
-  handle: Handle,
+/** Keyed by object and key prefix. */
+const notesByPlace = (
+  items: CatalogItems,
   notes: readonly DocumentId[],
-): ReadonlyMap<string, DocumentId> =>
-  new Map(notes.map((id) => [objectOf(handle, id) ?? "", id] as const));
+): ReadonlyMap<string, Item> =>
+  new Map(
+    notes
+      .flatMap((id) => items.find("note", id) ?? [])
+      .map((item) => [item.object + item.prefix, item]),
+  );
 
 function gestureOf(
   handle: Handle,
+  items: CatalogItems,
   hash: string,
-  byObject: ReadonlyMap<string, DocumentId>,
+  byPlace: ReadonlyMap<string, Item>,
 ): NoteGesture | undefined {
   const change = handle.getDecodedChangeByHash(hash);
   if (change === null) return undefined;
   const { actor, time, startOp, deps, ops } = change;
   const notes = new Map<DocumentId, { isNew: boolean; fields: Map<string, ChangedField> }>();
-  for (const [at, { action, obj, key, value }] of ops.entries()) {
-    const made = action === "makeMap" ? byObject.get(`${startOp + at}@${actor}`) : undefined;
-    if (made !== undefined) notes.set(made, { isNew: true, fields: new Map() });
-    const id = byObject.get(obj);
-    if (id === undefined || typeof key !== "string") continue;
+  for (const [at, { action, obj, key: wholeKey, value }] of ops.entries()) {
+    const made = action === "makeMap" ? byPlace.get(`${startOp + at}@${actor}`) : undefined;
+    if (made !== undefined) notes.set(made.id, { isNew: true, fields: new Map() });
+    const item = byPlace.get(obj) ?? byPlace.get(`${obj}${readBucketKey(wholeKey)?.id}/`);
+    if (item === undefined || !wholeKey.startsWith(item.prefix)) continue;
+    const { id, prefix, carried } = item;
+    const key = wholeKey.slice(prefix.length);
+    const name = items.nameOf(id, key);
+    // A permanent deletion cannot be undone.
+    if (name === undefined || name === "removed") continue;
     const note = notes.get(id) ?? { isNew: false, fields: new Map<string, ChangedField>() };
     notes.set(id, note);
-    const before = note.isNew ? undefined : valueOf(handle, obj, key, deps);
-    const after = action === "set" ? scalar(value) : undefined;
-    note.fields.set(key, { name: key, before: note.fields.get(key)?.before ?? before, after });
+    const stored = note.isNew ? undefined : items.stored(item, key, deps);
+    const before = scalar(stored === undefined ? carried?.[name] : items.valueOf(id, key, stored));
+    const after = action === "set" ? scalar(items.valueOf(id, key, value)) : undefined;
+    note.fields.set(name, { name, before: note.fields.get(name)?.before ?? before, after });
   }
   return {
     hash,
@@ -112,10 +126,5 @@ function gestureOf(
   };
 }
 
-const valueOf = (handle: Handle, object: string, name: string, heads?: string[]): Value =>
-  scalar(handle.getWithType(object, name, heads)?.[1]);
-
-const scalar = (value: unknown): Value =>
-  typeof value === "string" || typeof value === "number" || typeof value === "boolean"
-    ? value
-    : undefined;
+const scalar = (value: unknown): Scalar =>
+  typeof value === "string" || typeof value === "number" || value === true ? value : undefined;

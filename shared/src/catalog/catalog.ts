@@ -7,7 +7,6 @@
  * titles, the greater Lamport time wins, and then the greater actor. Archiving and trashing only
  * set flags, so concurrent edits are not lost.
  */
-import { decodeChange } from "@automerge/automerge/slim";
 import { Malformed } from "../bytes/malformed.ts";
 import type { Applied } from "../crdt/engine/applied.ts";
 import {
@@ -15,21 +14,20 @@ import {
   AutomergeDocument,
   type Fields,
   type Handle,
-  isRecord,
   type WritingActor,
 } from "../crdt/engine/automerge-document.ts";
 import { changeOperationsMax, readChange } from "../crdt/engine/automerge-change.ts";
-import { type DocumentId, idBytes, type MemberId } from "../id/id.ts";
-import {
-  allChannelBuckets,
-  allNoteBuckets,
-  catalogGenesis,
-  channelBucket,
-  generalObject,
-  noteBucket,
-} from "./catalog-genesis.ts";
+import type { DocumentId, MemberId } from "../id/id.ts";
+import { catalogGenesis } from "./catalog-genesis.ts";
 import { type NoteGesture, noteGestures, undoFields } from "./catalog-history.ts";
-import { noteStates } from "./catalog-replay.ts";
+import { CatalogItems, type Item, readBucketKey, type Written } from "./catalog-items.ts";
+import {
+  fieldWrites,
+  type FormerRoom,
+  formerValues,
+  lifetimesIn,
+  roomsIn,
+} from "./catalog-replay.ts";
 import {
   type CatalogChange,
   type CatalogChannel,
@@ -45,7 +43,6 @@ import {
   noteOf,
   type Published,
   staysField,
-  staysOf,
   tagField,
 } from "./catalog-view.ts";
 import {
@@ -55,6 +52,7 @@ import {
   fieldText,
   isChannelField,
 } from "./channel-fields.ts";
+import { type ExternalFields, type ItemKind, noExternalFields } from "./field-store.ts";
 import { isOrderKey, keyBetween } from "./fractional-index.ts";
 import { type NoteFlag, NoteTree } from "./note-tree.ts";
 
@@ -109,7 +107,8 @@ export interface CatalogOptions {
   /** An earlier `Catalog.snapshot`. `tail` lists the later changes, in order. */
   readonly snapshot?: Uint8Array | undefined;
   readonly tail?: readonly AuthoredChange[];
-  /** The cached view. It is reused if its heads match the document's. */
+  readonly external?: ExternalFields;
+  /** The cached view, for the same external fields. It is reused if its heads match the document's. */
   readonly view?: CatalogView | undefined;
 }
 
@@ -119,20 +118,20 @@ export interface CatalogApplied {
   readonly changed: CatalogChange;
 }
 
-type Written = Readonly<Record<string, string | number | boolean | undefined>>;
-
-const documentIdForm = new RegExp(`^[0-9a-f]{${idBytes.document * 2}}$`);
-
 export class Catalog<Actor extends WritingActor = WritingActor> {
   readonly #document: AutomergeDocument<Actor>;
   readonly #general: DocumentId;
+  readonly #external: ExternalFields;
+  readonly #items: CatalogItems;
   readonly #notes = new Map<DocumentId, CatalogNote>();
   readonly #channels = new Map<DocumentId, CatalogChannel>();
   #view: CatalogView;
 
-  constructor({ general, snapshot, tail, view }: CatalogOptions) {
+  constructor({ general, snapshot, tail, external = noExternalFields, view }: CatalogOptions) {
     this.#general = general;
+    this.#external = external;
     this.#document = new AutomergeDocument<Actor>(catalogGenesis, snapshot);
+    this.#items = new CatalogItems(this.#document, external, general);
     this.#document.apply(tail ?? []);
     const { heads } = this.#document;
     const isCurrent = view !== undefined && heads.join() === view.heads.join();
@@ -166,6 +165,11 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
   apply(changes: readonly AuthoredChange[]): CatalogApplied {
     const outcomes = this.#document.apply(changes);
     return { outcomes, changed: this.#refresh() };
+  }
+
+  /** Updates the view after these items' external fields have changed. */
+  reread(changed: CatalogChange): void {
+    this.#refresh(changed);
   }
 
   /**
@@ -209,8 +213,7 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
     return this.#edit(timeMs, (handle) => {
       for (const { note, order } of placed) {
         const { id, kind, title, icon, parent, tags = [], createdMs, createdBy } = note;
-        const fields = handle.putObject(noteBucket(id), id, {});
-        putNew(handle, fields, {
+        this.#items.create(handle, "note", id, {
           kind: kind === "folder" ? "folder" : undefined,
           title: clipped(title),
           icon,
@@ -293,11 +296,20 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
     return this.#flagNote(id, "trashed", trashed, timeMs);
   }
 
-  /** Only creating the notes again restores them. The ids must fit in one change. */
+  /** The ids must fit in one change. */
   removeNotes(ids: readonly DocumentId[], timeMs: number): CatalogEdit<Actor> | undefined {
     return this.#edit(timeMs, (handle) => {
-      for (const id of ids) if (this.#notes.has(id)) handle.delete(noteBucket(id), id);
+      for (const id of ids) this.#write(handle, this.#note(id), { removed: true });
     });
+  }
+
+  /** Returns a removed note to the trash, unpublished. */
+  relistNote(id: DocumentId, trashed: boolean, timeMs: number): CatalogEdit<Actor> | undefined {
+    const unpublished = { published: false, publishedToken: false, publishedBy: false };
+    const fields = { removed: false, trashed, ...unpublished };
+    return this.#notes.has(id)
+      ? undefined
+      : this.#set(this.#items.find("note", id), fields, timeMs);
   }
 
   /** A note restored from under an archived or trashed ancestor moves next to it, to be visible. */
@@ -321,16 +333,16 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
     { parent, place, fields }: { parent: DocumentId | undefined; place: Place; fields: Written },
     timeMs: number,
   ): CatalogEdit<Actor> | undefined {
-    const object = this.#objectOf(noteBucket(id), id);
-    if (object === undefined) return undefined;
+    const item = this.#note(id);
+    if (item === undefined) return undefined;
     const siblings = tree.childrenOf(parent).filter((note) => note.id !== id);
     const order = this.#orderAt(siblings, place);
     const held = tree.heldUpBy(id);
-    const other = held && this.#objectOf(noteBucket(held), held);
+    const other = held && this.#note(held);
     return this.#edit(timeMs, (handle) => {
-      putFields(handle, object, { ...fields, parent, order });
+      this.#write(handle, item, { ...fields, parent, order });
       // A cycle shows that note at the top level. Store that, so it stays when the cycle breaks.
-      if (other !== undefined) putFields(handle, other, { parent: undefined });
+      this.#write(handle, other, { parent: undefined });
     });
   }
 
@@ -349,8 +361,7 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
     if (this.#channels.has(channel.id)) return undefined;
     const order = this.#orderAt(this.#otherChannels(channel.id), "last");
     return this.#edit(timeMs, (handle) => {
-      const fields = handle.putObject(channelBucket(channel.id), channel.id, {});
-      putNew(handle, fields, {
+      this.#items.create(handle, "channel", channel.id, {
         name: clipped(channel.name),
         topic: channel.topic === undefined ? undefined : clipped(channel.topic),
         order,
@@ -401,32 +412,32 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
    * nobody's action.
    */
   restoreChannel(id: DocumentId, fields: ChannelFields): CatalogEdit<Actor> | undefined {
-    const object = this.#channelObject(id);
-    return this.#edit(0, (handle) =>
-      putFields(
-        handle,
-        object ?? handle.putObject(channelBucket(id), id, {}),
-        catalogValues(fields),
-      ),
-    );
+    const item = this.#items.find("channel", id);
+    return this.#edit(0, (handle) => {
+      if (item === undefined) this.#items.create(handle, "channel", id, catalogValues(fields));
+      else this.#write(handle, item, { ...catalogValues(fields), removed: false });
+    });
   }
 
   /** The channel fields that a change sets or unsets. Empty if invalid or from `restoreChannel`. */
   channelWrites(id: DocumentId, change: Uint8Array): (readonly [ChannelField, string])[] {
     const read = readChange(change);
-    const object = this.#channelObject(id);
+    const { object, prefix = "" } = this.#items.find("channel", id) ?? {};
     if (read instanceof Malformed || !read.operations.some((each) => each.object === object))
       return [];
     const applied = this.#document.handle.getDecodedChangeByHash(read.hash);
     if (applied === null || applied.time === 0) return [];
-    return applied.ops.flatMap(({ obj, key, value }) =>
-      obj === object && isChannelField(key) ? [[key, clipped(fieldText(value))] as const] : [],
-    );
+    return applied.ops.flatMap(({ obj, key, value }) => {
+      const field = key.slice(prefix.length);
+      return obj === object && key.startsWith(prefix) && isChannelField(field)
+        ? [[field, clipped(fieldText(value))] as const]
+        : [];
+    });
   }
 
   /** Lists the user actions on notes, newest first. */
   history(countMax: number): readonly NoteGesture[] {
-    return noteGestures(this.#document.handle, [...this.#notes.keys()], countMax);
+    return noteGestures(this.#document.handle, this.#items, [...this.#notes.keys()], countMax);
   }
 
   /**
@@ -435,60 +446,66 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
    */
   longestLifetimeDays(): number | undefined {
     if (this.damage !== undefined) return undefined;
-    let days = 0;
-    for (const change of this.#document.handle.getChanges([])) {
-      for (const { key, value } of decodeChange(change).ops) {
-        if (key === "stays") days = Math.max(days, staysOf(value)?.days ?? 0);
-      }
-    }
-    return days;
+    return Math.max(0, ...[...this.#formerValues("channel").values()].flatMap(lifetimesIn));
   }
 
   /** Every Yjs room in which these notes were ever published. Reads the whole history. */
-  roomsOf(notes: ReadonlySet<DocumentId>): (Published & { readonly note: DocumentId })[] {
-    const rooms = new Map<string, Published & { readonly note: DocumentId }>();
-    for (const { id, published } of noteStates(this.#document.handle, notes))
-      if (published !== undefined) rooms.set(published.room, { ...published, note: id });
-    return [...rooms.values()];
+  roomsOf(notes: ReadonlySet<DocumentId>): (FormerRoom & { readonly note: DocumentId })[] {
+    const former = this.#formerValues("note");
+    return [...notes].flatMap((note) =>
+      roomsIn(former.get(note) ?? {}).map((room) => ({ ...room, note })),
+    );
   }
 
-  /** These notes as last written, even if they are removed. Reads the whole history. */
+  #formerValues(kind: ItemKind): Map<DocumentId, Fields> {
+    const all = [...fieldWrites(this.#document.handle, this.#general)];
+    const writes = Map.groupBy(
+      all.filter((write) => write.kind === kind),
+      ({ id }) => id,
+    );
+    return new Map(
+      [...writes.keys(), ...this.#external.carriedIds(kind)].map((id) => [
+        id,
+        formerValues(writes.get(id) ?? [], this.#external.carried(kind, id)),
+      ]),
+    );
+  }
+
+  /** These notes as last written, even if they are removed. */
   lastStatesOf(notes: ReadonlySet<DocumentId>): Omit<CatalogNote, "published">[] {
-    const last = new Map<DocumentId, CatalogNote>();
-    for (const note of noteStates(this.#document.handle, notes)) last.set(note.id, note);
-    return [...last.values()].sort(compareOrder);
+    return [...notes]
+      .flatMap((id) => this.#items.find("note", id) ?? [])
+      .map((item) => noteOf(item.id, this.#items.read(item)))
+      .sort(compareOrder);
   }
 
   /** Undoes one change to notes, except for fields that have changed since. */
   takeBack(hash: string, timeMs: number): CatalogEdit<Actor> | undefined {
-    const back = undoFields(this.#document.handle, [...this.#notes.keys()], hash);
+    const back = undoFields(this.#document.handle, this.#items, [...this.#notes.keys()], hash);
     return this.#edit(timeMs, (handle) => {
-      for (const [id, fields] of back) {
-        const object = this.#objectOf(noteBucket(id), id);
-        if (object !== undefined) putFields(handle, object, fields);
-      }
+      for (const [id, fields] of back) this.#write(handle, this.#note(id), fields);
     });
   }
 
   #setNote(id: DocumentId, fields: Written, timeMs: number): CatalogEdit<Actor> | undefined {
-    return this.#set(this.#objectOf(noteBucket(id), id), fields, timeMs);
+    return this.#set(this.#note(id), fields, timeMs);
   }
 
   #setChannel(id: DocumentId, fields: Written, timeMs: number): CatalogEdit<Actor> | undefined {
-    return this.#set(this.#channelObject(id), fields, timeMs);
+    return this.#set(this.#items.find("channel", id), fields, timeMs);
   }
 
-  #channelObject(id: DocumentId): string | undefined {
-    return id === this.#general ? generalObject : this.#objectOf(channelBucket(id), id);
+  /** Undefined if the note is not listed. */
+  #note(id: DocumentId): Item | undefined {
+    return this.#notes.has(id) ? this.#items.find("note", id) : undefined;
   }
 
-  #set(
-    object: string | undefined,
-    fields: Written,
-    timeMs: number,
-  ): CatalogEdit<Actor> | undefined {
-    if (object === undefined) return undefined;
-    return this.#edit(timeMs, (handle) => putFields(handle, object, fields));
+  #set(item: Item | undefined, fields: Written, timeMs: number): CatalogEdit<Actor> | undefined {
+    return item && this.#edit(timeMs, (handle) => this.#write(handle, item, fields));
+  }
+
+  #write(handle: Handle, item: Item | undefined, fields: Written): void {
+    if (item !== undefined) this.#items.write(handle, item, fields);
   }
 
   #edit(timeMs: number, edit: (handle: Handle) => void): CatalogEdit<Actor> | undefined {
@@ -521,49 +538,29 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
 
   // Reading the Automerge document
 
-  #objectOf(bucket: string, id: DocumentId): string | undefined {
-    const value = this.#document.handle.getWithType(bucket, id);
-    return value?.[0] === "map" ? value[1] : undefined;
-  }
-
-  #fieldsOf(object: string | undefined): Fields | undefined {
-    return object === undefined ? undefined : this.#document.read(object);
-  }
-
   #readAll(): CatalogView {
-    const { heads } = this.#document;
-    const notes: CatalogNote[] = [];
-    for (const bucket of allNoteBuckets) {
-      for (const [id, fields] of recordsIn(this.#document.read(bucket))) {
-        if (noteBucket(id) === bucket) notes.push(noteOf(id, fields));
-      }
-    }
-    const channels = [generalChannel(this.#general, this.#fieldsOf(generalObject))];
-    for (const bucket of allChannelBuckets) {
-      for (const [id, fields] of recordsIn(this.#document.read(bucket))) {
-        if (this.#isChannel(id, bucket)) channels.push(channelOf(id, fields));
-      }
-    }
+    const listed = (kind: ItemKind): [DocumentId, Fields][] =>
+      [...this.#items.readAll(kind)].filter(([, fields]) => isListed(fields));
+    const notes = listed("note").map(([id, fields]) => noteOf(id, fields));
+    const channels = listed("channel").map(([id, fields]) => channelOf(id, fields));
+    channels.push(generalChannel(this.#general, this.#listedFields("channel", this.#general)));
     return {
-      heads,
+      heads: this.#document.heads,
       notes: notes.sort(compareOrder),
       channels: channels.sort(compareChannels),
     };
   }
 
-  #isChannel(id: DocumentId, bucket: string): boolean {
-    return id !== this.#general && channelBucket(id) === bucket;
-  }
-
   /** Updates the view from Automerge's patches. */
-  #refresh(): CatalogChange {
-    const notes = new Set<DocumentId>();
-    const channels = new Set<DocumentId>();
+  #refresh(more?: CatalogChange): CatalogChange {
+    const notes = new Set(more?.notes);
+    const channels = new Set(more?.channels);
     for (const { path } of this.#document.takePatches()) {
       const [root, , key] = path;
+      const id = readBucketKey(key)?.id;
       if (root === "general") channels.add(this.#general);
-      else if (root === "notes" && isDocumentId(key)) notes.add(key);
-      else if (root === "channels" && isDocumentId(key)) channels.add(key);
+      else if (root === "notes" && id !== undefined) notes.add(id);
+      else if (root === "channels" && id !== undefined) channels.add(id);
     }
     this.#view = {
       heads: this.#document.heads,
@@ -576,22 +573,27 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
   }
 
   #readNote(id: DocumentId): CatalogNote | undefined {
-    const fields = this.#fieldsOf(this.#objectOf(noteBucket(id), id));
+    const fields = this.#listedFields("note", id);
     return fields && noteOf(id, fields);
   }
 
   #readChannel(id: DocumentId): CatalogChannel | undefined {
-    if (id === this.#general) return generalChannel(id, this.#fieldsOf(generalObject));
-    const fields = this.#fieldsOf(this.#objectOf(channelBucket(id), id));
-    return fields && channelOf(id, fields);
+    const fields = this.#listedFields("channel", id);
+    return id === this.#general ? generalChannel(id, fields) : fields && channelOf(id, fields);
   }
 
-  #renew<Item extends CatalogNote | CatalogChannel>(
-    items: readonly Item[],
+  #listedFields(kind: ItemKind, id: DocumentId): Fields | undefined {
+    const item = this.#items.find(kind, id);
+    const fields = item && this.#items.read(item);
+    return fields && isListed(fields) ? fields : undefined;
+  }
+
+  #renew<Row extends CatalogNote | CatalogChannel>(
+    items: readonly Row[],
     changed: ReadonlySet<DocumentId>,
-    byId: Map<DocumentId, Item>,
-    read: (id: DocumentId) => Item | undefined,
-  ): readonly Item[] {
+    byId: Map<DocumentId, Row>,
+    read: (id: DocumentId) => Row | undefined,
+  ): readonly Row[] {
     if (changed.size === 0) return items;
     const renewed = [...items];
     // Insert a few items individually. For many, sorting again is faster.
@@ -647,7 +649,7 @@ const batchNotesMax = 128;
 /** The size of a note without any text in a change, rounded up. */
 const noteBytes = 220;
 const noteOperations = 11;
-const tagBytes = 24;
+const tagBytes = 40;
 /** Leaves room within an entry's 64 KiB. */
 const batchBytesMax = 56_000;
 
@@ -655,9 +657,9 @@ const compareItems = (a: CatalogNote | CatalogChannel, b: CatalogNote | CatalogC
   "general" in a && "general" in b ? compareChannels(a, b) : compareOrder(a, b);
 
 /** Returns the index of `item` in a sorted list, or its insertion point. */
-function placeOf<Item extends CatalogNote | CatalogChannel>(
-  items: readonly Item[],
-  item: Item,
+function placeOf<Row extends CatalogNote | CatalogChannel>(
+  items: readonly Row[],
+  item: Row,
 ): number {
   let [low, high] = [0, items.length];
   while (low < high) {
@@ -669,39 +671,4 @@ function placeOf<Item extends CatalogNote | CatalogChannel>(
   return low;
 }
 
-/** Writes the fields that differ. `undefined` and `false` delete a field. */
-function putFields(handle: Handle, object: string, fields: Written): void {
-  for (const [key, value] of Object.entries(fields)) {
-    const held = handle.getAll(object, key);
-    const isAbsent = value === undefined || value === false;
-    if (isAbsent ? held.length === 0 : held.length === 1 && held[0]?.[1] === value) continue;
-    if (isAbsent) handle.delete(object, key);
-    else putField(handle, object, key, value);
-  }
-}
-
-/** Writes the fields of a new object, without checking for existing values. */
-function putNew(handle: Handle, object: string, fields: Written): void {
-  for (const [key, value] of Object.entries(fields)) {
-    if (value !== undefined && value !== false) putField(handle, object, key, value);
-  }
-}
-
-function putField(
-  handle: Handle,
-  object: string,
-  key: string,
-  value: string | number | boolean,
-): void {
-  const type = typeof value === "string" ? "str" : typeof value === "number" ? "int" : "boolean";
-  handle.put(object, key, value, type);
-}
-
-const isDocumentId = (key: unknown): key is DocumentId =>
-  typeof key === "string" && documentIdForm.test(key);
-
-/** The records in a bucket whose keys are valid document ids. */
-const recordsIn = (bucketFields: Fields): (readonly [DocumentId, Fields])[] =>
-  Object.entries(bucketFields).flatMap(([id, value]) =>
-    isDocumentId(id) && isRecord(value) ? [[id, value] as const] : [],
-  );
+const isListed = (fields: Fields): boolean => fields["removed"] !== true;

@@ -112,10 +112,12 @@ async function place(
     putOperation(tx, stores.parked, space, each.document, kept(each));
   }
   const updates = rowsOf(groups.get("tail") ?? [], updateFrom);
-  await Promise.all([
-    ...projection.apply(tx, space, groups.get("projected") ?? []),
-    ...[...updates].map(([document, batch]) => appendUpdates(tx, space, document, batch)),
-  ]);
+  // These finish first, because a projection may append to the same tail.
+  if (updates.size > 0)
+    await Promise.all(
+      [...updates].map(([document, batch]) => appendUpdates(tx, space, document, batch)),
+    );
+  await Promise.all(projection.apply(tx, space, groups.get("projected") ?? []));
 }
 
 const timeless: ReadonlySet<ReturnType<PlacementOf>> = new Set(["projected", "clock"]);

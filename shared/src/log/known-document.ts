@@ -11,8 +11,23 @@ const documentLabel = "skein/document";
 export function knownDocument(
   suite: VerifyingSuite,
   space: SpaceTag,
-  name: KnownDocument | "files",
+  name: KnownDocument | "files" | "catalog/2" | "catalog/fields",
 ): DocumentId {
   const hash = suite.hash(documentLabel, bytesOfId(space), new TextEncoder().encode(name));
   return documentId(hash.subarray(0, idBytes.document));
 }
+
+export interface CatalogDocuments {
+  /** The Automerge document that lists notes and channels. */
+  readonly catalog: DocumentId;
+  /** Their titles and other fields that Automerge does not hold. */
+  readonly catalogFields: DocumentId;
+  /** The Automerge document of versions up to 0.5, which is converted and erased. */
+  readonly firstCatalog: DocumentId;
+}
+
+export const catalogDocuments = (suite: VerifyingSuite, space: SpaceTag): CatalogDocuments => ({
+  catalog: knownDocument(suite, space, "catalog/2"),
+  catalogFields: knownDocument(suite, space, "catalog/fields"),
+  firstCatalog: knownDocument(suite, space, "catalog"),
+});

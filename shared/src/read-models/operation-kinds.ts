@@ -2,6 +2,7 @@
  * The operation kinds of chat and notes: how each is decoded, and which read model (the rows that
  * views read) it goes to. All other kinds are placed by the engine (device/placement.ts).
  */
+import { itemFieldsKind } from "../catalog/item-fields.ts";
 import { understandAmendment } from "../chat/amendment.ts";
 import { fileKind, fileOf, type PlacedFile } from "../chat/file.ts";
 import { postKind, postOf } from "../chat/post.ts";
@@ -13,7 +14,7 @@ import { kept, manifestPlacementOf, placementOf, updateFrom } from "../device/pl
 import { movedHistoryKind, namedVersionKind, versionNameKind } from "../note/note-kinds.ts";
 import type { MessageRecord } from "./message-rows.ts";
 
-type Model = keyof typeof codecs | "clock";
+type Model = keyof typeof codecs | "clock" | "fields";
 /** Maps an operation kind to its read model. The mapping depends on the app version. */
 export type ModelOf = (kind: number) => Model;
 
@@ -32,6 +33,7 @@ const table: readonly { readonly kinds: readonly number[]; readonly model: Model
   { kinds: [namedVersionKind, versionNameKind, movedHistoryKind], model: "whole" },
   { kinds: [0x31, 0x32, 0x33, 0x34, 0x35, 0x36, 0x37, 0x39, 0x3a, 0x3b], model: "amendment" },
   { kinds: [fileKind], model: "file" },
+  { kinds: [itemFieldsKind], model: "fields" },
 ];
 
 const byKind = new Map(table.flatMap(({ kinds, model }) => kinds.map((kind) => [kind, model])));

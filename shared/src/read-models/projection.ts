@@ -11,6 +11,7 @@ import type { ReadyEntry } from "../device/store.ts";
 import { chatStores, stores } from "../device/stores.ts";
 import type { DocumentId, SpaceTag } from "../id/id.ts";
 import { putAmendment } from "./amendment-rows.ts";
+import { appendItemFields } from "./catalog-field-rows.ts";
 import { effectsOf } from "./entry-effects.ts";
 import { type ModelOf, modelOf } from "./operation-kinds.ts";
 import { queueErasure } from "./erasure-queue.ts";
@@ -24,7 +25,9 @@ export const projectionOf = (known: ModelOf): Projection => ({
   stores: [...chatStores, stores.words, stores.expiries],
   placementOf(kind) {
     const model = known(kind);
-    return model === "channel" || model === "amendment" || model === "file" ? "projected" : model;
+    return model === "channel" || model === "amendment" || model === "file" || model === "fields"
+      ? "projected"
+      : model;
   },
   apply: (tx, space, operations) => place(tx, space, operations, known),
   restoreCounts: (tx, space, channel, counts) => tx.put(stores.channels, [space, channel], counts),
@@ -74,6 +77,7 @@ function place(
   ];
   const channels = new Set([...messages.keys(), ...files.keys(), ...amendments.keys()]);
   return [
+    ...appendItemFields(tx, space, placed),
     ...[...channels].map((channel) =>
       invalidateSearchIndex(tx, space, channel, changedLamports(channel)),
     ),

@@ -6,10 +6,11 @@
  * Disappearing messages are left out, because each device erases them by its own clock.
  */
 import { Writer } from "../bytes/writer.ts";
+import { itemFieldsKind } from "../catalog/item-fields.ts";
 import { encodeAmendment } from "../chat/amendment.ts";
 import { firstKey, type OrderKey, orderKey } from "../crdt/order-key.ts";
 import { type VersionVector, writeVector } from "../clock/version-vector.ts";
-import type { Delivered, Stamp } from "../crdt/crdt.ts";
+import { compareStamps, type Delivered, type Stamp } from "../crdt/crdt.ts";
 import { shownDigestBytes } from "../gossip/shown-state.ts";
 import type { DocumentId, SpaceTag } from "../id/id.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
@@ -63,6 +64,15 @@ export async function digestSpace(options: DigestOptions): Promise<SpaceDigests 
   }
   for (const { document } of await models.tails(space)) {
     const { snapshot, updates } = await models.document(space, document);
+    // An erased document leaves an empty row, which a later member does not have.
+    if (snapshot === undefined && updates.length === 0) continue;
+    if (updates.some(({ kind }) => kind === itemFieldsKind)) {
+      const digest = new Digest(suite);
+      for (const each of updates.toSorted(compareStamps))
+        digest.add(each, (to) => to.varint(each.kind).bytes(each.payload));
+      documents.set(document, digest.end());
+      continue;
+    }
     const state = await engines.advance(document, snapshot?.bytes, updates);
     // A corrupted document gets a digest that no readable one has.
     const shown = state?.digest ?? new Uint8Array();

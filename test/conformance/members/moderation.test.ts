@@ -290,9 +290,9 @@ it("refuses an editor's posts in an announcement channel, and tells their author
 async function writeCatalog({ space: { core } }: Talker, ...gestures: CatalogEditFn[]) {
   const engine = await CatalogEngine.load(core, () => nextActor++);
   for (const gesture of gestures) {
-    const build = engine.edit(gesture);
-    if (build === undefined) throw new Error("the change has no effect");
-    await core.append(core.documents.catalog, build);
+    const logged = engine.edit(gesture);
+    if (logged === undefined) throw new Error("the change has no effect");
+    await logged;
   }
   engine.close();
 }

@@ -137,7 +137,7 @@ async function exported({ space }: Talker) {
 
 const shelved = ({ space }: Talker) => new DeviceFileStore(space.core.device.kv, space.tag).all();
 
-it("erases a folder's text, history, comments and files for members, the relay and a new member", async () => {
+it("erases a folder's names, tags, text, history, comments and files for members, the relay and a new member", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await noteOf(ana, "Plan", "sow beans");
   const folder = await ben.space.createFolder("Committee");
@@ -153,7 +153,19 @@ it("erases a folder's text, history, comments and files for members, the relay a
   history.close();
   await storeNoteHistory(ben.space.core, note, undefined);
   await expectFound(ben, 2);
-  const sought = ["sow beans", secret, "Treasurer", "First draft", "safe.txt", asText(file.key)];
+  await ana.space.renameNote(note, "Dismissal");
+  await ana.space.tagNote(note, { add: ["misconduct"] });
+  await ana.space.setNoteIcon(note, "gavel");
+  const names = ["Committee", "Contacts", "Dismissal", "misconduct", "gavel"];
+  const sought = [
+    "sow beans",
+    secret,
+    "Treasurer",
+    "First draft",
+    "safe.txt",
+    asText(file.key),
+    ...names,
+  ];
   await expectReadable([ana, ben], sought, sought);
   expect(await recoverableOnDevice(ben.space.core)).toContain("unsent remark");
 
@@ -197,11 +209,12 @@ it("a permanently deleted folder stays erased despite an offline member's edit a
   await goOffline(ben);
   await ben.space.trashNote(folder, false);
   await write(ben, note, "late edit");
+  await ben.space.renameNote(note, "late title");
   await noteOf(ben, "Minutes", "sow beans", folder);
   await ana.space.deleteNotes([folder]);
   await expectReadable([ana], [secret], []);
   await ben.tab.app.setOffline(false);
-  await expectReadable([ana, ben], [secret, "late edit", "sow beans"], ["sow beans"]);
+  await expectReadable([ana, ben], [secret, "late edit", "late title", "sow beans"], ["sow beans"]);
   await expectListed([ana, ben], ["Minutes"]);
 });
 
@@ -581,13 +594,13 @@ it("a note erased by a removed owner comes back as a copy if the relay skips the
   await expectReadable([ben, cleo], [secret, "discarded"], []);
 
   await ana.tab.app.setOffline(false);
-  await expect.poll(() => ana.space.deletedNotes.get().size, eventually).toBe(2);
+  await expect.poll(() => ana.space.deletedNotes.get().size, eventually).toBe(3);
   const dan = await newcomer(world, "Dan", ana);
   await expectListed([ana, cleo, dan], ["Committee", "Contacts", "Old", "Phones"]);
   for (const person of [ana, cleo, dan]) {
     expect(await exported(person)).toMatch(/Treasurer 555 0142.*written offline/s);
     const tree = person.space.tree.get();
-    const { id } = tree.childrenOf(folder)[0]!;
+    const { id } = tree.childrenOf(tree.notes.find(({ kind }) => kind === "folder")!.id)[0]!;
     expect(tree.childrenOf(id)).toMatchObject([{ title: "Phones" }]);
     const found = await new NoteFiles(person.space.core, id).find(nameOfObject(file));
     expect(found).toMatchObject({ object: file });
@@ -756,7 +769,7 @@ async function withSnapshot() {
 it("erases a deleted note from snapshots, and a new member who never saw the note verifies the new snapshot", async () => {
   const { ana, ben, note } = await withSnapshot();
   await destroy(ana, note);
-  await expectReadable([ana, ben], ["filler", secret], ["filler"]);
+  await expectReadable([ana, ben], ["filler", secret, "Contacts"], ["filler"]);
   const cleo = await newcomer(world, "Cleo", ana);
   const notice = ({ space }: Talker) => ana.space.core.board.notices.get(space.core.replica);
   await vi.waitFor(() => {
@@ -782,7 +795,7 @@ it("a deleted note is erased from the snapshot of a member who is now read-only"
   await ana.space.setRole(ben.space.core.me, "reader");
   await expect.poll(() => ben.space.core.mayOnlyRead, eventually).toBe(true);
   await destroy(ana, note);
-  await expectReadable([ana, ben], ["filler", secret], ["filler"]);
+  await expectReadable([ana, ben], ["filler", secret, "Contacts"], ["filler"]);
 }, 60_000);
 
 it("an owner who joined from a snapshot erases a note at the relay, also from an absent device's snapshot and history", async () => {
@@ -793,12 +806,12 @@ it("an owner who joined from a snapshot erases a note at the relay, also from an
   await vi.waitFor(() => expect(core.record.get().seeds.role).toBe("owner"), eventually);
   await goOffline(ana);
   await destroy(ben, note);
-  await expectReadable([ben], ["filler", secret], ["filler"]);
+  await expectReadable([ben], ["filler", secret, "Contacts"], ["filler"]);
 
   world.snapshots = { ...eager, worthEntries: 5 };
   const cleo = await newcomer(world, "Cleo", ben);
   const heads = await cleo.space.core.device.store.heads(core.tag);
   expect(heads.some(({ from }) => from > 1)).toBe(true);
   await ana.tab.app.setOffline(false);
-  await expectReadable([ana, ben, cleo], ["filler", secret], ["filler"]);
+  await expectReadable([ana, ben, cleo], ["filler", secret, "Contacts"], ["filler"]);
 }, 60_000);

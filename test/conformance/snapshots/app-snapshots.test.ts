@@ -271,7 +271,7 @@ it("shows a note as pending until it is downloaded, and then opens it", async ()
   const { store } = world.relayAt("http://relay.test") ?? {};
   if (store === undefined) throw new Error("no relay");
   const blob = store.blob.bind(store);
-  let left = 5;
+  let left = 6;
   store.blob = async (tag, id) => (left-- > 0 ? blob(tag, id) : undefined);
   const ben = await joined("Ben", url);
   await vi.waitFor(() => expect(ben.space.sync.get().coming).toBeGreaterThan(5), eventually);
@@ -464,7 +464,7 @@ it("sends no delivery receipt for content that is still downloading, even after 
   const { store } = world.relayAt("http://relay.test") ?? {};
   if (store === undefined) throw new Error("no relay");
   const blob = store.blob.bind(store);
-  let left = 5;
+  let left = 6;
   store.blob = async (tag, id) => (left-- > 0 ? blob(tag, id) : undefined);
   const ben = await joined("Ben", url);
   await vi.waitFor(() => expect(ben.space.sync.get().coming).toBeGreaterThan(0), eventually);

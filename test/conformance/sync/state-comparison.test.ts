@@ -71,8 +71,8 @@ it("comparing content between devices identifies the device and the document tha
 
   const same = await compared(ana.space);
   expect(same.devices.map(({ verdict }) => verdict)).toEqual(["same", "same"]);
-  // The channel, the note, the list of notes and the members.
-  expect(same.documents).toBe(4);
+  // The channel, the note, the list of notes, their titles and the members.
+  expect(same.documents).toBe(5);
 
   const [nine, five] = ["Nine o’clock", "Five o’clock"];
   expect(await tamper(eva.browser, stores.messages, nine, five)).toBeGreaterThan(0);

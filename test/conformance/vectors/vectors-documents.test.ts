@@ -12,6 +12,11 @@ import { documentId } from "@skein/shared/id/id.ts";
 import { defineNote, noteContent } from "@skein/shared/note/note-schema.ts";
 import { Catalog } from "@skein/shared/catalog/catalog.ts";
 import { catalogGenesis } from "@skein/shared/catalog/catalog-genesis.ts";
+import {
+  encodeItemFields,
+  type ItemFields,
+  itemFieldsOf,
+} from "@skein/shared/catalog/item-fields.ts";
 import { beforeAll, describe, expect, it } from "vitest";
 import { bytesOf, type Field, hexOf, loadVectors } from "../../support/vectors.ts";
 
@@ -89,3 +94,12 @@ it("the golden changes produce the expected catalog of notes and channels", () =
     expect(catalog.view).toMatchObject(shows);
   }
 });
+
+it.each(loadVectors<{ name: string; value: ItemFields; payload: Field[] }>("catalog-fields.json"))(
+  "$name matches the golden bytes",
+  ({ value, payload }) => {
+    const operation = { kind: 0x21, payload: bytesOf(payload) };
+    expect(encodeItemFields(value)).toEqual([operation]);
+    expect(itemFieldsOf(operation)).toEqual(value);
+  },
+);

@@ -24,6 +24,7 @@ export const Kind = {
   role: 0x16,
   seen: 0x18,
   change: 0x20,
+  fields: 0x21,
   post: 0x30,
   edit: 0x31,
   delete: 0x32,

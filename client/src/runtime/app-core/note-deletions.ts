@@ -60,7 +60,7 @@ export class NoteDeletions {
           getOrInsert(erased, document, () => []).push(id);
       }
       for (const builtIn of Object.values<DocumentId>({ ...core.documents }))
-        erased.delete(builtIn);
+        if (builtIn !== core.documents.firstCatalog) erased.delete(builtIn);
       return erased;
     });
   }

@@ -11,12 +11,17 @@ import { authoredChanges } from "@skein/shared/read-models/authored-updates.ts";
 import type { DocumentState, TailUpdate } from "@skein/shared/device/tail-rows.ts";
 import type { WriterPosition } from "@skein/shared/device/writer.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
+import type { CatalogDocuments } from "@skein/shared/log/known-document.ts";
 import type { NoteGesture } from "@skein/shared/catalog/catalog-history.ts";
 import type { CatalogView } from "@skein/shared/catalog/catalog-view.ts";
 import { Catalog, type CatalogEdit } from "@skein/shared/catalog/catalog.ts";
 import type { ChannelField } from "@skein/shared/catalog/channel-fields.ts";
+import type { FieldStore } from "@skein/shared/catalog/field-store.ts";
+import type { ItemFields } from "@skein/shared/catalog/item-fields.ts";
 import { changeKind } from "@skein/shared/device/placement.ts";
+import { catalogProgress } from "./catalog-progress.ts";
 import { viewInRow } from "./catalog-row.ts";
+import { appendFields, convertedFields, fieldsIn, newFieldStore } from "./stored-fields.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 
 /** Each wait takes up to five seconds. Together they outlast the retry of a snapshot's part. */
@@ -36,67 +41,101 @@ export interface ChannelWrite extends Stamp {
   readonly value: string;
 }
 
-/** A read-only copy of the stored catalog. The caller closes it. */
-export async function readCatalog(
-  core: SpaceCore,
-): Promise<{ readonly catalog: Catalog<CatalogActor>; readonly upTo: number }> {
-  const { device, tag, documents } = core;
-  await device.platform.loadAutomerge();
-  const [state, kept] = await Promise.all([verifiedState(core), device.models.catalog(tag)]);
-  const catalog = new Catalog<CatalogActor>({
-    general: documents.general,
-    snapshot: state.snapshot?.bytes,
-    tail: authored(core, state.updates),
-    view: viewInRow(kept),
-  });
-  return { catalog, upTo: state.upTo };
+/** The number of the last update that was read from each of the catalog's documents. */
+type ReadTo = Readonly<Record<keyof CatalogDocuments, number>>;
+
+interface StoredCatalog {
+  readonly catalog: Catalog<CatalogActor>;
+  readonly fields: FieldStore;
+  readonly readTo: ReadTo;
 }
 
-/** A new device installs a snapshot first, and verifies its catalog once Automerge has loaded. */
-async function verifiedState(core: SpaceCore): Promise<DocumentState> {
+/** A read-only copy of the stored catalog. The caller closes it. */
+export async function readCatalog(core: SpaceCore): Promise<StoredCatalog> {
   const { device, tag, documents } = core;
+  await device.platform.loadAutomerge();
+  const [main, first, external] = await verifiedStates(core);
+  const readTo = { catalog: main.upTo, firstCatalog: first.upTo, catalogFields: external.upTo };
+  const row = await device.models.catalog(tag);
+  const fields = newFieldStore(core);
+  for (const each of [...convertedFields(core, first), ...fieldsIn(external.updates)])
+    fields.add(each);
+  const catalog = new Catalog<CatalogActor>({
+    general: documents.general,
+    snapshot: main.snapshot?.bytes,
+    tail: authored(core, main.updates),
+    external: fields,
+    view: row?.upTo === sumOf(readTo) ? viewInRow(row) : undefined,
+  });
+  return { catalog, fields, readTo };
+}
+
+/**
+ * A new device installs a snapshot first, and verifies its catalog once Automerge has loaded. The
+ * fields are read last, because they are written before whatever needs them.
+ */
+async function verifiedStates(
+  core: SpaceCore,
+): Promise<[DocumentState, DocumentState, DocumentState]> {
+  const { device, tag, documents } = core;
+  const read = (document: DocumentId): Promise<DocumentState> =>
+    device.models.document(tag, document);
   for (let waits = 0; waits < pendingWaitsMax; waits++) {
     // Subscribe before reading, so that a part that arrives in between is not missed.
-    const filled = core.untilFilled(documents.catalog);
-    const state = await device.models.document(tag, documents.catalog);
-    if (!state.pending) {
-      filled.stop();
-      return state;
+    const filled = new Map(core.catalogDocuments.map((id) => [id, core.untilFilled(id)]));
+    try {
+      const { pending } = await catalogProgress(core);
+      if (pending !== undefined) {
+        await filled.get(pending)?.once;
+        continue;
+      }
+      const [main, first] = await Promise.all([
+        read(documents.catalog),
+        read(documents.firstCatalog),
+      ]);
+      if (!main.pending && !first.pending)
+        return [main, first, await read(documents.catalogFields)];
+    } finally {
+      for (const { stop } of filled.values()) stop();
     }
-    await filled.once;
   }
   throw new Error("the catalog of the installed snapshot is not verified yet");
 }
 
+const sumOf = (readTo: ReadTo): number =>
+  readTo.catalog + readTo.firstCatalog + readTo.catalogFields;
+
 export class CatalogEngine {
   readonly #core: SpaceCore;
   readonly #catalog: Catalog<CatalogActor>;
-  #upTo: number;
+  readonly #fields: FieldStore;
+  #readTo: ReadTo;
   #closed = false;
 
   static async load(core: SpaceCore, nextCounter: () => number): Promise<CatalogEngine> {
-    const { catalog, upTo } = await readCatalog(core);
-    catalog.write(() => {
+    const stored = await readCatalog(core);
+    stored.catalog.write(() => {
       const counter = nextCounter();
       const seed = seedOf(core, core.replica, core.nonce, counter);
       return { actor: automergeActor(seed), seq: 0, counter };
     });
-    return new CatalogEngine(core, catalog, upTo);
+    return new CatalogEngine(core, stored);
   }
 
-  private constructor(core: SpaceCore, catalog: Catalog<CatalogActor>, upTo: number) {
+  private constructor(core: SpaceCore, { catalog, fields, readTo }: StoredCatalog) {
     this.#core = core;
     this.#catalog = catalog;
-    this.#upTo = upTo;
+    this.#fields = fields;
+    this.#readTo = readTo;
   }
 
   get view(): CatalogView {
     return this.#catalog.view;
   }
 
-  /** The number of the last update from the log that the document includes. */
+  /** As in `CatalogProgress`, for the updates that the view includes. */
   get upTo(): number {
-    return this.#upTo;
+    return sumOf(this.#readTo);
   }
 
   get damage(): string | undefined {
@@ -108,31 +147,62 @@ export class CatalogEngine {
    */
   async pull(): Promise<boolean> {
     const { device, tag, documents } = this.#core;
-    const after = await device.models.updatesAfter(tag, documents.catalog, this.#upTo);
+    const { models } = device;
+    const readTo = this.#readTo;
+    const [after, firstAfter] = await Promise.all([
+      models.updatesAfter(tag, documents.catalog, readTo.catalog),
+      models.updatesAfter(tag, documents.firstCatalog, readTo.firstCatalog),
+    ]);
+    const first =
+      firstAfter?.upTo === readTo.firstCatalog
+        ? undefined
+        : await models.document(tag, documents.firstCatalog);
+    const external =
+      (await models.updatesAfter(tag, documents.catalogFields, readTo.catalogFields)) ??
+      (await models.document(tag, documents.catalogFields));
+    const isPending = (await catalogProgress(this.#core)).pending !== undefined;
     if (this.#closed) return true;
-    if (after === undefined) return false;
-    this.#upTo = after.upTo;
+    if (after === undefined || isPending) return false;
+    const firstCatalog = first?.upTo ?? readTo.firstCatalog;
+    this.#readTo = { catalog: after.upTo, firstCatalog, catalogFields: external.upTo };
+    this.#add([
+      ...(first ? convertedFields(this.#core, first) : []),
+      ...fieldsIn(external.updates),
+    ]);
     if (after.updates.length > 0) this.#catalog.apply(authored(this.#core, after.updates));
     return this.#catalog.damage === undefined;
   }
 
+  #add(all: readonly ItemFields[]): void {
+    const added = all.filter((fields) => this.#fields.add(fields));
+    if (added.length === 0) return;
+    this.#catalog.reread({
+      notes: added.flatMap(({ group, item }) => (group === "channel" ? [] : [item])),
+      channels: added.flatMap(({ group, item }) => (group === "channel" ? [item] : [])),
+    });
+  }
+
   /**
-   * Applies an edit to the view immediately. Returns a builder for the operation, which the caller
-   * must append to the log, or undefined if nothing changed.
+   * Applies an edit to the view immediately, and resolves once it is in the log. Undefined if nothing
+   * changed.
    */
-  edit(
-    applyEdit: CatalogEditFn,
-  ): ((position: WriterPosition) => readonly RawOperation[]) | undefined {
-    const edit = applyEdit(this.#catalog, this.#core.device.env.clock.now());
+  edit(applyEdit: CatalogEditFn): Promise<unknown> | undefined {
+    const core = this.#core;
+    const edit = applyEdit(this.#catalog, core.device.env.clock.now());
     if (edit === undefined) return undefined;
     const { actor, change } = edit;
-    return ({ seq, openedAt }) => {
+    const build = ({ seq, openedAt }: WriterPosition): readonly RawOperation[] => {
       const peer = { distance: seq - openedAt, counter: actor.counter };
       const payload = writePeer(new Writer(change.length + 16), peer)
         .raw(change)
         .finish();
       return [{ kind: changeKind, payload }];
     };
+    const texts = this.#fields.takeWritten();
+    return Promise.all([
+      appendFields(core, texts),
+      core.append(core.documents.catalog, build, { shares: texts.length > 0 }),
+    ]);
   }
 
   /** The last write to each field of a channel among these updates. */
@@ -153,8 +223,9 @@ export class CatalogEngine {
   }
 
   /** Undefined while a local edit has not yet been read back from the log. */
-  snapshot(): Uint8Array<ArrayBuffer> | undefined {
-    return this.#catalog.snapshot();
+  snapshot(): { readonly bytes: Uint8Array; readonly upTo: number } | undefined {
+    const bytes = this.#catalog.snapshot();
+    return bytes && { bytes, upTo: this.#readTo.catalog };
   }
 
   close(): void {

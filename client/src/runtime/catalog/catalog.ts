@@ -32,6 +32,7 @@ import { type DocumentId, documentId, idBytes } from "@skein/shared/id/id.ts";
 import { type RelayOrigin, roomServer } from "../../transport/address.ts";
 import type { NoteRow, PublishedNote, NoteActivity } from "../api/notes.ts";
 import { numberedNames } from "../../model/chat/channel-names.ts";
+import { catalogProgress } from "./catalog-progress.ts";
 import { type CatalogRow, viewInRow } from "./catalog-row.ts";
 import type { CatalogEngine, ChannelWrite, CatalogEditFn } from "./catalog-engine.ts";
 import { Cell, derived, type Observable, sameValue } from "../../platform/observable.ts";
@@ -158,9 +159,9 @@ export class SpaceCatalog {
     };
     this.#unsubscribers = [
       core.onApplied.on((entries) => {
-        const { catalog } = core.documents;
-        if (entries.some(({ document }) => document === catalog)) onChanged();
+        if (entries.some(({ document }) => core.isCatalog(document))) onChanged();
       }),
+      core.onFilled.on((document) => core.isCatalog(document) && onChanged()),
       core.onMissed.on(onChanged),
       core.device.tabs.on("catalog", ({ space }) => {
         if (space === core.tag && this.#engine === undefined) this.#refresh.request();
@@ -233,6 +234,10 @@ export class SpaceCatalog {
       const some = left.splice(0, removalBatchSize);
       await this.#edit((catalog, timeMs) => catalog.removeNotes(some, timeMs));
     }
+  }
+
+  relistNote(note: DocumentId, trashed: boolean): Promise<void> {
+    return this.#edit((catalog, timeMs) => catalog.relistNote(note, trashed, timeMs));
   }
 
   /** Publishes the note in a new room, which this device syncs with the note. */
@@ -424,8 +429,7 @@ export class SpaceCatalog {
   async snapshot(): Promise<{ readonly bytes: Uint8Array; readonly upTo: number } | undefined> {
     const engine = await this.#load();
     await engine.pull();
-    const bytes = engine.snapshot();
-    return bytes && { bytes, upTo: engine.upTo };
+    return engine.snapshot();
   }
 
   close(): void {
@@ -488,10 +492,10 @@ export class SpaceCatalog {
     // A message posted before this edit must not take its lifetime from it.
     await this.#catchingUp;
     const engine = await this.#load();
-    const build = engine.edit(gesture);
-    if (build === undefined) return;
+    const logged = engine.edit(gesture);
+    if (logged === undefined) return;
     this.#view.set(engine.view);
-    await this.#core.append(this.#core.documents.catalog, build);
+    await logged;
   }
 
   #load(): Promise<CatalogEngine> {
@@ -540,11 +544,13 @@ export class SpaceCatalog {
   }
 
   async #isRowBehind(): Promise<boolean> {
-    const { device, tag, documents } = this.#core;
-    const [row, tails] = await Promise.all([device.models.catalog(tag), device.models.tails(tag)]);
-    const tail = tails.find(({ document }) => document === documents.catalog);
+    const { device, tag } = this.#core;
+    const [row, { upTo, pending }] = await Promise.all([
+      device.models.catalog(tag),
+      catalogProgress(this.#core),
+    ]);
     const storedTo = viewInRow(row) === undefined ? 0 : (row?.upTo ?? 0);
-    return (tail?.upTo ?? 0) > storedTo;
+    return pending !== undefined || upTo > storedTo;
   }
 
   async #saveRow(engine: CatalogEngine): Promise<void> {

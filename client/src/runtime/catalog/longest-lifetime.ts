@@ -1,4 +1,5 @@
 import type { SpaceCore } from "../app-core/space-core.ts";
+import { catalogProgress } from "./catalog-progress.ts";
 import { viewInRow } from "./catalog-row.ts";
 
 /**
@@ -7,10 +8,10 @@ import { viewInRow } from "./catalog-row.ts";
  */
 export async function longestLifetimeDays(core: SpaceCore): Promise<number | undefined> {
   const row = await core.device.models.catalog(core.tag);
-  const tails = await core.device.models.tails(core.tag);
-  const tail = tails.find(({ document }) => document === core.documents.catalog);
-  if (tail === undefined) return 0;
-  const view = row !== undefined && row.upTo >= tail.upTo ? viewInRow(row) : undefined;
+  const { upTo, pending } = await catalogProgress(core);
+  if (upTo === 0 && pending === undefined) return 0;
+  const isCurrent = row !== undefined && row.upTo >= upTo && pending === undefined;
+  const view = isCurrent ? viewInRow(row) : undefined;
   // `stays` is the lifetime setting. Turning it off stores 0 days, so only spaces that have used it
   // need to load the Automerge history.
   if (view?.channels.every(({ stays }) => stays === undefined)) return 0;

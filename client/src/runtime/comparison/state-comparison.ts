@@ -253,5 +253,5 @@ export async function enginesOf({ device, documents }: SpaceCore): Promise<Snaps
     import("@skein/shared/read-models/snapshot/engines.ts"),
     device.platform.loadAutomerge(),
   ]);
-  return snapshotEngines(device.suite, documents.catalog);
+  return snapshotEngines(device.suite, documents.catalog, documents.firstCatalog);
 }

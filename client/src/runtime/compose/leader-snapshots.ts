@@ -11,6 +11,7 @@ import type { SpaceCore } from "../app-core/space-core.ts";
 import { schedulerOf } from "../core/engine-device.ts";
 import { betweenReads } from "../core/steady-reads.ts";
 import { kindOf } from "../core/space-kind.ts";
+import { saveFirstCatalog } from "../erasure/first-catalog.ts";
 import { LeaderHistories } from "../history/leader-histories.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import { hasCarriers } from "../notes/has-carriers.ts";
@@ -43,6 +44,7 @@ export class LeaderSnapshots extends EngineSnapshots {
     const { core, desk, replica, onChanged } = options;
     const { device } = core;
     let afterInstalling: (() => Promise<unknown>) | undefined;
+    let isFirstCatalogSaved = false;
     super(options, {
       Coordinator: SnapshotKeeper,
       engines: () => enginesOf(core),
@@ -69,6 +71,9 @@ export class LeaderSnapshots extends EngineSnapshots {
       isPaused: () => this.#isRestoring(),
       isPending: () => this.backfill.isPending,
       beforeInstalling: async (vector) => {
+        // Once only, because a rebase starts again whenever the own log has grown.
+        if (!isFirstCatalogSaved) await saveFirstCatalog(core, vector);
+        isFirstCatalogSaved = true;
         await storeHistories(core);
         afterInstalling = await options.beforeInstalling(vector);
       },

@@ -28,7 +28,11 @@ import type {
   ReplicaId,
   SpaceTag,
 } from "@skein/shared/id/id.ts";
-import { knownDocument } from "@skein/shared/log/known-document.ts";
+import {
+  type CatalogDocuments,
+  catalogDocuments,
+  knownDocument,
+} from "@skein/shared/log/known-document.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
 import type { LogHead, StoredRegister } from "@skein/shared/log/store.ts";
 import type { ReceiptLedger } from "@skein/shared/receipt/ledger.ts";
@@ -65,9 +69,8 @@ export interface SpaceRules {
   close(): void;
 }
 
-export interface KnownDocuments {
+export interface KnownDocuments extends CatalogDocuments {
   readonly membership: DocumentId;
-  readonly catalog: DocumentId;
   readonly general: DocumentId;
   readonly settings: DocumentId;
 }
@@ -93,6 +96,7 @@ export class EngineCore<
   readonly tag: SpaceTag;
   readonly identity: () => OwnIdentity;
   readonly documents: KnownDocuments;
+  readonly catalogDocuments: readonly DocumentId[];
   readonly keyring: Keyring;
   /** Content keys found in entries that are not applied yet. Filled only in the leader tab. */
   readonly handed = new HandedKeys();
@@ -186,9 +190,11 @@ export class EngineCore<
     this.identity = identity;
     this.record = new Cell(record);
     this.#records = new SpaceRecords(device.kv);
+    const catalog = catalogDocuments(suite, tag);
+    this.catalogDocuments = Object.values({ ...catalog });
     this.documents = {
       membership: knownDocument(suite, tag, "membership"),
-      catalog: knownDocument(suite, tag, "catalog"),
+      ...catalog,
       general: knownDocument(suite, tag, "general"),
       settings: knownDocument(suite, tag, "settings"),
     };
@@ -231,6 +237,10 @@ export class EngineCore<
 
   get replica(): ReplicaId {
     return this.sealer.replica;
+  }
+
+  isCatalog(document: DocumentId | undefined): boolean {
+    return document !== undefined && this.catalogDocuments.includes(document);
   }
 
   /** The user's member id. */

@@ -6,13 +6,13 @@ import type { EngineCore } from "./engine-core.ts";
  * Whether the space has no content except connected documents. Notes and disappearing messages need
  * a catalog, and the operations of chat are either parked or in its read models.
  */
-export function hasOnlyDocuments({ device, tag, documents }: EngineCore): Promise<boolean> {
+export function hasOnlyDocuments({ device, tag, catalogDocuments }: EngineCore): Promise<boolean> {
   const others = [stores.parked, ...chatStores];
   return device.kv.read([stores.documents, ...others], async (tx) => {
-    const [catalog, ...rows] = await Promise.all([
-      tx.get(stores.documents, [tag, documents.catalog]),
+    const rows = await Promise.all([
+      ...catalogDocuments.map(async (id) => (await tx.get(stores.documents, [tag, id])) ?? []),
       ...others.map((store) => tx.range(store, { ...beginningWith(tag), limit: 1 })),
     ]);
-    return catalog === undefined && rows.flat().length === 0;
+    return rows.flat().length === 0;
   });
 }

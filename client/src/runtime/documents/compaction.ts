@@ -9,9 +9,9 @@ export function compactDocuments(
   leaderEpoch: number,
   onFenced: () => void,
 ): LeaderFeature {
-  const { device, tag, documents } = core;
+  const { device, tag } = core;
   const snapshotOf: TailCompaction["snapshotOf"] = async (document) => {
-    if (document === documents.catalog) return undefined;
+    if (core.isCatalog(document)) return undefined;
     const { snapshot, updates, upTo, pending } = await device.models.document(tag, document);
     if (pending) return undefined;
     const state = advanceYjs(device.suite, document, snapshot?.bytes, updates);

@@ -9,13 +9,12 @@ import type { EngineCore } from "../core/engine-core.ts";
 import type { SnapshotContent } from "../spaces/engine-snapshots.ts";
 
 export function documentSnapshots(core: EngineCore): SnapshotContent {
-  const { catalog } = core.documents;
   return {
     Coordinator: SnapshotCoordinator,
     engines: async () => ({
-      unread: catalog,
+      unread: core.catalogDocuments,
       advance: async (document, snapshot, updates) =>
-        document === catalog
+        core.isCatalog(document)
           ? undefined
           : advanceYjs(core.device.suite, document, snapshot, updates),
     }),

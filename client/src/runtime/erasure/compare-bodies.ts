@@ -1,4 +1,5 @@
 /** Finds the entries of some notes that are erased at the relay but not here, and the reverse. */
+import { subjectOf } from "@skein/shared/catalog/item-fields.ts";
 import { seqOf } from "@skein/shared/clock/version-vector.ts";
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
 import { openEntries, type Opening } from "@skein/shared/device/opening.ts";
@@ -15,7 +16,7 @@ import { fetchEntries } from "../backfill/relay-reads.ts";
 import { schedulerOf } from "../core/engine-device.ts";
 
 export interface ComparedEntry extends OpenedEntry, SuppliedBody {
-  /** The note that it edits or comments on. */
+  /** The note that it edits, names or comments on. */
   readonly note: DocumentId;
   readonly erasedAt: "device" | "relay" | undefined;
 }
@@ -37,7 +38,7 @@ export async function compareBodies(
   const noteByDocument = new Map<DocumentId | undefined, DocumentId>();
   for (const note of notes) noteByDocument.set(note, note).set(commentsOn(suite, note), note);
   const noteOf = (entry: OpenedEntry): DocumentId | undefined =>
-    disappears(entry) ? undefined : noteByDocument.get(entry.plain?.document);
+    disappears(entry) ? undefined : noteByDocument.get(entry.plain && subjectOf(entry.plain));
 
   const found: ComparedEntry[] = [];
   const { vector } = await store.applied(core.tag);

@@ -20,12 +20,14 @@ export async function copyNote(
   const row = tree.get(note);
   if (row === undefined) return undefined;
   const copy = catalog.newNoteId();
-  const open = await openNotes.carry(copy);
-  try {
-    if ((await duplicateNote(openNotes, note, async () => copy)) === undefined) return undefined;
-    await open.commit?.();
-  } finally {
-    await open.close();
+  if (row.kind !== "folder") {
+    const open = await openNotes.carry(copy);
+    try {
+      if ((await duplicateNote(openNotes, note, async () => copy)) === undefined) return undefined;
+      await open.commit?.();
+    } finally {
+      await open.close();
+    }
   }
   const parent = tree.parentOf(note);
   await catalog.createNotes([{ ...row, id: copy, parent, place: { after: note } }]);

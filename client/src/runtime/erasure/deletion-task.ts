@@ -2,6 +2,8 @@
  * Runs the leader tab's work on permanently deleted notes, but only while in sync: a device that is
  * behind may have missed that a note was restored, or that the owner who deleted it was demoted.
  */
+import { subjectOf } from "@skein/shared/catalog/item-fields.ts";
+import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { Observable } from "../../platform/observable.ts";
 import type { RuledCore } from "../app-core/space-core.ts";
 import type { RetryingTask } from "../../platform/scheduler.ts";
@@ -53,7 +55,9 @@ export function runDeletionTask(
     core.onMissed.on(request),
     core.onApplied.on((entries) => {
       const documents = erased.get();
-      if (entries.some(({ document }) => document && documents.has(document))) request();
+      const isErased = ({ document, operations }: ReadyEntry): boolean =>
+        document !== undefined && documents.has(subjectOf({ document, operations }));
+      if (documents.size > 0 && entries.some(isErased)) request();
     }),
   ];
   request();

@@ -3,6 +3,7 @@
  * from, so the logs are scanned: completely for a new deletion, and afterwards from where the last scan ended.
  */
 import { Writer } from "@skein/shared/bytes/writer.ts";
+import { subjectOf } from "@skein/shared/catalog/item-fields.ts";
 import { seqOf, type VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
 import {
@@ -11,6 +12,7 @@ import {
   eraseEntries,
   queueRelayErasure,
 } from "@skein/shared/read-models/erased-documents.ts";
+import { deleteCatalogTexts } from "@skein/shared/read-models/catalog-field-rows.ts";
 import { openHeld } from "@skein/shared/device/opening.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import {
@@ -84,7 +86,12 @@ export async function eraseNotes(options: EraseOptions): Promise<boolean> {
   await dropFiles?.();
   await scan.restateDependencies();
   if (isClosed()) return false;
-  await deleteDocumentRows(kv, core.tag, documents);
+  await deleteCatalogTexts(kv, core.tag, core.documents, documents);
+  await deleteDocumentRows(
+    kv,
+    core.tag,
+    documents.filter((document) => !core.isCatalog(document)),
+  );
   await eraseEntries(kv, suite, core.tag, scan.entries, (log) => mayOrderDrops(core, log));
   for (const document of documents) core.tellFilled(document);
   if (documents.length + scan.entries.length > 0) onErased();
@@ -146,14 +153,14 @@ class Scan {
   }
 
   isErased({ plain }: OpenedEntry): boolean {
-    return plain !== undefined && this.#core.rules.deletions.erased.get().has(plain.document);
+    return plain !== undefined && this.#core.rules.deletions.erased.get().has(subjectOf(plain));
   }
 
   add(entry: OpenedEntry): void {
     const { replica, seq, hash, plain } = entry;
     if (plain === undefined || !this.isErased(entry)) return;
     this.entries.push({ replica, seq, hash });
-    this.documents.add(plain.document);
+    this.documents.add(subjectOf(plain));
     if (!mayOrderDrops(this.#core, replica)) return;
     for (const each of plain.deps)
       this.#dependencies.set(

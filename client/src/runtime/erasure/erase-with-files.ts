@@ -4,6 +4,7 @@ import type { Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import type { LeaderFiles } from "../files/leader-files.ts";
 import { erasedOnDevice, eraseNotes, type EraseOptions } from "./erase-notes.ts";
+import { saveFirstCatalog } from "./first-catalog.ts";
 import { repeatRefused } from "./refused-erasures.ts";
 import { filesOf, keepSharedFiles } from "./shared-files.ts";
 
@@ -27,6 +28,7 @@ export async function eraseNotesAndFiles(options: Options): Promise<boolean> {
         .get()
         .filter(({ step, original }) => step !== "withdraw" && documents.includes(original));
       if (moves.length > 0) await options.keepLateEdits(moves);
+      if (documents.includes(core.documents.firstCatalog)) await saveFirstCatalog(core);
       const placed = await filesOf(core, documents);
       await keepSharedFiles(core, placed);
       return () => files.dropPlaced(placed);

@@ -10,7 +10,7 @@ import type { SpaceCore } from "../app-core/space-core.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import { isErasedAtRelay } from "../moderation/review-deletions.ts";
 import { appendStep } from "./owner-steps.ts";
-import { readStoredCatalog } from "./stored-catalog.ts";
+import { readStoredCatalog, textOperationsOf } from "./stored-catalog.ts";
 
 type Sessions = () => Iterable<Session>;
 
@@ -67,7 +67,8 @@ async function isGoneAtRelay(
 ): Promise<boolean | undefined> {
   const { snapshot, updates } = await core.device.models.document(core.tag, note);
   const earliest = new Map(snapshot?.vector);
-  for (const { id } of updates) if (!earliest.has(id.replica)) earliest.set(id.replica, id.seq);
+  for (const id of [...updates.map((each) => each.id), ...(await textOperationsOf(core, note))])
+    if (!earliest.has(id.replica)) earliest.set(id.replica, id.seq);
   // Anyone can erase their own entries, so the evidence must be an erased entry of every other
   // writer.
   const others = [...earliest].filter(([log]) => authorsIn(core).memberOf(log) !== by);

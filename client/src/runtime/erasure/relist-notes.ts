@@ -20,10 +20,6 @@ export async function relistNotes(core: SpaceCore, catalog: SpaceCatalog): Promi
   const notes = stored.lastStatesOf(new Set(unlisted.filter((note) => !channels.has(note))));
   stored.close();
   const ids = new Set(notes.map(({ id }) => id));
-  await catalog.createNotes(
-    notes.map((note) => ({
-      ...note,
-      trashed: note.trashed || note.parent === undefined || !ids.has(note.parent),
-    })),
-  );
+  for (const { id, trashed, parent } of notes)
+    await catalog.relistNote(id, trashed || parent === undefined || !ids.has(parent));
 }

@@ -30,7 +30,7 @@ export async function remainingNotes(core: SpaceCore): Promise<Map<DocumentId, n
   const deleted = new Set(core.rules.deletions.notesAt("confirm", "erase"));
   const tails = await core.device.models.tails(core.tag);
   const remaining = tails.filter(
-    ({ document }) => document !== core.documents.catalog && !deleted.has(document),
+    ({ document }) => !core.isCatalog(document) && !deleted.has(document),
   );
   return new Map(remaining.map(({ document, upTo }) => [document, upTo]));
 }

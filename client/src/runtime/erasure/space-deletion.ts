@@ -6,6 +6,7 @@ import type { SpaceCatalog } from "../catalog/catalog.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import type { OpenNotes } from "../notes/open-notes.ts";
 import { runDeletionTask } from "./deletion-task.ts";
+import { retireFirstCatalog } from "./first-catalog.ts";
 
 const steps = () => import("./owner-steps.ts");
 
@@ -40,6 +41,7 @@ export class SpaceDeletion {
       sameValue,
     );
     this.#start = () => [
+      retireFirstCatalog(core),
       runDeletionTask(
         core,
         "deleting notes",

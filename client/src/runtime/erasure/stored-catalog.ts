@@ -2,6 +2,8 @@
  * Reads the catalog, the space's list of notes and channels, from the database, for an owner's
  * checks before erasing notes. The tab's own view stays stale when a refresh fails.
  */
+import { noteOfTexts } from "@skein/shared/catalog/item-fields.ts";
+import type { OpId } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { commentsOn } from "@skein/shared/note/comments-channel.ts";
 import { NoteTree } from "@skein/shared/catalog/note-tree.ts";
@@ -34,16 +36,25 @@ export async function readStoredCatalog(core: SpaceCore): Promise<StoredCatalog>
   };
 }
 
-/** Leaves out folders, deleted notes, and the ids of channels and built-in documents. */
+/** The operations that hold a note's titles, icons and tags. */
+export async function textOperationsOf(
+  { device, tag, documents }: SpaceCore,
+  note: DocumentId,
+): Promise<OpId[]> {
+  const { updates } = await device.models.document(tag, documents.catalogFields);
+  return updates.filter((update) => noteOfTexts(update) === note).map(({ id }) => id);
+}
+
+/** Leaves out deleted notes, and the ids of channels and built-in documents. */
 export async function restorableAmong(
   core: SpaceCore,
   ids: readonly DocumentId[],
 ): Promise<DocumentId[]> {
-  const { tree, channels } = await readStoredCatalog(core);
+  const { channels } = await readStoredCatalog(core);
   const excluded = new Set([
     ...channels,
     ...Object.values<DocumentId>({ ...core.documents }),
     ...core.rules.deletions.notesAt("confirm", "erase"),
   ]);
-  return [...new Set(ids)].filter((id) => !excluded.has(id) && tree.get(id)?.kind !== "folder");
+  return [...new Set(ids)].filter((id) => !excluded.has(id));
 }

@@ -4,7 +4,7 @@
  */
 import type { NoteDeletion } from "@skein/shared/catalog/note-deletion.ts";
 import { amendmentOf } from "@skein/shared/chat/amendment.ts";
-import { keyOfId } from "@skein/shared/crdt/crdt.ts";
+import { keyOfId, type OpId } from "@skein/shared/crdt/crdt.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import type { DocumentState } from "@skein/shared/device/tail-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
@@ -23,7 +23,7 @@ import { copyNote, type NotesContext } from "./copy-note.ts";
 import { erasedOnDevice } from "./erase-notes.ts";
 import { appendStep } from "./owner-steps.ts";
 import { wasRestored } from "./refused-erasures.ts";
-import { restorableAmong } from "./stored-catalog.ts";
+import { restorableAmong, textOperationsOf } from "./stored-catalog.ts";
 
 /** A device that obeyed the erasure may pass it on to the relay only when it next connects. */
 const watchesForMs = 30 * dayMs;
@@ -80,12 +80,16 @@ async function supplyNotes(context: NotesContext, notes: readonly DocumentId[]):
   for (const [note, state] of states) {
     const wasLost = lost.some((entry) => entry.note === note);
     if (!wasLost && wasRestored(core, note)) continue;
-    if (rebuildsNote(core, note, state, available.get(note) ?? [])) {
+    const entries = available.get(note) ?? [];
+    const texts = await textOperationsOf(core, note);
+    const positions = new Set(entries.map(positionOf));
+    const hasTexts = texts.every((id) => positions.has(positionOf(id)));
+    if (hasTexts && rebuildsNote(core, note, state, entries)) {
       restored.push(note);
       continue;
     }
     const wasObeyed = deletions.refused.get().some((each) => each.notes.includes(note));
-    const isDamaged = wasLost || wasObeyed || (await isCompactedPartErased(core, state));
+    const isDamaged = wasLost || wasObeyed || (await isCompactedPartErased(core, state, texts));
     if (isDamaged === undefined || (isDamaged && !(await replaceByCopy(context, note))))
       return false;
   }
@@ -144,8 +148,13 @@ function* batchesOf(entries: readonly ComparedEntry[]): Generator<ComparedEntry[
 async function isCompactedPartErased(
   core: SpaceCore,
   { snapshot }: DocumentState,
+  texts: readonly OpId[],
 ): Promise<boolean | undefined> {
-  for (const [replica, seq] of snapshot?.vector ?? []) {
+  const positions = [
+    ...(snapshot?.vector ?? []),
+    ...texts.map(({ replica, seq }) => [replica, seq] as const),
+  ];
+  for (const [replica, seq] of positions) {
     if (seq < (relayOf(core)?.holdsFrom(replica) ?? 0)) continue;
     const isErased = await isErasedAtRelay(core, core.catchUp.sessions, { replica, seq, index: 0 });
     if (isErased !== false) return isErased;

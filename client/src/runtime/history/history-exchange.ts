@@ -223,7 +223,7 @@ export class HistoryExchange {
     const tails = await core.device.models.tails(core.tag);
     const marks = new Map(
       tails
-        .filter(({ document }) => document !== core.documents.catalog && !this.#isErased(document))
+        .filter(({ document }) => !core.isCatalog(document) && !this.#isErased(document))
         // Recently changed notes come first, in case the relay has no room for all.
         .toSorted((a, b) => (b.changedMs ?? 0) - (a.changedMs ?? 0))
         .map(({ document, upTo }) => [document, upTo] as const),

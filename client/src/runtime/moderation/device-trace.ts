@@ -71,9 +71,11 @@ class Traces {
       if (!isMalformed(timeMs)) this.#clockMs = shownMs(timeMs);
     }
     if (plain.operations.every(({ kind }) => kind === clockKind)) return;
-    const { catalog, membership, settings } = this.#core.documents;
+    const { catalog, catalogFields, firstCatalog, membership, settings } = this.#core.documents;
+    // The change that refers to them is counted instead.
+    if (plain.document === catalogFields) return;
     // Membership, settings and catalog changes are shown together, as changes to the space.
-    const isSpace = [membership, settings].includes(plain.document);
+    const isSpace = [membership, settings, firstCatalog].includes(plain.document);
     const document = isSpace ? catalog : plain.document;
     const known = this.#byPlace.get(document);
     const posts = plain.operations.filter(({ kind }) => kind === postKind).length;

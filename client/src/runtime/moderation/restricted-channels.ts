@@ -18,7 +18,7 @@ export async function baselineOf(
   channel: DocumentId,
 ): Promise<RawOperation[]> {
   const pending = await core.device.models.pending(core.tag);
-  if (pending.some(({ document }) => document === core.documents.catalog)) return [];
+  if (pending.some(({ document }) => core.isCatalog(document))) return [];
   const stored = await catalog.storedChannel(channel);
   return [encodeChannelFields(channel, stored ? fieldsOf(stored) : {}, "baseline")];
 }

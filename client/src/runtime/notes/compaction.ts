@@ -27,7 +27,8 @@ export function withSnapshots(options: CompactionOptions): TailCompaction {
     hasDocuments: () => hasCarriers(core),
     async snapshotOf(document, shouldStop) {
       if (document === core.documents.catalog) return catalog.snapshot();
-      if (core.rules.deletions.erased.get().has(document)) return undefined;
+      if (core.isCatalog(document) || core.rules.deletions.erased.get().has(document))
+        return undefined;
       // Crossings and the version history are derived from the updates that are about to be replaced.
       await crossings.finish();
       const { storeNoteHistory } = await import("./past.ts");

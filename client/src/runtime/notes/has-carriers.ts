@@ -8,10 +8,10 @@ const withCarriers = new WeakSet<SpaceCore>();
 /** Whether a program has connected a document in this space. */
 export async function hasCarriers(core: SpaceCore): Promise<boolean> {
   if (withCarriers.has(core)) return true;
-  const { device, tag, documents, rules } = core;
+  const { device, tag, catalogDocuments, rules } = core;
   const [tails, row] = await Promise.all([device.models.tails(tag), device.models.catalog(tag)]);
   const notes = viewInRow(row)?.notes.map(({ id }) => id) ?? [];
-  const listed = new Set([documents.catalog, ...notes, ...rules.deletions.byNote.get().keys()]);
+  const listed = new Set([...catalogDocuments, ...notes, ...rules.deletions.byNote.get().keys()]);
   const unlisted = tails.filter(({ document }) => !listed.has(document));
   for (const { document } of unlisted.slice(0, examinedMax)) {
     const loaded = await import("./carriers.ts").catch(() => undefined);

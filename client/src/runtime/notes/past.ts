@@ -324,7 +324,7 @@ function kept(
  */
 export async function storeAllNoteHistories(core: SpaceCore): Promise<void> {
   for (const { document, updates } of await core.device.models.tails(core.tag)) {
-    if (updates > 0 && document !== core.documents.catalog) {
+    if (updates > 0 && !core.isCatalog(document)) {
       await storeNoteHistory(core, document, undefined);
     }
   }

@@ -26,7 +26,7 @@ async function carrierOf(
 
 export async function hasProgramDocuments({ core, tree }: OpenSpace): Promise<boolean> {
   for (const { document } of await core.device.models.tails(core.tag)) {
-    if (document === core.documents.catalog || tree.get().get(document) !== undefined) continue;
+    if (core.isCatalog(document) || tree.get().get(document) !== undefined) continue;
     // A deleted note is unlisted too, until it is erased.
     if ((await carrierOf(core, document))?.read().length) return true;
   }

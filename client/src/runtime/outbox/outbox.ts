@@ -267,6 +267,8 @@ export class Outbox {
     if (plain?.operations.every((operation) => operation.kind === clockKind) ?? true) {
       return undefined;
     }
+    // The catalog change that refers to these fields is listed instead.
+    if (document === documents.catalogFields) return undefined;
     const isUnsent = unhanded?.log === replica && seq >= unhanded.from;
     let kind: OutboxItem["kind"] = "structure";
     if (isPost) kind = "message";

@@ -190,14 +190,14 @@ export class SpaceSearch {
   }
 
   async #list(): Promise<void> {
-    const { device, tag, documents } = this.#core;
+    const { device, tag, catalogDocuments } = this.#core;
     const [channels, notes] = await Promise.all([
       device.models.channels(tag),
       device.models.tails(tag),
     ]);
     for (const channel of channels.keys()) this.#channel(channel);
     for (const { document } of notes) this.#unreadNotes.add(document);
-    this.#unreadNotes.delete(documents.catalog);
+    for (const document of catalogDocuments) this.#unreadNotes.delete(document);
     this.#messageCount = [...channels.values()].reduce((sum, { count }) => sum + count, 0);
     this.#isListed = true;
   }

@@ -230,10 +230,10 @@ export class TaskIndex implements SpaceTasks {
   }
 
   async #compare(): Promise<void> {
-    const { device, tag, documents } = this.#core;
+    const { device, tag, catalogDocuments } = this.#core;
     this.#isCompared = true;
     const last = await device.kv.read([stores.documents], (tx) => lastUpdates(tx, tag));
-    last.delete(documents.catalog);
+    for (const document of catalogDocuments) last.delete(document);
     for (const [note, update] of last)
       if (this.#indexed.get(note)?.[0] !== update) this.#stale.add(note);
   }

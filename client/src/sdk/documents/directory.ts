@@ -124,7 +124,7 @@ async function applyOwnEdits({ core }: DocumentHost, life: Lifetime): Promise<vo
 /** Includes notes, which only their content tells apart. */
 async function storedIds({ core }: DocumentHost): Promise<DocumentId[]> {
   const tails = await core.device.models.tails(core.tag);
-  return tails.map(({ document }) => document).filter((id) => id !== core.documents.catalog);
+  return tails.map(({ document }) => document).filter((id) => !core.isCatalog(id));
 }
 
 /** Waits while the document's part of a snapshot is downloading. */

@@ -79,8 +79,8 @@ export interface EngineState {
 }
 
 export interface SnapshotEngines {
-  /** A document that this device has no engine for and never reads. It is stored unverified. */
-  readonly unread?: DocumentId;
+  /** Documents that this device has no engine for and never reads. They are stored unverified. */
+  readonly unread?: readonly DocumentId[];
   /**
    * Applies causally ordered `updates` to `snapshot` (undefined: an empty document). Blocked and
    * invalid updates are handled as in a normal load. Returns undefined if the document is
@@ -137,6 +137,8 @@ export interface CheckpointRules {
     all: readonly SnapshotOperation[],
     store: (operations: readonly SnapshotOperation[]) => Promise<void>,
   ): Promise<void>;
+  /** Returns the step's parts without what erased documents have left in other documents. */
+  finish(step: CheckpointStep, parts: readonly Part[]): Promise<readonly Part[]>;
 }
 
 /** The manifest that is being built. `open` and `seal` throw to end a step that cannot go on. */
@@ -484,6 +486,7 @@ class Step {
         await (rules ? rules.erase(step, document, all, store) : store(all));
       }
     }
+    const sorted = [...parts.values()].sort(compareParts);
     const logs = this.#logs(entries, heads, clocks);
     return {
       space: this.#ports.keyring.space,
@@ -491,7 +494,7 @@ class Step {
       frontier: frontierOf(logs, frontier),
       lamport,
       sessions: await this.#foldSessions(entries),
-      parts: [...parts.values()].sort(compareParts),
+      parts: (await rules?.finish(step, sorted)) ?? sorted,
     };
   }
 

@@ -11,7 +11,7 @@ import type { ObjectRef } from "../../crypto/sealed-object.ts";
 import type { Env } from "../../env.ts";
 import type { BlobId, DocumentId, RegisterName, ReplicaId } from "../../id/id.ts";
 import { DamagedEntries } from "../../log/damage.ts";
-import { knownDocument } from "../../log/known-document.ts";
+import { catalogDocuments } from "../../log/known-document.ts";
 import type { LogHead, Split, StoredRegister } from "../../log/store.ts";
 import type { TruncationRow } from "../../log/truncation.ts";
 import { codes } from "../../protocol/codes.ts";
@@ -163,7 +163,7 @@ export class SnapshotCoordinator implements SnapshotBootstrapHost, SnapshotMaint
     this.#pendingParts = new PendingPartQueue({
       clock: env.clock,
       againAfterMs: policy.againAfterMs,
-      catalog: knownDocument(suite, space, "catalog"),
+      catalog: Object.values({ ...catalogDocuments(suite, space) }),
       read: () => options.models.pending(space),
       bring: (part) => parts.fill(part),
       onComing: (count) => options.host.onComing(count),

@@ -1,7 +1,7 @@
 /** Fetches and verifies a snapshot's parts: those needed to start, and later the rest. */
 import { equalBytes } from "../../bytes/bytes.ts";
 import type { DocumentId, ReplicaId } from "../../id/id.ts";
-import { knownDocument } from "../../log/known-document.ts";
+import { catalogDocuments } from "../../log/known-document.ts";
 import { isMalformed } from "../../bytes/malformed.ts";
 import { decodeOperations } from "./contents.ts";
 import { essentialsOf } from "./installation.ts";
@@ -36,7 +36,7 @@ export class PartLoader {
     onScreen?: DocumentId,
   ): Promise<Map<Stored, Uint8Array> | undefined> {
     const { suite, space } = this.#options.keyring;
-    const catalog = catalogIn(manifest, knownDocument(suite, space, "catalog"));
+    const catalog = catalogIn(manifest, Object.values({ ...catalogDocuments(suite, space) }));
     const needed = [...essentialsOf(manifest), ...catalog];
     const newest = newestIn(manifest, onScreen);
     const given = await this.fetch([...needed, ...newest.map(([segment]) => segment)]);
@@ -116,7 +116,7 @@ export class PartLoader {
     { digest }: Stored,
   ): Promise<boolean> {
     const { engines } = await this.#keeper.checkpointPorts();
-    if (document === engines.unread) return true;
+    if (engines.unread?.includes(document)) return true;
     const state = await engines.advance(document, plain, []);
     return state !== undefined && equalBytes(state.digest, digest);
   }
@@ -143,8 +143,10 @@ export class PartLoader {
 const eagerChannelsMax = 32;
 
 /** The catalog must be available, because a space is unusable without its notes and channels. */
-const catalogIn = ({ parts }: Manifest, catalog: DocumentId): Stored[] =>
-  parts.flatMap((part) => (part.kind === "engine" && part.document === catalog ? [part] : []));
+const catalogIn = ({ parts }: Manifest, catalog: readonly DocumentId[]): Stored[] =>
+  parts.flatMap((part) =>
+    part.kind !== "channel" && catalog.includes(part.document) ? [part] : [],
+  );
 
 /** The newest segment of each channel, with the parked operations that amend its messages. */
 const newestIn = ({ parts }: Manifest, only?: DocumentId): (readonly [Stored, ...Stored[]])[] =>

@@ -12,7 +12,7 @@ export interface PendingPartQueueOptions {
   readonly clock: Clock;
   readonly againAfterMs: number;
   /** Goes first, because no other document can be opened without it. */
-  readonly catalog?: DocumentId;
+  readonly catalog?: readonly DocumentId[];
   readonly read: () => Promise<readonly PendingPart[]>;
   /** Downloads and stores a part. False if it is unavailable. */
   readonly bring: (part: PendingPart) => Promise<boolean>;
@@ -47,7 +47,7 @@ export class PendingPartQueue {
     const { read, bring, onComing, catalog } = this.#options;
     if (this.#parts === undefined || this.#parts.length === 0) {
       this.#parts = (await read()).toSorted(inOrder);
-      if (catalog !== undefined) this.want(catalog);
+      for (const document of catalog ?? []) this.want(document);
       onComing(this.#parts.length);
     }
     const parts = this.#parts;

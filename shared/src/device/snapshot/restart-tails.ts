@@ -31,6 +31,19 @@ export async function restartTails(
   }
 }
 
+/** Like `restartTails`, for one document. */
+export async function restartTail(
+  tx: Writing,
+  space: SpaceTag,
+  document: DocumentId,
+): Promise<void> {
+  const { last } = await documentRow(tx, space, document);
+  const { from, before } = beginningWith(space, document);
+  tx.deleteRange(stores.tails, from, before);
+  tx.delete(stores.snapshots, [space, document]);
+  tx.put(stores.documents, [space, document], restartedRow(last));
+}
+
 const restartedRow = (last: number): DocumentRow => ({
   last: last + 1,
   snapshot: last + 1,

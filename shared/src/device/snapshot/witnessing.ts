@@ -9,7 +9,7 @@ import { equalBytes, toHex } from "../../bytes/bytes.ts";
 import { dominates } from "../../clock/version-vector.ts";
 import type { ReplicaId } from "../../id/id.ts";
 import { signerOf } from "../../log/branch.ts";
-import { hasErasedPart, hasSameContent, predatesErasure } from "./erasures.ts";
+import { hasErasedPart, predatesErasure } from "./erasures.ts";
 import { canonicalDigest, type Manifest, vectorOf } from "./manifest.ts";
 import { type Offer, offerKey, type SnapshotNotice, verdictsOn, withVerdict } from "./notice.ts";
 import type { InstalledSnapshot } from "./stored-snapshots.ts";
@@ -146,10 +146,10 @@ export class Witnessing {
     const erasures = (await host.erasures?.()) ?? [];
     if (predatesErasure(theirs, erasures)) return "never known";
     if ([ours, theirs].some((each) => hasErasedPart(each, erasedIn(host)))) return "never known";
-    return (
-      erasures.length + erasedIn(host).size > 0 &&
-      hasSameContent(suite, ours, theirs, (ref) => source.object(ref, false))
-    );
+    if (erasures.length + erasedIn(host).size === 0) return false;
+    // If the module cannot be loaded, the verdict is given later.
+    const loaded = await import("./same-content.ts").catch(() => undefined);
+    return loaded?.hasSameContent(suite, ours, theirs, (ref) => source.object(ref, false));
   }
 
   /** Whether every log in which the two differ is known to have forked. */

@@ -29,6 +29,7 @@ import { manifestModelOf } from "../operation-kinds.ts";
 import { disappears } from "../expiring.ts";
 import { counted } from "../message-rows.ts";
 import type { ChannelCounts } from "../../device/snapshot/channel-format.ts";
+import { withoutErasedTexts } from "./catalog-texts.ts";
 import { mergeIntoSegments } from "./channel-segments.ts";
 
 /** Nothing shows this text, but it is part of the digests of stored snapshots. */
@@ -37,6 +38,7 @@ const removedByOwner = "(Removed by an owner)";
 export const checkpointRules: CheckpointRules = {
   // Some devices will have erased a disappearing entry already.
   omits: disappears,
+  finish: withoutErasedTexts,
   async addMessages(step, operations) {
     for (const [document, messages] of effectsOf(operations, manifestModelOf).messages) {
       step.put(await foldChannel(step, document, messages));

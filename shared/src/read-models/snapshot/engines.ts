@@ -13,12 +13,15 @@ import type { TailUpdate } from "../../device/tail-rows.ts";
 import type { EngineState, SnapshotEngines } from "../../device/snapshot/checkpoint-builder.ts";
 import { advanceYjs, engineStateLabel } from "../../device/snapshot/yjs-state.ts";
 
-/** @param catalog the space's only Automerge document. */
-export function snapshotEngines(suite: VerifyingSuite, catalog: DocumentId): SnapshotEngines {
+/** @param catalogs the space's only Automerge documents. */
+export function snapshotEngines(
+  suite: VerifyingSuite,
+  ...catalogs: readonly DocumentId[]
+): SnapshotEngines {
   return {
     advance: async (document, snapshot, updates) =>
-      document === catalog
-        ? advanceCatalog(suite, catalog, snapshot, updates)
+      catalogs.includes(document)
+        ? advanceCatalog(suite, document, snapshot, updates)
         : advanceYjs(suite, document, snapshot, updates, defineNote),
   };
 }

@@ -80,7 +80,7 @@ export function DeleteDialog({
       {hasMoved && <p>{t("A note that was moved to another audience stays there.")}</p>}
       <p className="panel-quiet">
         {t(
-          "Earlier exports, backups and copies are not affected. Titles and tags are no longer shown, but stay in the space’s encrypted records. A note that someone restores before this device syncs is kept.",
+          "Earlier exports, backups and copies are not affected. A note that someone restores before this device syncs is kept.",
         )}
       </p>
       {planning.kind === "failed" && <FormError>{failureText}</FormError>}
