@@ -24,12 +24,13 @@ const kinds = {
   unpin: 0x37,
   expire: 0x39,
   erase: 0x3a,
+  repost: 0x3c,
 } as const satisfies Record<Amendment["kind"], number>;
 
 const eraseFileKind = 0x3b;
 
 export const isAmendment = (kind: number): boolean =>
-  (kind >= kinds.edit && kind <= kinds.unpin) || (kind >= kinds.expire && kind <= eraseFileKind);
+  (kind >= kinds.edit && kind <= kinds.unpin) || (kind >= kinds.expire && kind <= kinds.repost);
 
 /** The most additions of one emoji that a removal can list: one per device, with a margin. */
 export const observedMax = 64;
@@ -51,7 +52,7 @@ export function encodeAmendment(op: Amendment): RawOperation {
   }
   writeStamp(writer, op.message);
   if (op.kind === "erase" && op.isFile) return { kind: eraseFileKind, payload: writer.finish() };
-  if (op.kind === "edit") writer.varint(op.timeMs).text(op.text);
+  if (op.kind === "edit" || op.kind === "repost") writer.varint(op.timeMs).text(op.text);
   if (op.kind === "react" || op.kind === "unreact") writer.text(op.emoji);
   if (op.kind === "unreact") writer.list(op.observed.slice(-observedMax), writeId);
   if (op.kind === "erase") writer.varint(op.timeMs).list(op.parent ? [op.parent] : [], writeStamp);
@@ -84,11 +85,12 @@ function readAmendment(kind: number, reader: Reader): Amendment {
   }
   const message = readStamp(reader);
   switch (kind) {
-    case kinds.edit: {
+    case kinds.edit:
+    case kinds.repost: {
       const timeMs = reader.varint();
       const text = reader.text(limits.postBytesMax);
       if (text === "") throw new Malformed("an edit without text");
-      return { kind: "edit", message, timeMs, text };
+      return { kind: kind === kinds.edit ? "edit" : "repost", message, timeMs, text };
     }
     case kinds.delete:
       return { kind: "delete", message };

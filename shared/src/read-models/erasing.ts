@@ -13,7 +13,9 @@ import {
   type Erasure,
   isEditOf,
   isErasure,
+  isRepost,
   placeholdersFor,
+  type Repost,
   stampsOf,
 } from "../crdt/op/erasure.ts";
 import type { DocumentId, SpaceTag } from "../id/id.ts";
@@ -31,6 +33,7 @@ import { beginningWith, partOf } from "../device/key.ts";
 import type { Key, Kv, Writing } from "../device/kv.ts";
 import { insertMessages, messagesAt } from "./message-rows.ts";
 import { ReadModels } from "./read-models.ts";
+import { neededReposts, type Reposted, restoreReposted } from "./shared-entries.ts";
 import { stores } from "../device/stores.ts";
 import { invalidateSearchIndex } from "./search-index-rows.ts";
 import type { DoneErasure } from "../device/snapshot/erasures.ts";
@@ -44,6 +47,15 @@ export interface Erased {
   readonly files: readonly PlacedFile[];
   /** The entries whose bodies are erased. */
   readonly entries: readonly OpenedEntry[];
+  /** What replaces the other messages in those entries. */
+  readonly reposts: readonly Repost[];
+}
+
+/** The work for the messages of one Lamport time. */
+interface Found extends Reposted {
+  readonly erased: readonly Erased[];
+  /** What a shared entry lacks before it can be erased. */
+  readonly needed: readonly Repost["op"][];
 }
 
 export interface ErasingOptions extends Pick<
@@ -54,13 +66,21 @@ export interface ErasingOptions extends Pick<
   /** Removes related data that could not be found afterwards. False postpones the erasure. */
   readonly beforeErasing: (erased: Erased) => Promise<boolean>;
   readonly onErased: (erased: Erased) => void;
+  /** Whether an announcement channel refuses the operation. */
+  readonly isRefused: (channel: DocumentId, operation: Stamp) => boolean;
+  /** Writes and applies those that are this member's to write. False postpones the erasure. */
+  readonly repost: (channel: DocumentId, reposts: readonly Repost["op"][]) => Promise<boolean>;
+  /** Called when reposted messages were added to a channel. */
+  readonly onRestored: () => void;
 }
 
 const doneErasures = "erased";
+const requeued = "erased again";
 
 /** Works through the queue. Resolves with false if some erasures have to wait. */
 export async function eraseQueued(options: ErasingOptions, nowMs: number): Promise<boolean> {
   const { kv, keyring } = options;
+  await requeueSharedEntries(options);
   const range = beginningWith(keyring.space, queuedErasures);
   const rows = await kv.read([stores.expiries], (tx) => tx.range(stores.expiries, range));
   if (rows.length === 0) return true;
@@ -95,17 +115,51 @@ export async function readErasures(kv: Kv, space: SpaceTag): Promise<DoneErasure
   }));
 }
 
+/** Releases before 0.6.0 left a deleted message in its shared entry. This runs once. */
+async function requeueSharedEntries(options: ErasingOptions): Promise<void> {
+  const { kv } = options;
+  const { space } = options.keyring;
+  if (await kv.read([stores.expiries], (tx) => tx.get(stores.expiries, [space, requeued]))) return;
+  const done = await readErasures(kv, space);
+  if (done.length === 0) return;
+  const rows: (readonly [Key, number])[] = [];
+  for (const { message } of done) {
+    const [entry] = await openStored(options, message.replica, message.seq, 1).catch(
+      (error: unknown) => {
+        // A damaged entry cannot be read by anyone who gets it from here.
+        if (error instanceof DamagedEntries) return [];
+        throw error;
+      },
+    );
+    if (entry?.plain === undefined) continue;
+    const { document, lamport } = entry.plain;
+    rows.push([[space, queuedErasures, document, orderKey({ id: message, lamport })], lamport]);
+  }
+  await kv.write([stores.expiries], "relaxed", async (tx) => {
+    for (const [key, lamport] of rows) tx.put(stores.expiries, key, lamport);
+    tx.put(stores.expiries, [space, requeued], true);
+  });
+}
+
 /** The erased messages of one Lamport time; undefined while an entry is missing or damaged. */
 async function collect(
   options: ErasingOptions,
   channel: DocumentId,
   lamport: number,
-): Promise<Erased[] | undefined> {
+): Promise<Found | undefined> {
   const { kv, store, keyring, authors } = options;
   const { vector } = await store.applied(keyring.space);
   const beside = await new ReadModels(kv).besideMessages(keyring.space, channel, lamport, lamport);
   const found: Erased[] = [];
-  for (const erasure of beside.amendments.filter((each) => isErasure(authors, each))) {
+  const erasures = beside.amendments.filter((each) => isErasure(authors, each));
+  const gone = erasures.map(({ op }) => op.message);
+  const reposts = beside.amendments
+    .filter((each) => isRepost(authors, each))
+    .filter((each) => !options.isRefused(channel, each))
+    .filter(({ op }) => gone.every((message) => compareStamps(message, op.message) !== 0));
+  const needed: Repost["op"][] = [];
+  const shared = new Set<string>();
+  for (const erasure of erasures) {
     const { message, isFile } = erasure.op;
     const stamps = stampsOf(authors, vector, erasure);
     if (stamps.length === 0) return undefined;
@@ -118,16 +172,23 @@ async function collect(
     try {
       for (const stamp of [...stamps, ...edits]) {
         const [entry] = await openStored(options, stamp.id.replica, stamp.id.seq, 1);
-        if (entry?.plain?.document === channel && holdsOnly(entry, stamp, message))
-          entries.push(entry);
+        if (entry?.plain?.document !== channel) continue;
+        const position = keyOfId({ ...stamp.id, index: 0 });
+        if (holdsOnly(entry, stamp, message)) entries.push(entry);
+        else if (entry.plain.lamport === lamport && !shared.has(position)) {
+          shared.add(position);
+          const lacking = neededReposts(authors, entry, gone, reposts);
+          if (lacking?.length === 0) entries.push(entry);
+          else needed.push(...(lacking ?? []));
+        }
       }
     } catch (error) {
       if (error instanceof DamagedEntries) return undefined;
       throw error;
     }
-    found.push({ channel, erasure, stamps, edits, files, entries });
+    found.push({ channel, erasure, stamps, edits, files, entries, reposts });
   }
-  return found;
+  return { channel, erased: found, reposts, needed, applied: vector };
 }
 
 /** Whether the entry holds only the post, edit or file at `stamp`, and not other imported messages. */
@@ -138,7 +199,8 @@ function holdsOnly({ plain }: OpenedEntry, stamp: Stamp, message: Stamp): boolea
     const op = amendmentOf(operation);
     const distance = index - stamp.id.index;
     if (distance === 0) {
-      if (op?.kind === "edit") return compareStamps(op.message, message) === 0;
+      if (op?.kind === "edit" || op?.kind === "repost")
+        return compareStamps(op.message, message) === 0;
       return isPost && (operation.kind === postKind || operation.kind === fileKind);
     }
     if (operation.kind === fileKind) {
@@ -153,12 +215,15 @@ function holdsOnly({ plain }: OpenedEntry, stamp: Stamp, message: Stamp): boolea
 async function carryOut(
   options: ErasingOptions,
   [queued, ...alsoQueued]: readonly [Key, ...Key[]],
-  found: readonly Erased[],
+  { erased: found, needed, ...reposted }: Found,
   nowMs: number,
 ): Promise<boolean> {
   const { kv, keyring, mayOrder, beforeErasing, onErased } = options;
   const { suite, space } = keyring;
   for (const erased of found) if (!(await beforeErasing(erased))) return false;
+  // They queue the entry again.
+  if (needed.length > 0 && !(await options.repost(reposted.channel, needed))) return false;
+  let isRestored = false;
   const scope = [stores.expiries, stores.pending, ...erasureStores, ...undoneStores];
   const isDone = await kv.write(scope, "relaxed", async (tx) => {
     // The read models may have been replaced meanwhile, by a snapshot or after a fork.
@@ -166,6 +231,10 @@ async function carryOut(
     if ((await tx.range(stores.pending, parts)).length > 0) return false;
     if ((await tx.get(stores.expiries, queued)) === undefined) return false;
     for (const key of [queued, ...alsoQueued]) tx.delete(stores.expiries, key);
+    isRestored = await restoreReposted(tx, space, options.authors, reposted, nowMs);
+    // A snapshot from before the last repost cannot be verified without the shared entry.
+    for (const { op, ...stamp } of lastOfEachLog(reposted.reposts))
+      tx.put(stores.expiries, [space, doneErasures, orderKey(stamp)], op.message.id);
     for (const erased of found) {
       for (const entry of erased.entries) {
         const { replica, seq, hash, plain } = entry;
@@ -181,8 +250,12 @@ async function carryOut(
     return true;
   });
   if (isDone) for (const erased of found) onErased(erased);
+  if (isDone && isRestored) options.onRestored();
   return isDone;
 }
+
+const lastOfEachLog = (reposts: readonly Repost[]): Iterable<Repost> =>
+  new Map(reposts.toSorted(compareStamps).map((each) => [each.id.replica, each])).values();
 
 async function replaceRows(
   tx: Writing,

@@ -10,7 +10,7 @@ import { stores } from "../device/stores.ts";
 
 export const queuedErasures = "erase";
 
-/** Also queues late edits of erased messages. A deletion by another device gets a `Review`. */
+/** Also queues reposts, and late edits of erased messages. A deletion by another device gets a `Review`. */
 export async function queueErasure(
   tx: Writing,
   space: SpaceTag,
@@ -21,10 +21,10 @@ export async function queueErasure(
   if (op.kind === "delete" && op.message.id.replica !== amendment.id.replica) {
     putReview(tx, space, { channel, message: op.message, deletion: orderKey(amendment) });
   }
-  if (op.kind !== "erase" && op.kind !== "edit") return;
+  if (op.kind !== "erase" && op.kind !== "edit" && op.kind !== "repost") return;
   const { lamport } = op.message;
-  const all = await amendmentsOf(tx, space, channel, lamport, lamport);
-  if (all.some((each) => each.op.kind === "erase")) {
+  const all = op.kind === "edit" ? await amendmentsOf(tx, space, channel, lamport, lamport) : [];
+  if (op.kind !== "edit" || all.some((each) => each.op.kind === "erase")) {
     tx.put(stores.expiries, [space, queuedErasures, channel, orderKey(amendment)], lamport);
   }
 }

@@ -7,6 +7,7 @@ import { openHeld } from "@skein/shared/device/opening.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import { stampOfName } from "@skein/client/runtime/api/chat.ts";
 import {
+  another,
   arrive,
   eventually,
   inviteFrom,
@@ -146,10 +147,75 @@ it("does not erase other members' messages, or other messages in the same log en
   await postTogether(ana, ["first import", "second import"]);
   await keyOf(ben, "first import");
   await remove(ana, "first import");
-  await untilErased(ana);
+  const sought = ["first import", "second import"];
+  await recovers([ana, ben], sought, ["second import"]);
   const cleo = await newcomer("Cleo", ana);
-  await untilErased(cleo);
-  expect(textsIn(cleo.channel)).toEqual(["by Ben", "", "second import"]);
+  await expect
+    .poll(() => textsIn(cleo.channel), eventually)
+    .toEqual(["by Ben", "", "second import"]);
+  await recovers([cleo], sought, ["second import"]);
+});
+
+it("imported messages that an owner deletes reach no newcomer, and the others do", async () => {
+  const eager = {
+    ...snapshotPolicy,
+    idleAfterMs: 100,
+    spreadMs: 0,
+    againAfterMs: 100,
+    witnesses: 5,
+  };
+  world.snapshots = { ...eager, publishEntries: 4 };
+  const [ana] = await talking(world, "Ana");
+  world.snapshots = eager;
+  const ben = await newcomer("Ben", ana);
+  const sought = ["quince", "swordfish", "barracuda", "medlar"];
+  await postTogether(ben, sought);
+  await remove(ana, "swordfish");
+  await recovers([ana, ben], sought, ["quince", "barracuda", "medlar"]);
+  await remove(ben, "barracuda");
+  await recovers([ana, ben], sought, ["quince", "medlar"]);
+
+  const fromLogs = await newcomer("Cleo", ana);
+  const notice = ({ space }: Talker) => ana.space.core.board.notices.get(space.core.replica);
+  await vi.waitFor(() => {
+    const digest = notice(ana)?.published?.digest;
+    expect(notice(fromLogs)?.verdicts).toContainEqual({ digest, agrees: true });
+  }, eventually);
+  world.snapshots = { ...eager, worthEntries: 3 };
+  const fromSnapshot = await newcomer("Dan", ana);
+  const heads = await fromSnapshot.space.core.device.store.heads(ana.space.tag);
+  expect(heads.some(({ from }) => from > 1)).toBe(true);
+  await recovers([fromLogs, fromSnapshot], sought, ["quince", "medlar"]);
+  for (const each of [fromLogs, fromSnapshot])
+    await expect.poll(() => shownBy(each), eventually).toEqual(await shownBy(ana));
+  const verdicts = [ben, fromLogs].flatMap((each) => notice(each)?.verdicts ?? []);
+  expect(verdicts.filter(({ agrees }) => !agrees)).toEqual([]);
+}, 60_000);
+
+it("erases an imported message whose deletion an earlier release left in its entry", async () => {
+  const [ana] = await talking(world, "Ana");
+  const sought = ["swordfish", "medlar"];
+  await postTogether(ana, sought);
+  // Without a repost, the device is left as those releases left it.
+  const { rules, device, tag } = ana.space.core;
+  const mayNotRepost = [
+    vi.spyOn(rules, "isAnnouncementOnly").mockReturnValue(true),
+    vi.spyOn(rules, "mayModerate", "get").mockReturnValue(false),
+  ];
+  const message = stampOfName(ana.channel.nameOf(await keyOf(ana, "swordfish")) ?? "")!;
+  await ana.space.core.append(ana.channel.id, () => [
+    encodeAmendment({ kind: "erase", message, timeMs: 1, parent: undefined }),
+  ]);
+  await untilErased(ana);
+  await recovers([ana], sought, sought);
+  for (const spy of mayNotRepost) spy.mockRestore();
+  await device.kv.write(["expiries"], "strict", async (tx) =>
+    tx.delete("expiries", [tag, "erased again"]),
+  );
+  ana.tab.close();
+  const upgraded = await another(ana);
+  await recovers([upgraded], sought, ["medlar"]);
+  expect(textsIn(upgraded.channel)).toEqual(["", "medlar"]);
 });
 
 it("erasing a message's log entry preserves its causal dependencies in the log", async () => {

@@ -105,6 +105,14 @@ it.each([
   },
 );
 
+it("a repost encodes to the expected bytes and back", () => {
+  const message = { lamport: 4_711, id: { replica, seq: 300, index: 1 } };
+  const repost = { kind: "repost", message, timeMs: 5, text: "hi" } as const;
+  const expected = { kind: 0x3c, payload: bytes("e724", replica, "ac02", "01", "05", "026869") };
+  expect(encodeAmendment(repost)).toEqual(expected);
+  expect(amendmentOf(expected)).toEqual(repost);
+});
+
 it("the operation that erases a note's file encodes to the expected bytes and back", () => {
   const message = { lamport: 4_711, id: { replica, seq: 300, index: 1 } };
   const erase = { kind: "erase", message, timeMs: 0, parent: undefined, isFile: true } as const;

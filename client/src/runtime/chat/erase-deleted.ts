@@ -3,7 +3,8 @@
  * syncs.
  */
 import { Writer } from "@skein/shared/bytes/writer.ts";
-import { isByAuthor } from "@skein/shared/crdt/op/erasure.ts";
+import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
+import { isByAuthor, type Repost } from "@skein/shared/crdt/op/erasure.ts";
 import { type Erased, eraseQueued } from "@skein/shared/read-models/erasing.ts";
 import { disappears } from "@skein/shared/read-models/expiring.ts";
 import { type DocumentId, prefixOf } from "@skein/shared/id/id.ts";
@@ -12,6 +13,8 @@ import type { RuledCore } from "../app-core/space-core.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import { announceErased } from "../outbox/erased-entries.ts";
 import { mayOrderDrops } from "./body-drops.ts";
+
+const appliedWithinMs = 5_000;
 
 interface EraseOptions {
   readonly core: RuledCore;
@@ -34,15 +37,20 @@ export async function eraseDeleted(options: EraseOptions): Promise<boolean> {
       authors: authorsIn(core),
       mayOrder: (log) => mayOrderDrops(core, log),
       async beforeErasing(erased) {
-        const { erasure } = erased;
+        const { erasure, reposts } = erased;
         // Until it is sent, the deletion may be cancelled together with its message, leaving no
         // placeholder.
-        const isUnsent = erasure.id.replica === core.log && erasure.id.seq > core.sent.get().sentTo;
+        // Reposts must reach the relay before it erases what they replace.
+        const isUnsent = [erasure, ...reposts].some(
+          ({ id }) => id.replica === core.log && id.seq > core.sent.get().sentTo,
+        );
         if (isUnsent || isClosed()) return false;
         // An owner's deletion of someone else's message waits until this device is in sync, because
         // that owner may have been demoted.
         const isOwners = !isByAuthor(authorsIn(core), erasure.id.replica, erasure.op.message);
-        if (isOwners && !isInSync) return false;
+        // So do this device's reposts, which count only if its member may still write.
+        const hasOwnReposts = reposts.some(({ id }) => id.replica === core.log);
+        if ((isOwners || hasOwnReposts) && !isInSync) return false;
         await options.beforeErasing?.(erased);
         await restateDependencies(core, erased);
         return !isClosed();
@@ -51,11 +59,37 @@ export async function eraseDeleted(options: EraseOptions): Promise<boolean> {
         announceErased(core, entries.filter(disappears));
         changed.add(channel);
       },
+      isRefused: (channel, operation) => core.rules.isRefused(channel, operation),
+      async repost(channel, reposts) {
+        if (isInSync) await repost(core, channel, reposts);
+        return isInSync;
+      },
+      onRestored() {
+        core.device.tabs.post({ kind: "missed", space: core.tag });
+        core.onMissed.emit();
+      },
     },
     env.clock.now(),
   );
   for (const channel of changed) core.tellFilled(channel);
   return isDone;
+}
+
+/** One entry for each, so that it can be erased alone. */
+async function repost(
+  core: RuledCore,
+  channel: DocumentId,
+  reposts: readonly Repost["op"][],
+): Promise<void> {
+  const { rules } = core;
+  if (!core.mayWrite || (rules.isAnnouncementOnly(channel) && !rules.mayModerate)) return;
+  const written = await Promise.all(
+    reposts
+      .filter(({ message }) => isByAuthor(authorsIn(core), core.log, message))
+      .map((op) => core.append(channel, () => [encodeAmendment(op)], { shares: true })),
+  );
+  const last = written.at(-1);
+  if (last !== undefined) await core.untilApplied(last.head.to, appliedWithinMs);
 }
 
 /**

@@ -29,7 +29,7 @@ const retryAfterMs = 3_600_000;
 /** Erasures that have to wait are retried at most this often. */
 const retryErasingMs = 500;
 /** The operations that trigger a run. An edit may belong to a message that is already erased. */
-const wakingKinds: ReadonlySet<string | undefined> = new Set(["expire", "erase", "edit"]);
+const wakingKinds: ReadonlySet<string | undefined> = new Set(["expire", "erase", "edit", "repost"]);
 
 export interface LeaderExpiryOptions {
   readonly core: RuledCore;

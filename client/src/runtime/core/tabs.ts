@@ -66,6 +66,8 @@ export type TabMessage =
    * it.
    */
   | { readonly kind: "filled"; readonly space: SpaceTag; readonly document: DocumentId }
+  /** Messages were stored that no applied entry announced. */
+  | { readonly kind: "missed"; readonly space: SpaceTag }
   | { readonly kind: "rebased"; readonly space: SpaceTag; readonly rebased: Rebased }
   /** Messages that a newcomer posted before the history arrived were posted again after it. */
   | { readonly kind: "copied"; readonly space: SpaceTag; readonly moves: Rebased["moves"] }

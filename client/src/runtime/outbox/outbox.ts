@@ -264,6 +264,8 @@ export class Outbox {
       label ||= excerptOf(post.text);
       atMs ??= post.timeMs;
     }
+    // A repost is part of a deletion, which has its own item.
+    if (does === "repost") return undefined;
     if (plain?.operations.every((operation) => operation.kind === clockKind) ?? true) {
       return undefined;
     }

@@ -36,6 +36,7 @@ export function followTabs(
     tabs.on("file moved", ({ space, file, way }) => core(space)?.fileMoved(file, way)),
     tabs.on("hollow", ({ space, entry }) => core(space)?.onHollow.emit(entry)),
     tabs.on("filled", ({ space, document }) => core(space)?.filled(document)),
+    tabs.on("missed", ({ space }) => core(space)?.onMissed.emit()),
     tabs.on("past", ({ space, note }) => core(space)?.onPast.emit(note)),
     tabs.on("register", ({ space, register }) => {
       core(space)?.registered(register).catch(bug);

@@ -54,6 +54,13 @@ export type Amendment =
       /** `message` is the operation that attached a file to a note. Nothing precedes or replaces it. */
       readonly isFile?: true;
     }
+  /** Repeats a post, so that its entry can be erased. It changes no message that a device has. */
+  | {
+      readonly kind: "repost";
+      readonly message: Stamp;
+      readonly timeMs: number;
+      readonly text: string;
+    }
   /** Sets when the whole entry expires. */
   | ({ readonly kind: "expire" } & Expiry);
 

@@ -11,7 +11,10 @@ import {
   isByAuthor,
   isEditOf,
   isErasure,
+  isRepost,
+  missingMessages,
   placeholdersFor,
+  type Repost,
   stampsOf,
 } from "../../crdt/op/erasure.ts";
 import { type OrderKey, orderKey } from "../../crdt/order-key.ts";
@@ -51,7 +54,10 @@ export const checkpointRules: CheckpointRules = {
       signerOf: (log) => step.signerOf(log),
     };
     const { operations, due } = withoutErased(authors, step.vector, all);
-    await store(operations);
+    const reposted = withAppliedReposts(authors, step.vector, operations);
+    await store(reposted.operations);
+    const missing = await lackedMessages(step, authors, document, reposted.due);
+    if (missing.length > 0) step.put(await foldChannel(step, document, missing));
     const channel = await withPlaceholders(step, authors, document, due);
     if (channel !== undefined) step.put(channel);
   },
@@ -84,7 +90,7 @@ function withoutErased(
   const isErased = (operation: SnapshotOperation): boolean => {
     const { id, lamport, kind } = operation;
     const op = amendmentOf(operation);
-    if (op?.kind === "edit")
+    if (op?.kind === "edit" || op?.kind === "repost")
       return erased.has(orderKey(op.message)) && isEditOf(authors, op.message, { id, lamport, op });
     const file = kind === fileKind ? fileOf(operation) : undefined;
     if (file && erasedFiles.has(orderKey({ id: signedId(authors, id), lamport }))) return true;
@@ -100,6 +106,52 @@ function withoutErased(
     due,
   };
 }
+
+/** Marks reposts as `withoutErased` marks erasures, and returns those that were not marked yet. */
+function withAppliedReposts(
+  authors: Authors,
+  applied: VersionVector,
+  all: readonly SnapshotOperation[],
+): { readonly operations: readonly SnapshotOperation[]; readonly due: readonly Repost[] } {
+  const due: Repost[] = [];
+  const operations = all.map((operation) => {
+    const op = operation.timeMs === undefined ? undefined : amendmentOf(operation);
+    if (op?.kind !== "repost") return operation;
+    const repost = { ...operation, op };
+    if (!isRepost(authors, repost) || stampsOf(authors, applied, repost).length === 0)
+      return operation;
+    due.push(repost);
+    return { ...operation, timeMs: undefined };
+  });
+  return { operations, due };
+}
+
+async function lackedMessages(
+  step: CheckpointStep,
+  authors: Authors,
+  document: DocumentId,
+  reposts: readonly Repost[],
+): Promise<Message[]> {
+  const held = step.channel(document);
+  const keys = reposts.flatMap((repost) => stampsOf(authors, step.vector, repost).map(orderKey));
+  const segments = keys.flatMap(
+    (key) => held?.segments.findLast(({ first }) => first <= key) ?? [],
+  );
+  const stored: Message[] = [];
+  for (const segment of new Set(segments))
+    stored.push(...(await step.open(segment, decodeMessages)));
+  return withinLogs(step, held, missingMessages(authors, step.vector, reposts, stored));
+}
+
+/** A manifest that gives a log more messages than its entries can hold would not decode. */
+const withinLogs = (
+  { vector }: CheckpointStep,
+  held: ChannelPart | undefined,
+  added: readonly Message[],
+): Message[] =>
+  [...Map.groupBy(added, ({ id }) => id.replica)].flatMap(([log, messages]) =>
+    messages.slice(0, seqOf(vector, log) * operationsMax - (held?.authors.get(log)?.count ?? 0)),
+  );
 
 /** The channel with placeholders for these messages; undefined if there are none. */
 async function withPlaceholders(
@@ -136,10 +188,7 @@ async function withPlaceholders(
     const placeholders = placeholdersFor(erasure, stamps, stored);
     (stored.length > 0 ? replaced : added).push(...placeholders.map((each) => ({ ...each, text })));
   }
-  // A manifest that gives a log more messages than its entries can hold would not decode.
-  const possible = [...Map.groupBy(added, ({ id }) => id.replica)].flatMap(([log, messages]) =>
-    messages.slice(0, seqOf(vector, log) * operationsMax - (held?.authors.get(log)?.count ?? 0)),
-  );
+  const possible = withinLogs(step, held, added);
   if (possible.length + replaced.length === 0) return undefined;
   return foldChannel(step, document, possible, replaced);
 }
