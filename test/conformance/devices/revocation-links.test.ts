@@ -2,11 +2,18 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import type { InviteLink } from "@skein/client/runtime/api/invites.ts";
-import { arrive, inviteFrom, joined, together, untilMembers } from "../../support/app-people.ts";
+import {
+  arrive,
+  eventually,
+  inviteFrom,
+  joined,
+  together,
+  untilMembers,
+} from "../../support/app-people.ts";
 import { AppWorld } from "../../support/app-world.ts";
 import { sharingOf, written } from "../../support/note-places.ts";
 import { untilIdle } from "../../support/idle.ts";
-import { revoke } from "../../support/revoking.ts";
+import { revoke, untilProgress } from "../../support/revoking.ts";
 import { alsoOn } from "../../support/second-device.ts";
 
 let world: AppWorld;
@@ -71,6 +78,17 @@ it("a revocation ends other members' guest links and published notes, and so doe
   expect(await open(meanwhile)).toEqual([false, false, false]);
   expect(await open(await share())).toEqual([true, true, true]);
 }, 180_000);
+
+it("a revocation reaches a space that was deleted from the revoking device", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const phone = await alsoOn(world, ben);
+  await ben.tab.app.putAway(ben.space.tag);
+  await expect.poll(() => ben.tab.app.away.get(), eventually).toHaveLength(1);
+  phone.browser.online.set(false);
+  await revoke(ben.tab, phone);
+  await untilProgress(ben.tab, phone, { Garden: "done" });
+  expect(ana.space.hasRevokedDevices.get()).toBe(true);
+});
 
 it("an owner's link that is created right after their revocation stays open", async () => {
   const [ana] = await together(world, "Ana");

@@ -13,7 +13,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from
 import * as Y from "yjs";
 import { spaceOf, together } from "../../support/app-people.ts";
 import { AppWorld } from "../../support/app-world.ts";
-import { append, linesOf } from "../../support/note-places.ts";
+import { append, linesOf, written } from "../../support/note-places.ts";
 import { startRelay, yjsRooms } from "../../support/relay.ts";
 import { until, YjsEditor } from "../../support/yjs-editor.ts";
 
@@ -300,6 +300,17 @@ describe("note publishing in the app", () => {
       expect(textOf(contentOf(await stranger()))).toBe("");
     },
   );
+
+  it("the last member's departure empties the published copy", async () => {
+    const [ana] = await together(world, "Ana");
+    const { note } = await written(ana, ana.space, "Bees", "from Ana");
+    await ana.space.publishing.publish(note, "open sesame");
+    room = ana.space.notes.get()[0]?.published?.address.room ?? "";
+    const fred = await stranger();
+    await until(() => textOf(contentOf(fred)) === "from Ana");
+    await ana.tab.app.leave(ana.space.tag);
+    expect(textOf(contentOf(await stranger()))).toBe("");
+  });
 
   it("stopping empties the published copy, and keeps outside edits that the note lacks as a private note", async () => {
     const { ana, ben, here, there, id } = await published();

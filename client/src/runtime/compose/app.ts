@@ -199,7 +199,9 @@ export class LiveApp extends EngineApp<LiveSpace> implements App {
   }
 
   deviceManager(): Promise<DeviceManager> {
-    return this.#services.account.manager();
+    return this.#services.account.manager(async () => {
+      for (const { tag } of this.away.get()) await this.bringBack(tag);
+    });
   }
 
   async revocations(): Promise<Revocations> {
@@ -280,10 +282,11 @@ export class LiveApp extends EngineApp<LiveSpace> implements App {
 
   async leave(space: SpaceTag): Promise<void> {
     await this.space(space)?.prepareToLeave();
-    const { dismissGuestsOf, keepPrivateNotes, leaveKeysBehind, recordLeaving } =
+    const { dismissGuestsOf, emptyLastRooms, keepPrivateNotes, leaveKeysBehind, recordLeaving } =
       await import("./leader.ts");
     await dismissGuestsOf(this.#services.held, space);
     await keepPrivateNotes(this.#services.held, space);
+    await emptyLastRooms(this.#services.held, space, false);
     await leaveKeysBehind(this.#services.held, space);
     await recordLeaving(this.#services.held, space);
     return this.#services.held.part(space, "leave");

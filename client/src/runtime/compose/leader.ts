@@ -20,6 +20,7 @@ export { watchDemotion } from "../audiences/watch-demotion.ts";
 export { recordLeaving } from "../departure/departure-record.ts";
 export { keepLeftNotes, keepPrivateNotes, prepareDeletion } from "../departure/kept-notes.ts";
 export { leaveKeysBehind } from "../departure/parting-handovers.ts";
+export { emptyLastRooms } from "../departure/last-rooms.ts";
 export { keepIfUnsent } from "../departure/left-elsewhere.ts";
 export { dismissGuestsOf } from "../audiences/guest-links.ts";
 // Every tab loads this file after the first paint.

@@ -11,6 +11,7 @@ import { onlyMeName } from "../core/space-kind.ts";
 import { detachSpace } from "../devices/detach-space.ts";
 import { listedIn } from "../devices/space-list.ts";
 import { loadFamily, readDeparture, type Spaces, writeDeparture } from "./departure-record.ts";
+import { emptyLastRooms } from "./last-rooms.ts";
 
 /** Leaves room in a space's name for the translated words. */
 const nameCodePointsMax = 40;
@@ -36,6 +37,7 @@ export async function keepPrivateNotes(spaces: Spaces, tag: SpaceTag): Promise<v
 /** Call before this device deletes a space whose deletion is due. */
 export async function prepareDeletion(spaces: Spaces, tag: SpaceTag): Promise<void> {
   await keepPrivateNotes(spaces, tag);
+  await emptyLastRooms(spaces, tag, true);
   await writeDeparture(spaces, tag, await loadFamily(spaces, tag), true);
 }
 

@@ -109,9 +109,14 @@ export class Account {
     return (await import("./custody.ts")).unlockSeed(this.#device, this.current, secret);
   }
 
-  async manager(): Promise<DeviceManager> {
+  async manager(openAllSpaces?: () => Promise<void>): Promise<DeviceManager> {
     const { LiveDeviceManager } = await import("./device-manager.ts");
-    return new LiveDeviceManager(this, personalSpace(this.#held)[1], this.#link.status);
+    return new LiveDeviceManager(
+      this,
+      personalSpace(this.#held)[1],
+      this.#link.status,
+      openAllSpaces,
+    );
   }
 
   async setSetting(key: string, value: string): Promise<void> {

@@ -44,8 +44,16 @@ export class LiveDeviceManager implements DeviceManager {
   readonly #host: Host;
   readonly #personal: PersonalSettings;
   readonly #status: Observable<LeaderStatus>;
+  readonly #openAllSpaces: (() => Promise<void>) | undefined;
 
-  constructor(host: Host, personal: PersonalSettings, status: Observable<LeaderStatus>) {
+  /** @param openAllSpaces reopens those that were put away, which a revocation must reach too. */
+  constructor(
+    host: Host,
+    personal: PersonalSettings,
+    status: Observable<LeaderStatus>,
+    openAllSpaces?: () => Promise<void>,
+  ) {
+    this.#openAllSpaces = openAllSpaces;
     this.#host = host;
     this.#personal = personal;
     this.#status = status;
@@ -64,6 +72,7 @@ export class LiveDeviceManager implements DeviceManager {
     if (!isRevoked && !this.#devices().includes(device))
       // Untranslated: an error for developers.
       throw new Error("That is not one of your devices.");
+    await this.#openAllSpaces?.();
     if (isRevoked && (await isPersonalSafe(core))) return "revoked";
     const proof = await signRevocation(core.device.suite, member, device);
     await removeOther(this.#personal, () => rotateWithout(core, me.seed, device, proof));

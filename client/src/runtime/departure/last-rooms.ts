@@ -1,0 +1,29 @@
+/** Empties the published copies that nobody could empty once this device has given up a space. */
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import type { RoomAddress } from "../api/notes.ts";
+import { kindOf } from "../core/space-kind.ts";
+import { isUnshared, loadFamily, type Spaces } from "./departure-record.ts";
+
+/**
+ * Call after private notes have been detached, which stay published. An unreachable relay keeps its
+ * copies, because it must not keep the user from leaving.
+ * @param isDeleted the space ends for all members, so none of them will stop the publishing.
+ */
+export async function emptyLastRooms(
+  spaces: Spaces,
+  tag: SpaceTag,
+  isDeleted: boolean,
+): Promise<void> {
+  const emptying = (await loadFamily(spaces, tag)).map(async (space) => {
+    const { core, catalog, notes, publishing, sync } = space;
+    if (!core.mayWrite || sync.get().network.kind !== "connected") return;
+    await catalog.untilCurrent();
+    const isLast = (isDeleted || isUnshared(core)) && kindOf(core) !== "private notes";
+    const rooms: RoomAddress[] = [
+      ...(isLast ? notes.get().flatMap(({ published }) => published?.address ?? []) : []),
+      ...(core.record.get().stoppedRooms ?? []),
+    ];
+    await Promise.all(rooms.map((room) => publishing.empty(room)));
+  });
+  await Promise.all(emptying);
+}
