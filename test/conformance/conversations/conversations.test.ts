@@ -499,6 +499,13 @@ it("a member removed from a private channel can be added again, and gets the mis
   const again = { ...ben, tab: await ben.browser.tab() };
   const channel = await open(again, tag);
   await vi.waitFor(() => expect(textsIn(channel)).toEqual(["Meanwhile"]), eventually);
+
+  // A device that stays open has long stopped asking for keys.
+  await hers.removeMember(idOf(ben));
+  await (await open(ana, tag)).post("Later");
+  await new Promise((done) => setTimeout(done, 45_000));
+  await hers.admit(others);
+  await vi.waitFor(() => expect(textsIn(channel)).toEqual(["Meanwhile", "Later"]), eventually);
 });
 
 it("a removed member cannot start a conversation, because nobody would receive its keys", async () => {
