@@ -113,9 +113,8 @@ it("a member who was made a reader while offline sees what the others see, and l
   const { unfinished } = await ben.tab.app.workJournal();
   await expect
     .poll(() => unfinished.get(), eventually)
-    .toMatchObject([
-      { message: expect.stringContaining("private notes"), text: "Written on the train" },
-    ]);
+    .toMatchObject([{ text: "Written on the train" }]);
+  expect(unfinished.get()[0]?.message).toContain("private notes");
 
   ben.tab.close();
   const again = await another(ben);
@@ -130,6 +129,7 @@ it("a member who was made a reader while offline sees what the others see, and l
 
   await ana.space.setRole(idOf(ben), "editor");
   await settle(ana, again);
+  expect([...ben.browser.marks.values()].join()).not.toContain("train");
   await type(again.space, note, "wax");
   await idle(ana, again);
   await expectShown([ana, again], ["Early", "Written on the train"]);

@@ -22,13 +22,14 @@ import { movedHeader } from "../../model/chat/imported.ts";
 import { shownTitle } from "../../model/note/note-labels.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { onlyMe } from "../conversations/only-me.ts";
-import { recordLostWrite } from "../core/interrupted-write.ts";
+import { besideDatabase } from "../core/beside-database.ts";
 import { openOwn } from "../outbox/own-entries.ts";
 import { copyComments } from "./copy-comments.ts";
 import { copyFiles } from "./copy-files.ts";
 import { copyOrigin, withNote } from "./note-pair.ts";
 import type { NoteRef, NoteSpaces } from "./note-ref.ts";
 import { readRecords } from "./records.ts";
+import { undoneWarningName } from "./undone-warning.ts";
 
 /** Resolves with false if it has to wait until one of the user's guest links has closed. */
 export async function setLateChangesAside(held: NoteSpaces, core: SpaceCore): Promise<boolean> {
@@ -59,7 +60,10 @@ export async function setLateChangesAside(held: NoteSpaces, core: SpaceCore): Pr
     ...(notes.length > 0 ? [t("Your versions of the notes are in your private notes.")] : []),
   ];
   // A message's channel may be among the changes that are undone.
-  recordLostWrite(core, warning.join(" "), textOfMessages(late));
+  const [name, text] = [undoneWarningName(head), textOfMessages(late)];
+  besideDatabase(core, name, (marks, key) => marks.setItem(key, warning.join(" ")));
+  if (text !== undefined)
+    besideDatabase(core, `${name}/text`, (marks, key) => marks.setItem(key, text));
   core.device.troubles.onLostWrite.emit();
   return true;
 }

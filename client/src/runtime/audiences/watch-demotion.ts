@@ -4,6 +4,7 @@ import { isCutOff } from "../core/cut-off.ts";
 import { schedulerOf } from "../core/engine-device.ts";
 import { kindOf } from "../core/space-kind.ts";
 import type { NoteSpaces } from "./note-ref.ts";
+import { forgetOutdatedWarning } from "./undone-warning.ts";
 
 /** A writer who has applied the changes makes them count within this time. */
 const waitMs = 12_000;
@@ -38,6 +39,8 @@ export function watchDemotion(held: NoteSpaces, core: SpaceCore): () => void {
   };
   const sources = [core.record, core.membership, core.catchUp.isInSync, held.all];
   const stops = [...sources.map((each) => each.subscribe(schedule)), core.onMissed.on(show)];
+  stops.push(core.record.subscribe(() => forgetOutdatedWarning(core)));
+  forgetOutdatedWarning(core);
   schedule();
   show();
   return () => {
