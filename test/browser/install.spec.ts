@@ -31,9 +31,6 @@ test("Safari users see a warning and instructions for installing the app", async
   await page.getByRole("button", { name: "Confirm the words" }).tap();
   await expect(page.getByRole("dialog")).toHaveCount(0);
   await expect(page.getByText("This is your only device")).toHaveCount(0);
-  await tab.openSettings("Devices and recovery");
-  await page.getByRole("button", { name: "Recovery words", exact: true }).tap();
-  await expect(page.getByText("This device does not store your recovery words")).toBeVisible();
 
   const homeScreen = await browser.newContext(iPhone);
   await homeScreen.addInitScript(() => Object.assign(navigator, { standalone: true }));

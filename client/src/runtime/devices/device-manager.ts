@@ -23,7 +23,7 @@ import { custodyKey, forgetKey, hasErasedItself } from "./device-requests.ts";
 import { lostSpaces, relistSpace } from "./lost-spaces.ts";
 import { reportedCustody } from "./own-devices.ts";
 import { isPersonalSafe, ownRevoked } from "./personal-keys.ts";
-import { updateAdminKey } from "./derived-keys.ts";
+import { updateAdminKey } from "./admin-key.ts";
 import { rotateWithout } from "./personal-rotation.ts";
 import { removeOther } from "./removal-lock.ts";
 import { setSigned } from "./signed-settings.ts";

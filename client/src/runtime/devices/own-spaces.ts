@@ -29,7 +29,7 @@ import type { PersonalSettings } from "../core/settings.ts";
 import { cancelForgedSignOuts, mustSignOut, updateCustody } from "./device-requests.ts";
 import { detachSpace } from "./detach-space.ts";
 import { finishRecovery } from "./finish-recovery.ts";
-import { updateAdminKey } from "./derived-keys.ts";
+import { updateAdminKey } from "./admin-key.ts";
 import { reopenSpace, retainSpace } from "./retained-spaces.ts";
 import { mayListKeys } from "./safe-listing.ts";
 import { isByRevoked, isSigned, setSigned } from "./signed-settings.ts";
