@@ -5,7 +5,14 @@ import { writeCalendar } from "@skein/client/model/events/ics/write-calendar.ts"
 import { occurrencesIn } from "@skein/client/model/events/occurrences.ts";
 import type { CalendarImportOptions } from "@skein/client/runtime/api/events.ts";
 import type { Space } from "@skein/client/runtime/api/space.ts";
-import { openGeneral, type Person, spaceOf, textsIn, together } from "../../support/app-people.ts";
+import {
+  eventually,
+  openGeneral,
+  type Person,
+  spaceOf,
+  textsIn,
+  together,
+} from "../../support/app-people.ts";
 import { AppWorld } from "../../support/app-world.ts";
 import { calendarOf } from "../../support/calendar-text.ts";
 import { untilIdle } from "../../support/idle.ts";
@@ -179,13 +186,15 @@ it("adds nothing twice when two devices import one file while apart", async () =
     const listed = tree.notes.filter(({ id }) => tree.isListed(id));
     expect(listed.map(({ title }) => title).sort()).toEqual(["Choir", "Club", "Fair"]);
   }
-  await both(file("NAME:Club", `${moved}|DESCRIPTION:Bring scores`, fair));
+  await both(file("NAME:Club", `${moved}|DESCRIPTION:Bring hats\\nand water\\n\\nThanks`, fair));
   const events = await people[0].space.events();
   const [note, event] = [...(await events.read()).eventsByNote].find(
     ([, { uid }]) => uid === "choir",
   )!;
   expect([event.when.start, event.conflicts]).toEqual(["2090-03-13T09:00", undefined]);
-  expect(await events.description(note)).toBe("Bring scores");
+  await expect
+    .poll(() => events.description(note), eventually)
+    .toBe("Bring hats\nand water\n\nThanks");
 });
 
 const version = fc.record({

@@ -1,19 +1,13 @@
 /** Finds the surplus next occurrences of a repeating task that members ticked while they were apart. */
-import * as Y from "yjs";
+import type * as Y from "yjs";
 import { isTask } from "@skein/shared/note/elements.ts";
+import { neighboursOf } from "../content/neighbours.ts";
 import { textOf, undated } from "./occurrences.ts";
 import { repeatRuleIn } from "./repeat-rule.ts";
 import { isBare, isDone, placedTasks } from "./task-elements.ts";
 
-/** Two insertions have the same neighbours only if neither writer had seen the other. */
-const areConcurrent = ({ _item: a }: Y.XmlElement, { _item: b }: Y.XmlElement): boolean =>
-  a !== null &&
-  b !== null &&
-  Y.compareIDs(a.origin, b.origin) &&
-  Y.compareIDs(a.rightOrigin, b.rightOrigin);
-
 function isCopy(task: Y.XmlElement, of: Y.XmlElement): boolean {
-  if (!areConcurrent(task, of) || !isBare(task)) return false;
+  if (neighboursOf(task) !== neighboursOf(of) || !isBare(task)) return false;
   const [text, other] = [textOf(task), textOf(of)];
   const rule = repeatRuleIn(text);
   if (typeof rule !== "object") return false;

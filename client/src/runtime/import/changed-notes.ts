@@ -71,7 +71,10 @@ export async function updateNote(
   const { doc, fragment, close } = await notes.carry(note);
   try {
     const live = new LiveContent(doc.getXmlFragment(fragment));
-    live.put(bindAssignees(content, rosterOf(core)), "import", { wholeWords: true });
+    live.put(bindAssignees(content, rosterOf(core)), "import", {
+      wholeWords: true,
+      isProgram: true,
+    });
     markImport(doc, source, live.content);
     live.close();
   } finally {

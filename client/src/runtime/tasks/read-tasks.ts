@@ -4,6 +4,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { noteContent } from "@skein/shared/note/note-schema.ts";
 import { NoteSession } from "@skein/shared/note/note-session.ts";
 import { eventIn } from "../../model/events/event-content.ts";
+import { repeatedLines } from "../../model/events/repeated-lines.ts";
 import { concurrentCopies } from "../../model/tasks/concurrent-copies.ts";
 import { finishedTasksIn, openTasksIn } from "../../model/tasks/task-elements.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
@@ -16,7 +17,7 @@ const isRelevant = (update: Uint8Array): boolean =>
 
 /**
  * Undefined while part of the note has not arrived.
- * @param onCopies called if concurrent ticks have left a next occurrence twice.
+ * @param onCopies called if concurrent ticks or imports have left something twice.
  */
 export async function readTasks(
   { device, tag }: SpaceCore,
@@ -37,7 +38,8 @@ export async function readTasks(
   const tasks = openTasksIn(noteContent(session.doc));
   const finished = finishedTasksIn(noteContent(session.doc));
   const event = eventIn(noteContent(session.doc));
-  if (concurrentCopies(noteContent(session.doc)).length > 0) onCopies?.();
+  const lines = event?.imported ? repeatedLines(noteContent(session.doc)) : [];
+  if (lines.length + concurrentCopies(noteContent(session.doc)).length > 0) onCopies?.();
   session.close();
   return event ? [upTo, tasks, finished, event] : [upTo, tasks, finished];
 }

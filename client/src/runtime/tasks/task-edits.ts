@@ -3,7 +3,6 @@ import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { setAttribute } from "@skein/shared/note/elements.ts";
 import { type Content, Element, type Piece } from "../../model/content/content.ts";
-import { removeConcurrentCopies } from "../../model/tasks/concurrent-copies.ts";
 import { localDay } from "../../model/tasks/due-date.ts";
 import { removeCopies, updateOccurrences } from "../../model/tasks/occurrences.ts";
 import { findTask, setDueDate, setRepeatRule } from "../../model/tasks/task-elements.ts";
@@ -42,12 +41,6 @@ export async function changeTask(
   } finally {
     await close();
   }
-}
-
-export async function removeSurplusTasks(notes: OpenNotes, note: DocumentId): Promise<void> {
-  const { doc, fragment, readOnly, close } = await notes.carry(note);
-  if (!readOnly.get()) removeConcurrentCopies(doc.getXmlFragment(fragment));
-  await close();
 }
 
 const isEmptyLine = (piece: Piece): boolean =>

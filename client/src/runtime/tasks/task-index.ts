@@ -33,7 +33,7 @@ export class TaskIndex implements SpaceTasks {
   readonly #status = new Cell<Pick<TaskList, "state">>({ state: "reading" });
   /** The notes that `list` omits because they repeat an imported event, each with the listed one. */
   #twins: ReadonlyMap<DocumentId, DocumentId> = new Map();
-  /** The notes in which concurrent ticks have left a next occurrence twice. */
+  /** The notes in which concurrent ticks or imports have left something twice. */
   readonly #withCopies = new Set<DocumentId>();
   readonly #checkedTwins = new Set<DocumentId>();
   /** Whether `#stale` is known to have every changed note. */
@@ -225,7 +225,7 @@ export class TaskIndex implements SpaceTasks {
     for (const note of this.#withCopies) {
       this.#withCopies.delete(note);
       if (!this.#core.mayWrite || !this.#catalog.tree.get().isListed(note)) continue;
-      await (await import("./task-edits.ts")).removeSurplusTasks(this.#open, note);
+      await (await import("./remove-copies.ts")).removeCopiesIn(this.#open, note);
     }
   }
 
