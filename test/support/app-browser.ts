@@ -98,7 +98,9 @@ export class Browser {
         if (this.#origin === this.#world.realRelay) return new WebSocket(address);
         const { pathname, search } = new URL(address);
         const { rooms } = this.#world;
-        if (pathname.startsWith("/yjs/") && rooms !== undefined) {
+        if (pathname.startsWith("/yjs/")) {
+          // A relay without rooms refuses the connection.
+          if (rooms === undefined) return new ObjectSocket(undefined) as never;
           return new WebSocket(`${rooms}${pathname}${search}`);
         }
         const there = this.ledTo ?? this.#world.relayAt(address);

@@ -71,8 +71,8 @@ export async function createGuestLink(
     if (space === undefined) throw new Error(`The space ${tag} is not open on this device.`);
     await space.catalog.createNotes([{ id: guestNoteId(tag), title: row.title }]);
     await (await import("./guest-copy.ts")).syncGuestCopy(source, space, role);
-    await endExposedInvites(source.space, space);
     await recordLink(core, tag, { note: source.note, role });
+    await endExposedInvites(source.space, space);
     return await inviteGuests([source.space, parent], space, role);
   } catch (error) {
     await recordClosed(core, tag);
@@ -116,8 +116,8 @@ async function untilRevoked(held: NoteSpaces, source: NoteSpace): Promise<void> 
 /** Ends the invites from before a removal or a device revocation. Guests who have joined stay. */
 export async function endExposedInvites(source: NoteSpace, guests: NoteSpace): Promise<void> {
   const { core } = guests;
-  const count = readerEndings(source.core).length;
-  if (count === 0) return;
+  if (readerEndings(source.core).length === 0) return;
+  const count = readerEndings(source.core, (await linkOf(source, guests))?.created?.stamp).length;
   // Without the lock, a second run could revoke the replacement that follows the first.
   await core.device.platform.locks.request(`${core.device.name}/endings/${core.tag}`, async () => {
     if ((await readEndings(core)) >= count) return;

@@ -3,7 +3,7 @@
  * They are settings of the note's space (docs/protocol/audiences.md).
  */
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
-import { compareStamps } from "@skein/shared/crdt/crdt.ts";
+import { compareStamps, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import { encodeSetting, understandSetting } from "@skein/shared/space/setting.ts";
 import type { GuestRole, NoteGuestLink } from "../api/note-sharing.ts";
@@ -25,7 +25,12 @@ export interface LinkRecord {
   readonly grant: { readonly note: DocumentId; readonly role: GuestRole } | undefined;
   /** The first grant and its author, the *host*. Still set after a revocation. */
   readonly created:
-    | { readonly note: DocumentId; readonly role: GuestRole; readonly host: MemberId }
+    | {
+        readonly note: DocumentId;
+        readonly role: GuestRole;
+        readonly host: MemberId;
+        readonly stamp: Stamp;
+      }
     | undefined;
   /** The link ended only because its host is leaving. Nobody revoked it. */
   readonly isHostLeaving: boolean;
@@ -64,7 +69,9 @@ export async function readRecords(core: SpaceCore): Promise<Records> {
       const grant = isLive ? ({ note: note as DocumentId, role } as const) : undefined;
       const before = links.get(id);
       if (before?.isClosed) continue;
-      const created = before?.created ?? (grant && { ...grant, host: by });
+      const created =
+        before?.created ??
+        (grant && { ...grant, host: by, stamp: { id: operation.id, lamport: operation.lamport } });
       const isClosed = version === "closed" && by === created?.host;
       const wasInUse = before?.grant !== undefined || before?.isHostLeaving === true;
       const isHostLeaving = version === "leaving" && by === created?.host && wasInUse;

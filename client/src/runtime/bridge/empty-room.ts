@@ -61,7 +61,7 @@ async function withRoom(
   const provider = connectRoom(address, room, newSocket);
   const isSynced = new Promise<boolean>((done) => {
     provider.on("sync", done);
-    provider.on("closed", () => done(false));
+    provider.on("connection-close", () => done(false));
     scheduler.deadline(answerWithinMs, () => done(false));
   });
   provider.connect();

@@ -1,5 +1,5 @@
 /** Finds the events that end the published addresses and guest links of a space's notes. */
-import type { Stamp } from "@skein/shared/crdt/crdt.ts";
+import { compareStamps, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { DeviceId, MemberId } from "@skein/shared/id/id.ts";
 import { revokedDevices } from "@skein/shared/space/membership-revocation.ts";
 import type { EngineCore } from "./engine-core.ts";
@@ -11,8 +11,9 @@ export interface ReaderEnding extends Pick<Stamp, "id"> {
 /**
  * Removals that end links, device revocations, and the rotations that complete those. For a
  * conversation, this includes its participants' removals from the enclosing space.
+ * @param after omits the revocations up to this entry, which the rotation covers if they were pending.
  */
-export function readerEndings(core: EngineCore): ReaderEnding[] {
+export function readerEndings(core: EngineCore, after?: Stamp): ReaderEnding[] {
   const membership = core.membership.get();
   const { endings = [], members } = membership;
   const outer = core.outer?.()?.membership.get().endings ?? [];
@@ -20,7 +21,9 @@ export function readerEndings(core: EngineCore): ReaderEnding[] {
   return [
     ...removals.map(({ id, member }) => ({ id, target: member })),
     ...revokedDevices(membership).flatMap(({ since, device, isLogged }) =>
-      isLogged ? { id: since.id, target: device } : [],
+      isLogged && !(after && compareStamps(since, after) < 0)
+        ? { id: since.id, target: device }
+        : [],
     ),
   ];
 }
