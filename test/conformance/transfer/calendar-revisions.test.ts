@@ -114,6 +114,14 @@ it.each([
     ["02-01 Algebra", "02-02 Art", "03-01 Biology", "03-03 Law"],
   ],
   [
+    "cancels the only upcoming event when a later export omits it",
+    [
+      file("NAME:Club", "UID:a|DTSTART:20000101", fair),
+      file("NAME:Club", "UID:a|DTSTART:20000101", choir),
+    ],
+    ["03-06T09:00 Choir"],
+  ],
+  [
     "keeps the events that an excerpt, another calendar or a bad line omits",
     [
       file("NAME:Club", choir, fair, row("a", "Art", "0202")),

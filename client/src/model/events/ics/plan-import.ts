@@ -87,11 +87,12 @@ export class ImportPlan {
       ({ records, isElsewhere }) => file.id && records[0]?.calendar === file.id && !isElsewhere,
     );
     const upcoming = earlier.filter(({ event }) => this.#isUpcoming(event));
-    const shared = upcoming.filter(({ uid }) => this.#isInFile(uid));
+    const shared = earlier.filter(({ uid }) => this.#isInFile(uid)).length;
+    const missing = upcoming.filter(({ uid }) => !this.#isInFile(uid)).length;
     // Unrelated calendars, and exports of a part, can have the same name.
-    this.#listed = shared.length * 2 >= upcoming.length ? upcoming : [];
-    this.#isOutdated =
-      this.#listed.length > 0 && earlier.some((each) => stampOf(each) > file.stampMs);
+    const isSameCalendar = shared > 0 && shared >= missing;
+    this.#listed = isSameCalendar ? upcoming : [];
+    this.#isOutdated = isSameCalendar && earlier.some((each) => stampOf(each) > file.stampMs);
   }
 
   take(read: FileEvent | FailedEvent): void {
