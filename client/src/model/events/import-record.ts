@@ -26,7 +26,7 @@ export const digestOf = (name: string, value: string): string =>
 const recordPattern =
   /^1 ([\da-f]{12}) ([\da-f]{8}|-) (\d{1,15}) (\d{1,15}) (\d{1,5}) ([\da-f]+)$/u;
 
-export function parseRecord(text = ""): ImportRecord | undefined {
+function parseRecord(text: string): ImportRecord | undefined {
   const [, lineage, calendar, sequence, stamp, lines, digests = ""] =
     recordPattern.exec(text) ?? [];
   if (lineage === undefined) return undefined;
