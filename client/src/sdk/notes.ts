@@ -3,7 +3,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { markInitialText } from "@skein/shared/note/initial-text.ts";
 import type { Doc } from "yjs";
 import { tagsMax } from "@skein/shared/catalog/catalog-view.ts";
-import type { OnConflict } from "../model/content/conflicts.ts";
+import type { Conflict, OnConflict } from "../model/content/conflicts.ts";
 import type { Attributes, Content } from "../model/content/content.ts";
 import { LiveContent } from "../model/content/live-content.ts";
 import type { Found } from "../model/export/surroundings.ts";
@@ -11,8 +11,8 @@ import { parseFrontMatter } from "../model/import/front-matter.ts";
 import { withPlainTasks } from "../model/import/markdown-spaces.ts";
 import { bindAssignees, bindNewAssignees } from "../model/tasks/bind-assignees.ts";
 import { rosterOf } from "../runtime/api/roster.ts";
-import type { SpaceCore } from "../runtime/app-core/space-core.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";
+import { postConflicts } from "../runtime/notes/conflict-comments.ts";
 import { checkWritable } from "./channels.ts";
 import { SkeinError } from "./errors.ts";
 import type { Lifetime } from "./lifetime.ts";
@@ -110,17 +110,29 @@ export function notesFacade(space: LiveSpace, life: Lifetime): Notes {
         const known = await readBase(core, id);
         const written = await withNote(id, async (live, isReadOnly) => {
           if (isReadOnly) throw new SkeinError("read-only", "Update Skein to edit this note.");
-          if (typeof markdown !== "string") {
-            const current = markdownOf(live.content);
-            const text = edit(space, live, markdown(current), base);
-            // A text that the program read earlier still lacks what others have written since.
-            return known && isBaseOf(known, current) ? text : undefined;
-          }
-          if (overwrite || base !== undefined) return edit(space, live, markdown, base);
-          const from = await impliedBase(core, id, known, markdown, live.content);
-          return edit(space, live, markdown, from, () => {
-            throw changedByBoth();
+          const isText = typeof markdown === "string";
+          const isRelative = isText && !overwrite && base === undefined;
+          // A job that generates a note starts from a new or restored folder each time.
+          const isOwn = isRelative && !known?.hasRead && (await isOnlyWriter(core, id));
+          const { content } = live;
+          const current = markdownOf(content);
+          const isRead = known !== undefined && isBaseOf(known, current);
+          const given = parse(isText ? markdown : markdown(current), content);
+          const isImplied = isRelative && !isOwn && !isRead;
+          const from = isImplied ? impliedBase(known, given, content, current) : base;
+          const conflicts: Conflict[] = [];
+          const next = merged(space, content, given, from ?? current, (conflict) => {
+            if (isImplied) throw changedByBoth();
+            conflicts.push(conflict);
           });
+          // The comments are queued first, and nothing may arrive before the edit is made.
+          const posting = postConflicts(core, id, conflicts);
+          live.put(next, undefined, textEdit);
+          const result = (from ?? current) === current ? live.content : given;
+          await posting;
+          // A text that the program read earlier still lacks what others have written since.
+          if (!isText && !isRead) return undefined;
+          return result === content ? current : markdownOf(result);
         });
         if (written !== undefined)
           await storeBase(core, id, {
@@ -131,43 +143,37 @@ export function notesFacade(space: LiveSpace, life: Lifetime): Notes {
   };
 }
 
-/**
- * Applies the difference between `base` (default: the current text) and `text`. Returns `text` as it
- * is printed, without others' changes.
- */
-function edit(
+/** Applies the difference between `base` and `given` to a note's content. */
+function merged(
   space: LiveSpace,
-  live: LiveContent,
-  text: string,
-  base: string | undefined,
-  onConflict?: OnConflict,
-): string {
-  const { content } = live;
-  const [current, given] = [markdownOf(content), parse(text, content)];
+  content: Content,
+  given: Content,
+  base: string,
+  onConflict: OnConflict,
+): Content {
   const next = editedNote(content, {
     given,
-    base: parse(base ?? current, content),
+    base: parse(base, content),
     print: markdownOf,
     roundTrip: (each) => parse(markdownOf(each), content),
     memberNames: space.authors().map(({ name }) => name),
-    ...(onConflict && { onConflict }),
+    onConflict,
   });
-  live.put(bindNewAssignees(content, next, rosterOf(space)), undefined, textEdit);
-  return markdownOf((base ?? current) === current ? live.content : given);
+  return bindNewAssignees(content, next, rosterOf(space));
 }
 
-/** The Markdown that `text` was edited from. Throws if writing it could erase others' changes. */
-async function impliedBase(
-  core: SpaceCore,
-  note: DocumentId,
+/**
+ * The Markdown that `edited` came from, if the note is not as the program last saw it. Throws if
+ * writing it could erase others' changes.
+ */
+function impliedBase(
   known: NoteBase | undefined,
-  text: string,
+  edited: Content,
   content: Content,
-): Promise<string> {
-  const [current, given] = [markdownOf(content), markdownOf(parse(text, content))];
-  if (given === current || (known && isBaseOf(known, current))) return current;
-  // A job that generates a note starts from a new or restored folder each time.
-  if (!known?.hasRead && (await isOnlyWriter(core, note))) return current;
+  current: string,
+): string {
+  const given = markdownOf(edited);
+  if (given === current) return current;
   if (known === undefined) {
     if (content.every(isEmptyLine)) return current;
     throw new SkeinError(

@@ -87,6 +87,15 @@ const cases: Record<string, Case> = {
     writes(chairs("35", "Friday")),
     either(chairs("30", "Tuesday"), chairs("35", "Friday")),
   ],
+  "a value that has changed since the base that a program names": [
+    chairs("20"),
+    async (person, note) => {
+      await writes(chairs("30"))(person, note);
+      await sdkOf(person).updateNote(note, chairs("35"), { base: chairs("20") });
+    },
+    writes(),
+    [[chairs("35"), chairs("30")]],
+  ],
   "the same new value": [
     chairs("20"),
     writes(chairs("30")),
