@@ -67,6 +67,8 @@ describe.each(Object.entries(styles))("%s", (_, style) => {
     ["milk, six eggs, rice", "milk, ten eggs, rice", "six eggs"],
     ["milk, six eggs, rice", "milk, butter, rice", "six eggs"],
     ["milk, eggs, rice, green lentils", "milk, rice, red lentils", "green lentils"],
+    ["oat milk, six eggs", "oat milk", "six eggs"],
+    ["milk, eggs", "eggs", "milk"],
   ])("that arrived as %j can be saved as %j, which reports %j", (arrived, saved, lost) => {
     expect(after([arrived], saved)).toEqual({
       text: resultOf(saved),

@@ -19,7 +19,7 @@ const lines = [
   "# _ plan _ _",
   "- _\n- [ ] buy _ _",
   "| a | b | c |\n| --- | --- | --- |\n| oak | _ | _ _ |",
-  "Some **_ _** and _ more.",
+  "Some **very _ _ bold** and _ more.",
   "See [the plan](https://example.org/_/_) on _.",
   "```\nlet _ = _ + _;\n```",
 ];

@@ -132,6 +132,24 @@ const cases: Record<string, Case> = {
     types((typist) => typist.typeOver("20", "35")),
     [[chairs("30"), chairs("35")]],
   ],
+  "a value that two people type over": [
+    chairs("20"),
+    types((typist) => typist.retype("20", "30")),
+    types((typist) => typist.typeOver("20", "35")),
+    either(chairs("30"), chairs("35")),
+  ],
+  "a placeholder over which two people type sentences": [
+    "Later",
+    types((typist) => typist.typeOver("Later", "Buy oak.")),
+    types((typist) => typist.typeOver("Later", "Call Bob.")),
+    [["Buy oak.Call Bob."], ["Call Bob.Buy oak."]],
+  ],
+  "a link that one side removes": [
+    link("small"),
+    writes(link("large")),
+    writes("See the plan now."),
+    [[link("large")]],
+  ],
   "a digit that is typed over": [
     chairs("20"),
     writes(chairs("30")),

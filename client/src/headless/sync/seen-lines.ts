@@ -44,7 +44,9 @@ export function seenLines(
   const versions = earlier.toReversed();
   const start = linesOf(beforeArrival(base, versions).text);
   const [inBase, pairs] = [counterparts(lines, old), linePairs(start, lines, linesOf(saved))];
-  const loaded = loadedLines(start, pairs, [...versions, { base: { text: latest } }]);
+  const all = [...versions, { base: { text: latest } }];
+  const loaded = loadedLines(start, pairs, all, 2);
+  const doubtful = onlyDeleted(pairs, loadedLines(start, pairs, all, 1), linesOf(saved), all);
   const { ofNewLine, ofFirstText, besideKeptLine } = keptShareMin;
   const keepsLine = pairs.some(({ isKept }) => isKept);
   const shareMin = old.length > 0 ? ofNewLine : keepsLine ? besideKeptLine : ofFirstText;
@@ -54,6 +56,11 @@ export function seenLines(
     const before = old[inBase[at] ?? -1];
     if (mine === text || before === text) return text;
     if (isKept && keyOf(before ?? "") !== keyOf(text)) return text;
+    if (at === doubtful && !loaded.has(at)) {
+      removesArrived = true;
+      conflicts.push({ kept: "", lost: text.trim() });
+      return text;
+    }
     if (loaded.has(at)) {
       // A new line at the end of a list may be a further item, typed without seeing the last one.
       const isRewritten = (): boolean =>
@@ -102,11 +109,13 @@ const wordingsIn = (text: string): string[] =>
  * The arrived lines that the editor is taken to have had. Chance explains one sentence that two people
  * wrote alike, but not two. They vouch for the lines of their passage or list that arrived no later.
  * @param versions oldest first.
+ * @param sharedMin how many sentences a passage or list must share with the save.
  */
 function loadedLines(
   old: readonly string[],
   pairs: readonly LinePair[],
   versions: readonly Version[],
+  sharedMin: number,
 ): Set<number> {
   const known = new Set(wordingsIn(old.join("\n")));
   const groups = new Map<string, { readonly lines: number[]; readonly shared: Set<string> }>();
@@ -125,7 +134,7 @@ function loadedLines(
       for (const each of shared) group.shared.add(each);
     }
   }
-  const vouching = [...groups.values()].filter(({ shared }) => shared.size > 1);
+  const vouching = [...groups.values()].filter(({ shared }) => shared.size >= sharedMin);
   if (vouching.length === 0) return new Set();
   const contents = versions.map(({ base: { text }, followsGap }) => ({
     followsGap,
@@ -144,6 +153,28 @@ function loadedLines(
       return lines.filter((at) => countIn(version, at) >= countIn(contents.length - 1, at));
     }),
   );
+}
+
+/**
+ * The one line that a save deletes, if it adds none and keeps one that arrived in the same version.
+ * One shared line may be chance, so the caller keeps the deleted one in a comment.
+ */
+function onlyDeleted(
+  pairs: readonly LinePair[],
+  candidates: ReadonlySet<number>,
+  saved: readonly string[],
+  versions: readonly Version[],
+): number | undefined {
+  const keys = new Set(pairs.map(({ text }) => keyOf(text)));
+  const [deleted, ...others] = [...candidates].filter((at) => pairs[at]?.saved === undefined);
+  if (deleted === undefined || others.length > 0) return undefined;
+  if (!saved.every((line) => keys.has(keyOf(line)))) return undefined;
+  const arrivalOf = (at: number): number =>
+    versions.findIndex(({ base }) => linesOf(base.text).includes(pairs[at]?.text ?? ""));
+  const hasCompany = [...candidates].some(
+    (at) => pairs[at]?.isKept && arrivalOf(at) === arrivalOf(deleted),
+  );
+  return hasCompany && !versions[arrivalOf(deleted)]?.followsGap ? deleted : undefined;
 }
 
 function isBetweenKept(pairs: readonly LinePair[], at: number): boolean {

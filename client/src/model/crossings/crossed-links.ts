@@ -14,7 +14,7 @@ type Link = Attributes | null;
 /** A character with the marker of the link that covers its place in each version. */
 interface Linked {
   readonly unit: Unit;
-  readonly markers: Readonly<Record<Side | "base", Unit | undefined>>;
+  readonly markers: Readonly<Record<Side | "base" | "now", Unit | undefined>>;
 }
 
 /** One side's version of a link. */
@@ -31,32 +31,59 @@ interface LinkChange {
 }
 
 export function crossedLinks(line: readonly Unit[], pairs: readonly Sides[]): readonly Crossing[] {
-  const changes = pairs
-    .filter(
-      (sides) => !line.some(({ link, inserter }) => link && sides.roleOf(inserter) === "later"),
-    )
-    .flatMap((sides) => spansOf(line, sides).flatMap((span) => changesIn(span, line, sides)));
+  const open = pairs.filter(
+    (sides) => !line.some(({ link, inserter }) => link && sides.roleOf(inserter) === "later"),
+  );
+  const changes = open.flatMap((sides) =>
+    spansOf(linkedIn(line, sides)).flatMap((span) => changesIn(span, line, sides)),
+  );
   const distinct = new Map(changes.map((change) => [change.marker, change]));
-  return [...Map.groupBy(distinct.values(), ({ start }) => start).values()].flatMap(merged);
+  return [
+    ...[...Map.groupBy(distinct.values(), ({ start }) => start).values()].flatMap(merged),
+    ...open.flatMap((sides) => spills(linkedIn(line, sides), sides)),
+  ];
+}
+
+function linkedIn(line: readonly Unit[], sides: Sides): readonly Linked[] {
+  let markers: Linked["markers"] = { base: undefined, 0: undefined, 1: undefined, now: undefined };
+  return line.flatMap((unit) => {
+    if (unit.link === undefined) return [{ unit, markers }];
+    for (const version of ["base", 0, 1] as const)
+      if (isInVersion(unit, sides, version)) markers = { ...markers, [version]: unit };
+    if (unit.isVisible) markers = { ...markers, now: unit };
+    return [];
+  });
 }
 
 /** The characters of each link that both started from, and of each that both added. */
-function spansOf(line: readonly Unit[], sides: Sides): readonly (readonly Linked[])[] {
+function spansOf(line: readonly Linked[]): readonly (readonly Linked[])[] {
   const spans: Linked[][] = [];
-  let markers: Linked["markers"] = { base: undefined, 0: undefined, 1: undefined };
   let current: Link = null;
-  for (const unit of line) {
-    if (unit.link !== undefined) {
-      for (const version of ["base", 0, 1] as const)
-        if (isInVersion(unit, sides, version)) markers = { ...markers, [version]: unit };
-      continue;
-    }
+  for (const { unit, markers } of line) {
     const shared: Link = markers.base?.link ?? (markers[1]?.link && markers[0]?.link) ?? null;
     if (shared && !isEqual(shared, current)) spans.push([]);
     if (shared) spans.at(-1)?.push({ unit, markers });
     current = shared;
   }
   return spans;
+}
+
+/** If one side removes a link that the other changes, it loses its end and covers the text after it. */
+function spills(line: readonly Linked[], sides: Sides): readonly Crossing[] {
+  const spilled = line.filter(
+    ({ unit, markers: { now, ...versions } }) =>
+      unit.isVisible &&
+      now?.link &&
+      typeof sides.roleOf(now.inserter) === "number" &&
+      !versions[0]?.link &&
+      !versions[1]?.link,
+  );
+  return [...Map.groupBy(spilled, ({ markers }) => markers.now)].flatMap(([marker, all]) => {
+    const [first, last] = [all[0]?.unit, all.at(-1)?.unit];
+    if (!marker || !first || !last) return [];
+    const link = { first, last, value: null };
+    return [{ name: `${nameOf(marker)}/end`, conflict: undefined, link }];
+  });
 }
 
 const hrefOf = (link: Link): string => stringOf(link?.["href"]);

@@ -96,13 +96,15 @@ function contestIn(range: readonly Unit[], sides: Sides): readonly Contest[] {
   const [winner, loser] = compare(one, other) > 0 ? [one, other] : [other, one];
   // A program's words are whole and spaced, so they can stand where the text around them is deleted.
   if (winner.edit === undefined || (winner.edit.isProgram && !hasText(loser.units))) return [];
-  // People who type in one word see each other's characters, and lose none.
   const isByProgram = ({ removed }: Change): boolean =>
     removed.some(({ deleters }) => deleters.some(({ isProgram }) => isProgram));
-  if (!isByProgram(winner) && !isByProgram(loser)) return [];
+  const isOneWord = ({ added }: Change): boolean => /^\S+$/u.test(textOf(added).trim());
   const isFixed = [...winner.added, ...loser.added].some(({ isVisible }) => !isVisible);
   const isShared = hasText(winner.removed.filter((unit) => loser.removed.includes(unit)));
-  const isCrossed = isShared || [...typedInto(one, other), ...typedInto(other, one)].length > 0;
+  // Longer texts that two people typed in one place can both be read, so both stay.
+  const isCrossed = [one, other].some(isByProgram)
+    ? isShared || [...typedInto(one, other), ...typedInto(other, one)].length > 0
+    : isShared && [one, other].every(isOneWord);
   return isCrossed && !isFixed ? [{ sides, range, winner, loser }] : [];
 }
 

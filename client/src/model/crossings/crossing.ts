@@ -13,7 +13,11 @@ export interface Crossing {
   readonly removed?: readonly CharId[];
   /** The characters of one line that only the losing edit deleted, in order. */
   readonly restored?: readonly (CharId & { readonly text: string })[];
-  readonly link?: { readonly first: CharId; readonly last: CharId; readonly value: Attributes };
+  readonly link?: {
+    readonly first: CharId;
+    readonly last: CharId;
+    readonly value: Attributes | null;
+  };
 }
 
 /** Positive if `a` wins over an edit of the same size. Every device decides alike. */

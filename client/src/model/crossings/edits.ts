@@ -90,7 +90,7 @@ export function suspectsIn(all: readonly Edit[]): readonly Suspects[] {
   return [...doubleDeletions(edits), ...unproven];
 }
 
-/** For each edit, the last edit of each other writer that deletes one of the same items. */
+/** For each edit, the last later edit of each other writer that deletes one of the same items. */
 function doubleDeletions(edits: readonly Edit[]): readonly Suspects[] {
   const ranges = edits
     .flatMap((edit) => edit.deletions.map((range) => ({ ...range, edit })))
@@ -100,7 +100,8 @@ function doubleDeletions(edits: readonly Edit[]): readonly Suspects[] {
   for (const range of ranges) {
     open = open.filter((earlier) => isIn(earlier, earlier.length, range));
     for (const { edit } of open.filter(({ edit }) => edit.client !== range.edit.client)) {
-      const [first, second] = edit.isProgram ? [edit, range.edit] : [range.edit, edit];
+      const [first, second] =
+        edit.number < range.edit.number ? [edit, range.edit] : [range.edit, edit];
       const key = `${first.number} ${second.client}`;
       if (second.number > (pairs.get(key)?.[1].number ?? 0)) pairs.set(key, [first, second]);
     }

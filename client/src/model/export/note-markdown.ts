@@ -64,7 +64,8 @@ const continuesList = (parent: Node, index: number): boolean =>
 const internals = (state: MarkdownSerializerState) =>
   state as unknown as {
     readonly atBlockStart: boolean;
-    readonly options: { readonly definitions?: string };
+    readonly options: { readonly definitions?: string; readonly finished?: string[] };
+    out: string;
     flushClose(newlines: number): void;
   };
 
@@ -378,6 +379,21 @@ const folded = (text: string): string =>
     .toLowerCase()
     .toUpperCase();
 
+/**
+ * Moves the output so far to `options.finished`. The library reads its last two characters before
+ * each write, which copies all of it and so takes quadratic time.
+ */
+const withShortOutput =
+  (write: WriteNode): WriteNode =>
+  (state, ...node) => {
+    const inner = internals(state);
+    if (inner.options.finished !== undefined && inner.out.length > 2) {
+      inner.options.finished.push(inner.out.slice(0, -2));
+      inner.out = inner.out.slice(-2);
+    }
+    write(state, ...node);
+  };
+
 const serializer: MarkdownSerializer = new MarkdownSerializer(
   {
     blockquote: known(nodes, "blockquote"),
@@ -387,7 +403,7 @@ const serializer: MarkdownSerializer = new MarkdownSerializer(
     text: writeText,
     bulletList: bullets,
     taskList: bullets,
-    paragraph,
+    paragraph: withShortOutput(paragraph),
     heading,
     horizontalRule,
     codeBlock,
@@ -464,8 +480,10 @@ function serialized(nodes: readonly SavedNode[]): string {
   const written = document.copy(Fragment.from(document.children.slice(0, last + 1)));
   const sources: string[] = [];
   written.descendants(({ attrs }) => void sources.push(stringOf(attrs["source"])));
-  const options = { tightLists: true, definitions: folded(sources.join("")) };
-  return serializer.serialize(written, options);
+  const finished: string[] = [];
+  const options = { tightLists: true, definitions: folded(sources.join("")), finished };
+  const end = serializer.serialize(written, options);
+  return finished.join("") + end;
 }
 
 /**

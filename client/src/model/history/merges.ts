@@ -20,23 +20,35 @@ const lateMs = 45_000;
  */
 const lateEveryMs = 300_000;
 
-/** The indexes of the first edit of each merge. */
-export function mergesIn(edits: readonly AppliedEdit[]): ReadonlySet<number> {
+/**
+ * The indexes of the first edit of each merge. The logs say whether an author lacked an edit. Only
+ * time tells that from edits that crossed in transit.
+ * @param follows whether the author of one edit had an earlier one. Undefined if that is unknown.
+ */
+export async function mergesIn<Edit extends AppliedEdit>(
+  edits: readonly Edit[],
+  follows: (later: Edit, earlier: Edit) => Promise<boolean | undefined>,
+): Promise<ReadonlySet<number>> {
   const merges = new Set<number>();
   const authors = new Map<string, { at: number; appliedMs: number; mergedMs: number }>();
-  for (const [at, { by, lamport, writtenMs, appliedMs }] of edits.entries()) {
+  for (const [at, edit] of edits.entries()) {
+    const { by, lamport, writtenMs, appliedMs } = edit;
     const last = authors.get(by) ?? { at: -1, appliedMs: -Infinity, mergedMs: -Infinity };
-    // What came before the first edit is unknown, and may be by another author.
-    const followsOther = at === 0 || last.at < at - 1;
+    /** For each author of these edits, whether this one had the last. */
+    const had = (others: readonly Edit[]): Promise<(boolean | undefined)[]> =>
+      Promise.all(
+        [...new Map(others.map((other) => [other.by, other])).values()].map(
+          async (other) => other.lamport < lamport && follows(edit, other),
+        ),
+      );
+    const others = edits.slice(last.at + 1, at);
+    const older = others.filter((other) => appliedMs - other.appliedMs >= crossingMs);
     const isAfterPause = appliedMs - last.appliedMs >= crossingMs;
-    const missed = edits.slice(last.at + 1, at).find((other) => other.lamport >= lamport);
-    const wasApart =
-      isAfterPause && missed !== undefined && appliedMs - missed.appliedMs >= crossingMs;
-    const isLate =
-      appliedMs - writtenMs >= lateMs &&
-      writtenMs - last.mergedMs >= lateEveryMs &&
-      (missed !== undefined || (isAfterPause && followsOther));
-    if (wasApart || isLate) merges.add(at);
+    const isLate = appliedMs - writtenMs >= lateMs && writtenMs - last.mergedMs >= lateEveryMs;
+    const wasApart = isAfterPause && (await had(older)).includes(false);
+    // What came before the first edit is unknown, and may be by another author.
+    const mayLack = async (): Promise<boolean> => at === 0 || !(await had(others)).every(Boolean);
+    if (wasApart || (isLate && (await mayLack()))) merges.add(at);
     authors.set(by, { at, appliedMs, mergedMs: merges.has(at) ? writtenMs : last.mergedMs });
   }
   return merges;

@@ -13,16 +13,20 @@ interface Position {
 type Order = Pick<NonNullable<OpenedEntry["plain"]>, "lamport" | "deps">;
 type Page = ReadonlyMap<number, Order | undefined>;
 
+interface Logs extends Pick<SpaceCore, "vector" | "keyring"> {
+  readonly device: Pick<SpaceCore["device"], "store">;
+}
+
 const entriesReadMax = 2_000;
 const pageEntries = 16;
 const pageBytes = 4_096;
 
 /** Caches the entries that it reads, so keep one only for a short time. */
 export class Causality {
-  readonly #core: Pick<SpaceCore, "vector" | "keyring" | "device">;
+  readonly #core: Logs;
   readonly #pages = new Map<string, Promise<Page>>();
 
-  constructor(core: Pick<SpaceCore, "vector" | "keyring" | "device">) {
+  constructor(core: Logs) {
     this.#core = core;
   }
 

@@ -45,13 +45,17 @@ import {
 } from "../../model/history/sittings.ts";
 import { thinned } from "../../model/history/thinning.ts";
 import { isCarrier } from "./carriers.ts";
+import { Causality } from "./causality.ts";
 
 /** The part of a space that the history needs. */
 export interface NotesHolder extends Pick<
   SpaceCore,
   "tag" | "ownReplicas" | "memberOf" | "signerOf"
 > {
-  readonly device: Pick<Device, "kv" | "models" | "suite" | "env">;
+  readonly device: Pick<Device, "kv" | "models" | "suite" | "env"> & Partial<Pick<Device, "store">>;
+  /** Without these and the store, the logs cannot say which edits were made apart. */
+  readonly keyring?: SpaceCore["keyring"];
+  readonly vector?: SpaceCore["vector"];
 }
 
 export interface PastVersion {
@@ -159,7 +163,13 @@ export async function readNoteHistory(
     ...sittingsOf(edits.slice(initial)).map(({ at }) => at + initial),
   ]);
   const sizes = state.updates.map((update) => player.sizeOf(update));
-  const merges = mergesIn(state.updates.map(asApplied));
+  const { keyring, vector: logs } = core;
+  const { store } = device;
+  const causality =
+    keyring && logs && store && new Causality({ keyring, vector: logs, device: { store } });
+  const merges = await mergesIn(state.updates.map(asApplied), async (later, earlier) =>
+    causality?.follows(later.id, earlier.id),
+  );
   const losses = gradualLosses(sizes);
   /** The version being collected begins at the edit `from`, and `at` is the next edit. */
   let [from, at] = [0, 0];
@@ -359,7 +369,13 @@ const editsOf = (
     return [{ by, atMs: update.timeMs ?? update.appliedAtMs, isNew, update, place }];
   });
 
-const asApplied = ({ id, lamport, timeMs, appliedAtMs }: TailUpdate): AppliedEdit => ({
+const asApplied = ({
+  id,
+  lamport,
+  timeMs,
+  appliedAtMs,
+}: TailUpdate): AppliedEdit & Pick<TailUpdate, "id"> => ({
+  id,
   by: id.replica,
   lamport,
   writtenMs: timeMs ?? appliedAtMs,

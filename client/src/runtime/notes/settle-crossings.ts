@@ -113,13 +113,12 @@ async function find(target: Target): Promise<Findings | undefined> {
   // Where the logs cannot tell, nothing is taken for a crossing.
   const follows: Follows = async (later, earlier) =>
     later.lamport > earlier.lamport && ((await causality.follows(later.id, earlier.id)) ?? true);
-  const suspects = suspectsIn(edits);
   const pairs: Sides[] = [];
-  for (const each of suspects) {
+  for (const each of suspectsIn(edits)) {
     const isKnown = pairs.some((sides) =>
       [0, 1].every((side) => each.edits.some((edit) => sides.roleOf(edit) === side)),
     );
-    if (isKnown || !each.edits.some(({ isProgram }) => isProgram)) continue;
+    if (isKnown) continue;
     const sides = await Sides.of(each, edits, follows);
     if (sides !== undefined) pairs.push(sides);
   }
@@ -127,8 +126,7 @@ async function find(target: Target): Promise<Findings | undefined> {
   const isApart = (edit: Edit): boolean =>
     pairs.some((sides) => typeof sides.roleOf(edit) === "number");
   const apart = [...latest.values()].filter(isApart).map(({ client }) => client);
-  if (pairs.length === 0 && !suspects.some(({ isProven }) => isProven))
-    return { crossings: [], copies: [], pairs, apart };
+  if (pairs.length === 0) return { crossings: [], copies: [], pairs, apart };
   const replay = new Replay(state.snapshot?.bytes, edits);
   const settled = new Set(settlementsIn(replay.doc).map(({ crossing }) => crossing));
   const crossings = findCrossings(replay, edits, pairs).filter(({ name }) => !settled.has(name));
