@@ -32,6 +32,7 @@ const findings: Record<string, readonly [seed: number, summary: RegExp]> = {
   "a deleted message stays on disk": [18, /deleted text stays on a device/],
   "concurrent moves mix an event's times": [304, /an event is missing/],
   "the original of a note that moved to fewer readers stays": [2, /a deleted .* note is shown/],
+  "a deleted note's title stays in the catalog": [6, /a newcomer recovers deleted content/],
 };
 
 it.each(Object.keys(plantedBugs))("finds the planted bug: %s", async (name) => {

@@ -4,19 +4,20 @@
  * seeds' steps.
  */
 export const excuseLimits = {
-  "a deletion depends on a race": 24,
+  "a deletion depends on a race": 8,
   "a device ended while it showed a file as unsent": 0,
   "a guest link's host may have received a void ruling before the one that voids it": 0,
-  "a guest link may have closed": 3,
-  "a message's edit was concurrent with its author's demotion": 1,
-  "a person may or may not have a conversation, private notes or a guest copy": 21,
-  "a refusal depends on what the device has received": 4,
+  "a guest link may have closed": 7,
+  "a host's devices keep the name of a guest link": 4,
+  "a message's edit was concurrent with its author's demotion": 0,
+  "a person may or may not have a conversation, private notes or a guest copy": 16,
+  "a refusal depends on what the device has received": 3,
   "a role depends on a race": 0,
   "a tab or device ended before a write was safe": 4,
   "a warning offers text that was never sent": 0,
-  "a write was concurrent with a change of its author's rights": 137,
+  "a write was concurrent with a change of its author's rights": 127,
   "an awaited member lacks a conversation's keys": 0,
-  "an edit, pin, setting or the trash depends on a race": 9,
+  "an edit, pin, setting or the trash depends on a race": 7,
   "an export is refused while the device is not in sync": 0,
   "no owner is left to invite a final reader": 0,
 } as const;

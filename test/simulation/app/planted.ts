@@ -97,6 +97,13 @@ export const plantedBugs: Readonly<Record<string, readonly Reversal[]>> = {
   "the original of a note that moved to fewer readers stays": [
     { file: "/retire-original.ts", fixed: "isNarrowing && space.core.mayWrite", reverted: "false" },
   ],
+  "a deleted note's title stays in the catalog": [
+    {
+      file: "/catalog/item-fields.ts",
+      fixed: `read?.group === "texts" ? read.item : undefined`,
+      reverted: "undefined",
+    },
+  ],
 };
 
 const switchName = "skeinPlantedBug";

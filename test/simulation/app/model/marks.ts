@@ -1,6 +1,6 @@
 /** Lists every token that people wrote, with the places that may rightly hold it. */
 import type { Audience, Model, Note, Person } from "./model.ts";
-import type { Register } from "./register.ts";
+import { Register } from "./register.ts";
 import { endsTrue } from "./rules.ts";
 
 interface Place {
@@ -30,9 +30,18 @@ export function marksOf(model: Model): Mark[] {
     add([note.title, ...note.labels.flatMap(({ tokens }) => tokens)], placesOf(model, note));
   for (const { token, file, note } of model.lines)
     add([token, file && nameOfFile(file)], placesOf(model, note));
+  // A card and its updates are messages of their own, which quote the event's title.
+  for (const { note, card } of model.events)
+    if (card)
+      add(titlesOf(note), [{ audience: card.channel.audience, isDeleted: new Register(false) }]);
   for (const { tokens, ...place } of model.discarded) add(tokens, [place]);
   return Array.from(places, ([token, where]) => ({ token, places: where }));
 }
+
+export const titlesOf = ({ title, lineage }: Note): string[] => [
+  title,
+  ...lineage.flatMap(({ labels }) => labels.flatMap(({ tokens }) => tokens.slice(0, 1))),
+];
 
 /** The note, those that it was moved to, and their guests' copies. */
 const placesOf = ({ notes, links }: Model, note: Note): Place[] =>
