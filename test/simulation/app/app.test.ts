@@ -20,12 +20,12 @@ const withSteps = (...steps: Step[]): AppOptions => ({
 
 /** A change to the runtime's timing can move a race to a later seed, so each search covers 300 seeds. */
 const findings: Record<string, readonly [seed: number, summary: RegExp]> = {
-  "a blocked conversation's note says Only me": [8, /a reader is not named/],
+  "a blocked conversation's note says Only me": [10, /a reader is not named/],
   "an export omits a blocked conversation": [8, /an export silently omits/],
   "a closed guest link is offered": [14, /a link that is offered does not admit/],
   "editors control an announcement channel": [39, /is not what the allowed actions made it/],
   "an old revocation closes a new guest link": [69, /a link has ended for no reason/],
-  "the relay drops a note's content": [2, /from the relay alone, text of a note is missing/],
+  "the relay drops a note's content": [8, /from the relay alone, text of a note is missing/],
   "the relay forgets an absent member's certificate": [310, /a returning member is locked out/],
   "old keys are not archived": [312, /a new device lacks an old key/],
   "an allowed action is always refused": [3, /an allowed action is refused: setTopic/],
