@@ -100,6 +100,7 @@ const pinned: readonly (readonly [number, string, Mix])[] = [
   [146_454_317, "a log whose only entry was refused counted towards the log limit", agedMix],
   [146_457_669, "refused logs filled the log limit, and kept out a member's first entry", agedMix],
   [484_987_710, "a relay was checked for expired messages before their author was back", agedMix],
+  [265_827_898, "a retired register that was stored just after its deletion stayed", agedMix],
 ];
 
 async function expectGreen(seed: number, mix: Mix = usualMix): Promise<void> {

@@ -84,8 +84,8 @@ export class Retirements implements RetirementRules {
       await this.#load();
       const retired = new RetiredReplicas(command.groups).without(this.#present());
       this.#apply(retired);
-      if (this.#unsavedList() === undefined) return;
-      // Deleting comes first, because it makes room for the list in a full space.
+      // Deleting comes first, because it makes room for the list in a full space. It is repeated
+      // for an unchanged list, since a write can have crossed the last deletion.
       await store.dropRegisters(tag, retired.groups);
       await this.#save();
     });
