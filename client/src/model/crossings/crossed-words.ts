@@ -41,9 +41,13 @@ export function crossedWords(
   const removed = new Set<Unit>();
   const decided = contests.flatMap((contest) => {
     const lost = unitsToRemove(contest);
-    if ([...contest.winner.added, ...lost].some((unit) => removed.has(unit))) return [];
+    const isRemoved = (unit: Unit): boolean => removed.has(unit);
+    if (contest.winner.added.some(isRemoved) || (lost.length > 0 && lost.every(isRemoved)))
+      return [];
+    // A change can lose one part to one edit, and the rest to another.
+    const added = contest.loser.added.filter((unit) => !isRemoved(unit));
     for (const unit of lost) removed.add(unit);
-    return [contest];
+    return [{ ...contest, loser: { ...contest.loser, added } }];
   });
   const restorers = new Map(
     decided.flatMap((contest) => unitsToRestore(contest, decided).map((unit) => [unit, contest])),
