@@ -221,7 +221,8 @@ it("keeps a file's mode, owner, group and extended attributes", async () => {
   await live.createNote("B", await live.createFolder("New"));
   await sync();
   expect([ownerOf("A.md"), fs.statSync(at("A.md")).mode & 0o777]).toEqual([before, 0o640]);
-  if (xattr) expect(String(await xattr.getAttribute(at("A.md"), "user.xdg.tags"))).toBe("garden");
+  const tags = await xattr?.getAttribute(at("A.md"), "user.xdg.tags");
+  expect(tags?.toString()).toBe(xattr && "garden");
   expect([ownerOf("New"), ownerOf("New/B.md")]).toEqual([ownerOf(""), ownerOf("")]);
 });
 

@@ -2,6 +2,7 @@
 import { scriptUrl } from "../../../platform/trusted-types.ts";
 // oxlint-disable-next-line import/default -- Vite makes it of the query.
 import workerAddress from "../../../worker/heic-worker.ts?worker&url";
+import { withColourProfile } from "./heic-colour.ts";
 
 /** It includes the download of the decoder. */
 const decodeMsMax = 120_000;
@@ -20,5 +21,5 @@ export async function decodeHeic(file: Blob): Promise<ImageBitmap> {
   worker.terminate();
   // Untranslated: for developers.
   if (pixels === null) throw new Error("The HEIC photo could not be decoded.");
-  return createImageBitmap(pixels);
+  return withColourProfile(pixels, file);
 }
