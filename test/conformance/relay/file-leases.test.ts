@@ -3,6 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { LeaderFiles } from "@skein/client/runtime/files/leader-files.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
+import { DeviceFileStore } from "@skein/shared/device/file-store.ts";
 import { another, eventually, talking, type Talker, textsIn } from "../../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../../support/app-world.ts";
 
@@ -47,6 +48,25 @@ it("a device extends its files' expiry at the relay on each day's first connecti
   const nowMs = world.env.clock.now();
   expect(await relay.store.sweepBlobs(nowMs + 29 * dayMs, 100)).toBe(0);
   expect(await relay.store.sweepBlobs(nowMs + 31 * dayMs, 100)).toBe(1);
+});
+
+it("a device deletes a stored file that nothing has referred to for a day, as after an interrupted snapshot install", async () => {
+  const [ana] = await talking(world, "Ana");
+  const files = await ana.space.files();
+  const attach = async (name: string) => {
+    const object = await files.keep(new Blob([name]), () => {}, new AbortController().signal);
+    const file = { name, object, preview: undefined };
+    await files.say([file]);
+    return file;
+  };
+  const [posted] = [await attach("posted.txt"), await attach("orphan.txt")];
+  await ana.channel.post("A letter", undefined, [posted]);
+  const store = new DeviceFileStore(ana.space.core.device.kv, ana.space.tag);
+  await visit(ana);
+  expect(await store.all()).toHaveLength(2);
+  world.aheadMs += 2 * dayMs;
+  await visit(ana);
+  await expect.poll(() => store.all(), eventually).toMatchObject([{ object: posted.object }]);
 });
 
 it("a device extends the expiry of files that sync late in a connection", async () => {

@@ -376,6 +376,7 @@ export class FileKeeper implements LeaderFeature {
     if (this.#closed) return;
     if (isDone) {
       await this.#renewals.update(name, () => clock.now());
+      await this.#dropOrphans();
       await this.#attachments?.onRenewed(relay);
       return;
     }
@@ -384,6 +385,26 @@ export class FileKeeper implements LeaderFeature {
     );
     // `wakeAtMs` has changed.
     onChanged();
+  }
+
+  /**
+   * Deletes the local files whose operations went without them, as when a tab dies while a snapshot
+   * replaces expired messages. Call it only when every operation is applied.
+   */
+  async #dropOrphans(): Promise<void> {
+    const { device, tag } = this.#options.core;
+    const { version } = await device.store.applied(tag);
+    const unsent = new Set((await this.shelf.outgoing()).map(nameOfObject));
+    const settled = (await this.shelf.all()).filter(
+      ({ as, object, atMs }) =>
+        (as === "whole" || as === "shared") &&
+        !unsent.has(nameOfObject(object)) &&
+        device.env.clock.now() - atMs > dayMs,
+    );
+    if (settled.length === 0) return;
+    const orphans = await this.#unreferenced(settled.map(({ object }) => object));
+    // A snapshot or a fork may have replaced the rows while they were read.
+    if ((await device.store.applied(tag)).version === version) await this.#drop(orphans);
   }
 
   /** Undefined if this was closed before all files were read. */
