@@ -66,6 +66,7 @@ async function keep(held: NoteSpaces, from: NoteRef, move: NoteMove & Stamp): Pr
   if (isSame(late.before, late.after) && !hasComments && !isRelabelled) return;
 
   const space = held.space(await onlyMe(held, parentOf(held, from.space).tag));
+  // Untranslated: an error for programs.
   if (space === undefined) throw new Error("The private notes are not open on this device.");
   // The id is derived, so that a retry finds the same note.
   const hash = core.device.suite.hash(
