@@ -97,7 +97,7 @@ it("keeps the remaining files in the draft if a later message fails", async () =
 
 it("does not send a location that could not be removed until the sender has seen the warning", async () => {
   const { said, chosen } = chosenFiles();
-  chosen.add([fileOf("walk.avi", 8)], million);
+  chosen.add([new File(["RIFF\0\0\0\0AVI "], "walk.avi")], million);
   expect(await chosen.say()).toBeUndefined();
   expect(chosen.problem.get()).toContain("a location could not be removed");
   expect(said).toEqual([]);

@@ -170,6 +170,8 @@ it.each([
 it.each([
   ["an AVI video", "RIFF\0\0\0\0AVI "],
   ["a camcorder's stream", join("timeG@\0\x10", Buffer.alloc(184)).toString("latin1").repeat(3)],
+  ["a Windows Media video", "0&\xB2u\x8Ef\xCF\x11"],
+  ["an MPEG program stream", "\0\0\x01\xBAD"],
   ["Canon's raw format", box("ftyp", "crx ")],
   ["Nikon's raw format", tiff(street, field(271, 2, 4, 1), field(330, 4, 1, 0))],
   ["a HEIC without its index", heif({}).subarray(0, 30)],

@@ -53,6 +53,8 @@ const formats: readonly (readonly [signature: RegExp, clean: Cleaner])[] = [
   [/^(\0\0..ftypcrx|IIR[OS].\0|MMOR\0|IIU\0|FUJIFILMCCD|FOVb|II\+\0|MM\0\+|8BPS\0)/s, unsupported],
   // AVI and the MPEG transport streams of camcorders.
   [/^(RIFF.{4}AVI |(.{4}|)G..[^\s -ÿ].{184}(.{4}|)G.{187}(.{4}|)G)/s, unsupported],
+  // Windows Media and MPEG program streams.
+  [/^(0&²u|\0\0\cAº)/, unsupported],
   [/^(\0...(ftyp|moov|mdat|wide|pnot)|\cZEß£)/s, cleanVideo],
 ];
 
