@@ -12,20 +12,19 @@ it("the snapshot section that stores each kind of operation (timestamp, edit, po
 });
 
 it("stores message edits and attachments with their messages, and sets unknown operations aside", () => {
-  const kinds = Array.from({ length: 11 }, (_, at) => 0x31 + at);
+  const kinds = Array.from({ length: 13 }, (_, at) => 0x31 + at);
   expect(kinds.map((kind) => modelOf(kind))).toEqual([
     ...kinds.slice(0, 7).map(() => "amendment"),
     "file",
-    "amendment",
-    "amendment",
+    ...kinds.slice(8, 12).map(() => "amendment"),
     "parked",
   ]);
 });
 
 it("operations that name a note version are stored in full on a device, and as opaque data in snapshots", () => {
-  for (const kind of [0x41, 0x42]) {
+  for (const kind of [0x41, 0x42, 0x43]) {
     expect(modelOf(kind)).toBe("whole");
     expect(manifestModelOf(kind)).toBe("parked");
   }
-  expect(modelOf(0x43)).toBe("parked");
+  expect(modelOf(0x44)).toBe("parked");
 });
