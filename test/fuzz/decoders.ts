@@ -83,7 +83,8 @@ import {
 import { decodeCallSignal, encodeCallSignal } from "@skein/shared/protocol/call-signal.ts";
 import { readItems, writeItems } from "@skein/shared/protocol/items.ts";
 import { decodeSignal, encodeSignal } from "@skein/shared/protocol/signal.ts";
-import { encodeWhisper, parseWhisper } from "@skein/shared/protocol/whisper.ts";
+import { encodeWhisper } from "@skein/shared/protocol/whisper.ts";
+import { parseWhisper } from "@skein/shared/protocol/whisper-intake.ts";
 import { decodeAsked, encodeAsked } from "@skein/shared/space/asked.ts";
 import { decodeDesk, encodeDesk } from "@skein/shared/space/asking.ts";
 import { decodeHandovers, encodeHandovers } from "@skein/shared/space/handover-format.ts";

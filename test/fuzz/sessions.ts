@@ -15,12 +15,12 @@ import { epochId, registerName, replicaId, type ReplicaId } from "@skein/shared/
 import { branchIdOf } from "@skein/shared/log/branch.ts";
 import { chainHashes, labels, zeroHash } from "@skein/shared/log/chain.ts";
 import { type Entry, headMessage, lastSeq, type Run } from "@skein/shared/log/entry.ts";
+import { encodeRegister } from "@skein/shared/log/register.ts";
 import {
-  encodeRegister,
   registerBodyHash,
   registerHeader,
   registerLabels,
-} from "@skein/shared/log/register.ts";
+} from "@skein/shared/log/register-signature.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
 import { decodeFrame, encodeFrame, frameOfRun } from "@skein/shared/protocol/codec.ts";
 import type { Frame } from "@skein/shared/protocol/messages.ts";

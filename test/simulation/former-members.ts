@@ -12,7 +12,7 @@ import {
 import type { RelayStore } from "@skein/server/store/store.ts";
 import { Keyring } from "@skein/shared/crypto/keyring.ts";
 import { sealEntry } from "@skein/shared/crypto/seal.ts";
-import { sealRegister } from "@skein/shared/crypto/sealed-register.ts";
+import { sealRegister } from "@skein/shared/crypto/seal-register.ts";
 import { DeviceLog } from "@skein/shared/device/device-log.ts";
 import { WithholdingView } from "@skein/shared/device/withholding-view.ts";
 import { idBytes, registerName, type ReplicaId } from "@skein/shared/id/id.ts";

@@ -6,11 +6,8 @@ import { closingOfOwnerLinks } from "@skein/shared/space/membership-closing.ts";
 import { MembershipGate } from "@skein/shared/space/membership-gate.ts";
 import { type Charter, understandMembership } from "@skein/shared/space/membership-operation.ts";
 import { policyFor } from "@skein/shared/space/membership-restriction.ts";
-import {
-  revocationOperations,
-  revokedDevices,
-  signRevocation,
-} from "@skein/shared/space/membership-revocation.ts";
+import { revokedDevices } from "@skein/shared/space/membership-revocation.ts";
+import { revocationOperations, signRevocation } from "@skein/shared/space/revoking.ts";
 import { termsToKeep } from "@skein/shared/space/membership-terms.ts";
 import { currentOwners, type Membership } from "@skein/shared/space/membership.ts";
 import { Broken, type Device } from "./membership-device.ts";

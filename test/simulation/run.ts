@@ -49,7 +49,10 @@ export async function run(options: Options, mutant?: Mutant): Promise<Outcome> {
   await new Promise((resolve) => setImmediate(resolve));
   if (options.documents) await loadEngines();
   // Load this now, because an import during the run would take real time.
-  if (options.snapshots) await import("@skein/shared/device/snapshot/installation.ts");
+  if (options.snapshots) {
+    await import("@skein/shared/device/snapshot/installation.ts");
+    await import("@skein/shared/device/snapshot/checkpoint-builder.ts");
+  }
   const undo = mutant?.plant?.();
   const world = await World.begin(options, mutant);
   const { logsMax } = limits;

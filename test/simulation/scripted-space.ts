@@ -27,7 +27,7 @@ import {
   encodeMembershipOperation,
   type MembershipOperation,
 } from "@skein/shared/space/membership-operation.ts";
-import { revocationOperations, signRevocation } from "@skein/shared/space/membership-revocation.ts";
+import { revocationOperations, signRevocation } from "@skein/shared/space/revoking.ts";
 import { withSight } from "@skein/shared/space/membership-sight.ts";
 import type { Membership } from "@skein/shared/space/membership.ts";
 import { newSpace } from "@skein/shared/space/new-space.ts";

@@ -16,7 +16,7 @@ import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { LogHead } from "@skein/shared/log/store.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { isRefusal } from "@skein/shared/log/refusal.ts";
-import { verifyWhisper, WhisperWindow } from "@skein/shared/protocol/whisper.ts";
+import { verifyWhisper, WhisperWindow } from "@skein/shared/protocol/whisper-intake.ts";
 import { Effects } from "@skein/shared/sync/effects.ts";
 import { Retry } from "@skein/shared/sync/retry.ts";
 import { openWhisper, sealWhisper } from "@skein/shared/sync/sealed-whisper.ts";

@@ -10,7 +10,7 @@ import { openGrant } from "@skein/shared/crypto/epoch-grant.ts";
 import { Keyring } from "@skein/shared/crypto/keyring.ts";
 import { memberOfSeed } from "@skein/shared/crypto/member-seed.ts";
 import type { AgreementPair, Suite } from "@skein/shared/crypto/suite.ts";
-import { openHeld } from "@skein/shared/device/opening.ts";
+import { openHeld } from "@skein/shared/device/open-held.ts";
 import { RegisterValues } from "@skein/shared/device/register-topics.ts";
 import type { DeviceStore } from "@skein/shared/device/store.ts";
 import type { ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";

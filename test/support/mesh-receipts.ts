@@ -9,7 +9,7 @@ import {
   encodeWhisperContent,
 } from "@skein/shared/gossip/whisper-content.ts";
 import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
-import { parseWhisper } from "@skein/shared/protocol/whisper.ts";
+import { parseWhisper } from "@skein/shared/protocol/whisper-intake.ts";
 import { MessageForwarder } from "@skein/shared/sync/message-forwarder.ts";
 import { openWhisper, sealWhisper } from "@skein/shared/sync/sealed-whisper.ts";
 import type { MeshRoom } from "./mesh-room.ts";

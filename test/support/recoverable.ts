@@ -3,10 +3,11 @@ import { decodeChange, free, getAllChanges, load } from "@automerge/automerge/sl
 import type { EngineCore } from "@skein/client/runtime/core/engine-core.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { Reader } from "@skein/shared/bytes/reader.ts";
-import { type ObjectRef, openObject } from "@skein/shared/crypto/sealed-object.ts";
+import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
+import { openObject } from "@skein/shared/crypto/object-cipher.ts";
 import { decodeHistoryIndex } from "@skein/shared/read-models/shared-note-history.ts";
 import { beginningWith } from "@skein/shared/device/key.ts";
-import { openHeld } from "@skein/shared/device/opening.ts";
+import { openHeld } from "@skein/shared/device/open-held.ts";
 import { RegisterValues } from "@skein/shared/device/register-topics.ts";
 import { decodeManifest } from "@skein/shared/device/snapshot/manifest.ts";
 import { SnapshotStore } from "@skein/shared/device/snapshot/stored-snapshots.ts";

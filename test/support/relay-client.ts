@@ -10,7 +10,7 @@ import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { Keyring } from "@skein/shared/crypto/keyring.ts";
 import { quickSuite } from "@skein/shared/crypto/quick-suite.contract.ts";
 import type { EntrySealer } from "@skein/shared/crypto/seal.ts";
-import { sealRegister } from "@skein/shared/crypto/sealed-register.ts";
+import { sealRegister } from "@skein/shared/crypto/seal-register.ts";
 import type { SigningPair } from "@skein/shared/crypto/suite.ts";
 import type { Random } from "@skein/shared/env.ts";
 import { registerName, type RegisterName, type ReplicaId } from "@skein/shared/id/id.ts";

@@ -8,7 +8,7 @@ import { exportArchive } from "@skein/client/features/export/export-archive.ts";
 import { createFileDownloader } from "@skein/client/runtime/api/file-downloader.ts";
 import type { NotePlace } from "@skein/client/runtime/api/note-sharing.ts";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
-import { offersOf } from "@skein/shared/device/snapshot/notice.ts";
+import { offersOf } from "@skein/shared/device/snapshot/offers.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { type Settings, tempFolder } from "../support/admin.ts";
 import {

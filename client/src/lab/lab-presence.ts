@@ -12,7 +12,7 @@ import {
 } from "@skein/shared/gossip/whisper-content.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { isRefusal } from "@skein/shared/log/refusal.ts";
-import { verifyWhisper, WhisperWindow } from "@skein/shared/protocol/whisper.ts";
+import { verifyWhisper, WhisperWindow } from "@skein/shared/protocol/whisper-intake.ts";
 import { Gossiper, type Outgoing } from "@skein/shared/presence/gossiper.ts";
 import type { Tab } from "@skein/shared/simulated/party.ts";
 import { MessageForwarder } from "@skein/shared/sync/message-forwarder.ts";

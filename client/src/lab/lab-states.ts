@@ -7,11 +7,8 @@ import { equalBytes, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { decode } from "@skein/shared/bytes/reader.ts";
 import { Writer } from "@skein/shared/bytes/writer.ts";
-import {
-  openRegister,
-  registerPlainBytesMax,
-  sealRegister,
-} from "@skein/shared/crypto/sealed-register.ts";
+import { openRegister, registerPlainBytesMax } from "@skein/shared/crypto/sealed-register.ts";
+import { sealRegister } from "@skein/shared/crypto/seal-register.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { StoredRegister } from "@skein/shared/log/store.ts";
 import { EditInput } from "./edit-input.ts";

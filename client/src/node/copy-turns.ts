@@ -13,7 +13,7 @@ import {
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { isRefusal } from "@skein/shared/log/refusal.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
-import { parseWhisper, verifyWhisper } from "@skein/shared/protocol/whisper.ts";
+import { parseWhisper, verifyWhisper } from "@skein/shared/protocol/whisper-intake.ts";
 import type { Replica } from "@skein/shared/replica.ts";
 import { openWhisper } from "@skein/shared/sync/sealed-whisper.ts";
 import type { Session } from "@skein/shared/sync/session.ts";

@@ -2,7 +2,7 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { markInitialText } from "@skein/shared/note/initial-text.ts";
 import type { Doc } from "yjs";
-import { tagsMax } from "@skein/shared/catalog/catalog-view.ts";
+import { tagsMax } from "@skein/shared/catalog/note-view.ts";
 import type { Conflict, OnConflict } from "../model/content/conflicts.ts";
 import type { Attributes, Content } from "../model/content/content.ts";
 import { LiveContent } from "../model/content/live-content.ts";

@@ -9,14 +9,14 @@ import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import { orderKey } from "@skein/shared/crdt/order-key.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import { amendmentStores, putAmendment } from "@skein/shared/read-models/amendment-rows.ts";
-import { indexReplies } from "@skein/shared/read-models/reply-rows.ts";
+import { indexReplies } from "@skein/shared/read-models/reply-indexing.ts";
 import { KvDeviceStore } from "@skein/shared/read-models/device-store.ts";
+import { putExpiry } from "@skein/shared/read-models/expiry-rows.ts";
 import {
   dueEntries,
-  putExpiry,
   putRelayErasure,
   dueRelayErasures,
-} from "@skein/shared/read-models/expiry-rows.ts";
+} from "@skein/shared/read-models/expiry-queue.ts";
 import { putFileRow } from "@skein/shared/read-models/file-rows.ts";
 import { DraftFiles } from "@skein/shared/read-models/draft-files.ts";
 import { DeviceFileStore } from "@skein/shared/device/file-store.ts";
@@ -49,7 +49,7 @@ import {
   readStoredVersions,
   versionText,
 } from "@skein/shared/read-models/version-rows.ts";
-import { SearchIndexStore } from "@skein/shared/read-models/search-index-rows.ts";
+import { SearchIndexStore } from "@skein/shared/read-models/search-index-store.ts";
 import { type Branch, branchIdOf } from "@skein/shared/log/branch.ts";
 import type { Entry } from "@skein/shared/log/entry.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";

@@ -5,7 +5,8 @@
  */
 import { Keyring } from "@skein/shared/crypto/keyring.ts";
 import type { EntrySealer } from "@skein/shared/crypto/seal.ts";
-import { openRegister, sealRegister } from "@skein/shared/crypto/sealed-register.ts";
+import { openRegister } from "@skein/shared/crypto/sealed-register.ts";
+import { sealRegister } from "@skein/shared/crypto/seal-register.ts";
 import type { SigningPair, Suite } from "@skein/shared/crypto/suite.ts";
 import type { SpaceAccess } from "@skein/shared/device/link.ts";
 import type { Env } from "@skein/shared/env.ts";

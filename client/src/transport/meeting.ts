@@ -9,7 +9,7 @@ import type { Env } from "@skein/shared/env.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { isRefusal } from "@skein/shared/log/refusal.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
-import { verifyWhisper, WhisperWindow } from "@skein/shared/protocol/whisper.ts";
+import { verifyWhisper, WhisperWindow } from "@skein/shared/protocol/whisper-intake.ts";
 import type { NewSpace } from "@skein/shared/space/new-space.ts";
 import { noShelf } from "@skein/shared/sync/blob-requests.ts";
 import type { Listed } from "@skein/shared/sync/comparison.ts";

@@ -1,11 +1,5 @@
-/** Asks a relay over HTTP whether it would accept this device, and which invites it has. */
-import { toHex } from "@skein/shared/bytes/bytes.ts";
-import {
-  connectionProblems,
-  type ConnectionReport,
-  type InviteReport,
-  inviteReportsMax,
-} from "@skein/shared/protocol/relay-reports.ts";
+/** Asks a relay over HTTP whether it would accept this device. */
+import { connectionProblems, type ConnectionReport } from "@skein/shared/protocol/relay-reports.ts";
 import {
   type OutdatedSide,
   outdatedSide,
@@ -15,7 +9,7 @@ import {
 import type { RelayOrigin } from "./address.ts";
 import type { Fetch } from "./blobs-over-http.ts";
 
-interface Http {
+export interface Http {
   readonly fetch: Fetch;
 }
 
@@ -52,23 +46,7 @@ export async function fetchConnectionReport(
 export const isUsable = (report: ConnectionReport | string): boolean =>
   typeof report !== "string" && report.problem === null;
 
-/** Returns a report for each of `codeHashes`, or undefined if the relay gives no valid reply. */
-export async function fetchInviteReports(
-  http: Http,
-  relay: RelayOrigin,
-  codeHashes: readonly Uint8Array[],
-): Promise<readonly (InviteReport | null)[] | undefined> {
-  const reports: (InviteReport | null)[] = [];
-  for (let at = 0; at < codeHashes.length; at += inviteReportsMax) {
-    const codes = codeHashes.slice(at, at + inviteReportsMax).map((hash) => toHex(hash));
-    const json = (await fetchJson(http, `${relay}/invites?codes=${codes.join(",")}`, "GET"))?.json;
-    if (!Array.isArray(json) || json.length !== codes.length) return undefined;
-    reports.push(...(json as typeof reports));
-  }
-  return reports;
-}
-
-async function fetchJson(
+export async function fetchJson(
   http: Http,
   address: string,
   method: "GET" | "POST",

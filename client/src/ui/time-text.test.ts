@@ -1,12 +1,6 @@
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import {
-  formatTimeAgo,
-  formatByTime,
-  formatDay,
-  formatInviteExpiry,
-  sameDay,
-  formatTimeUntil,
-} from "./time-text.ts";
+import { formatTimeAgo, formatDay, sameDay, formatTimeUntil } from "./time-text.ts";
+import { formatByTime, formatInviteExpiry } from "./deadline-text.ts";
 
 /** A Wednesday, at noon local time. */
 const now = new Date(2026, 10, 18, 12, 0).getTime();

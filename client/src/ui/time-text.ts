@@ -30,7 +30,7 @@ const months = [
 const secondMs = 1_000;
 const minuteMs = 60 * secondMs;
 const hourMs = 60 * minuteMs;
-const dayMs = 24 * hourMs;
+export const dayMs = 24 * hourMs;
 
 const formatters = new Map<string, Intl.DateTimeFormat>();
 
@@ -57,7 +57,7 @@ export function sameDay(aMs: number, bMs: number): boolean {
 }
 
 /** Uses the calendar, because a day may have 23 or 25 hours. */
-function isYesterday(atMs: number, nowMs: number): boolean {
+export function isYesterday(atMs: number, nowMs: number): boolean {
   const now = new Date(nowMs);
   return sameDay(atMs, now.setDate(now.getDate() - 1));
 }
@@ -113,14 +113,6 @@ export function formatDateTime(atMs: number, nowMs: number): string {
   return t("{day}, {time}", { day: formatDay(atMs, nowMs), time: clockTime(atMs) });
 }
 
-/** An upper bound for when something happened: "by 14:05", "by Monday, 14:05". */
-export function formatByTime(atMs: number, nowMs: number): string {
-  const time = clockTime(atMs);
-  if (sameDay(atMs, nowMs)) return t("by {time}", { time });
-  if (isYesterday(atMs, nowMs)) return t("by yesterday, {time}", { time });
-  return t("by {day}, {time}", { day: formatDay(atMs, nowMs), time });
-}
-
 /** How long ago: "just now", "2 min ago", "3 h ago", "yesterday", "4 days ago", "3 Mar", "3 Mar 2024". */
 export function formatTimeAgo(atMs: number, nowMs: number): string {
   const agoMs = nowMs - atMs;
@@ -156,18 +148,6 @@ export function formatTimeUntil(atMs: number, nowMs: number): string {
   if (leftMs < 90 * minuteMs)
     return t("{minutes}\u00A0min", { minutes: Math.round(leftMs / minuteMs) });
   return t("{hours}\u00A0h", { hours: Math.round(leftMs / hourMs) });
-}
-
-/** An invite's expiry: "expires in 6 days", "expires in 3 h", "expired" or "never expires". */
-export function formatInviteExpiry(atMs: number | undefined, nowMs: number): string {
-  if (atMs === undefined) return t("never expires");
-  if (atMs <= nowMs) return t("expired");
-  const leftMs = atMs - nowMs;
-  if (leftMs >= 2 * dayMs)
-    return t("expires in {days, plural, one {# day} other {# days}}", {
-      days: Math.round(leftMs / dayMs),
-    });
-  return t("expires in {duration}", { duration: formatTimeUntil(atMs, nowMs) });
 }
 
 const twoDigits = (value: number): string => String(value).padStart(2, "0");

@@ -13,7 +13,8 @@ import {
   shortHashOf,
 } from "@skein/shared/log/addressed.ts";
 import { isRefusal } from "@skein/shared/log/refusal.ts";
-import { newerRegister, verifyRegister } from "@skein/shared/log/register.ts";
+import { newerRegister } from "@skein/shared/log/register.ts";
+import { verifyRegister } from "@skein/shared/log/register-signature.ts";
 import type { StoredRegister } from "@skein/shared/log/store.ts";
 import type { VerifyingSuite } from "@skein/shared/log/suite.ts";
 import { codeOfFault, codes } from "@skein/shared/protocol/codes.ts";

@@ -17,7 +17,7 @@ import {
 } from "@skein/shared/protocol/access.ts";
 import { helloLimitDetail, type Code, codes } from "@skein/shared/protocol/codes.ts";
 import type { Frame, Hello } from "@skein/shared/protocol/messages.ts";
-import { parseWhisper } from "@skein/shared/protocol/whisper.ts";
+import { parseWhisper } from "@skein/shared/protocol/whisper-intake.ts";
 import {
   Connection,
   type ConnectionHost,

@@ -6,7 +6,7 @@ import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { decode } from "@skein/shared/bytes/reader.ts";
 import { idBytes, type RegisterName, replicaId, type SpaceTag } from "@skein/shared/id/id.ts";
 import { addressedPrefix } from "@skein/shared/log/addressed.ts";
-import { registerBodyHash } from "@skein/shared/log/register.ts";
+import { registerBodyHash } from "@skein/shared/log/register-signature.ts";
 import { publicKeyBytes } from "@skein/shared/log/replica-key.ts";
 import {
   encodeRetiredGroups,

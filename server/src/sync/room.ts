@@ -22,7 +22,7 @@ import { limits } from "@skein/shared/protocol/limits.ts";
 import { keyReplyVersion } from "@skein/shared/protocol/key-reply.ts";
 import { rotationVersion } from "@skein/shared/protocol/rotation.ts";
 import type { Frame, Hello, Mode } from "@skein/shared/protocol/messages.ts";
-import { parseWhisper } from "@skein/shared/protocol/whisper.ts";
+import { parseWhisper } from "@skein/shared/protocol/whisper-intake.ts";
 import type { Connection, LogNumbers } from "@skein/shared/sync/connection.ts";
 import type { Effects } from "@skein/shared/sync/effects.ts";
 import { Exchange, type ExchangeHost, type LogsSplit } from "@skein/shared/sync/exchange.ts";

@@ -6,9 +6,8 @@ import {
   clipped,
   emptyCatalogView,
   generalChannel,
-  noteOf,
-  tagOf,
 } from "./catalog-view.ts";
+import { noteOf, tagOf } from "./note-view.ts";
 
 const idOf = (byte: number): DocumentId =>
   byte.toString(16).padStart(2, "0").repeat(8) as DocumentId;

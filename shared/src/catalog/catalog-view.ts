@@ -81,9 +81,6 @@ export interface CatalogChange {
   readonly channels: readonly DocumentId[];
 }
 
-/** Enough to make a room name unguessable. */
-export const yjsRoomBytes = 16;
-
 /** The limit on titles, names and topics, in UTF-8. The view truncates longer ones. */
 export const catalogTextBytesMax = 1_024;
 
@@ -101,65 +98,8 @@ export const emptyCatalogView = (general: DocumentId): CatalogView => ({
 /** The raw fields of one Automerge map. A member could have written anything there. */
 export type CatalogFields = Readonly<Record<string, unknown>>;
 
-export const noteOf = (id: DocumentId, fields: CatalogFields): CatalogNote => ({
-  id,
-  kind: fields["kind"] === "folder" ? "folder" : "page",
-  title: textOf(fields["title"]) ?? "",
-  icon: textOf(fields["icon"]),
-  parent: hexOf<DocumentId>(fields["parent"], idBytes.document),
-  order: textOf(fields["order"]) ?? "",
-  archived: fields["archived"] === true,
-  trashed: fields["trashed"] === true,
-  template: fields["template"] === true,
-  tags: tagsOf(fields),
-  published: publishedOf(fields),
-  ...created(fields),
-});
-
 /** Each tag is a separate field, so that concurrently added tags are all preserved. */
 export const tagField = (tag: string): string => `#${tag}`;
-
-function tagsOf(fields: CatalogFields): readonly string[] {
-  const tags = Object.keys(fields).filter(
-    (key) => key.startsWith("#") && fields[key] === true && tagOf(key) === key.slice(1),
-  );
-  // Sort by code unit, because locale order can differ between devices.
-  return tags.length === 0
-    ? noTags
-    : tags
-        .map((key) => key.slice(1))
-        .sort()
-        .slice(0, tagsMax);
-}
-
-const noTags: readonly string[] = [];
-
-/** Further tags are not shown. */
-export const tagsMax = 64;
-const tagLengthMax = 64;
-
-/** Normalizes a tag: "#Bees and Honey" becomes `bees-and-honey`. Undefined if nothing is left. */
-export function tagOf(text: string): string | undefined {
-  const plain = text
-    .toWellFormed()
-    .normalize("NFC")
-    .toLowerCase()
-    .replace(/^[\s#]+/u, "")
-    .replaceAll(/\s+/gu, "-")
-    .replaceAll(/[^\p{L}\p{M}\p{N}\p{Extended_Pictographic}_/-]/gu, "");
-  const short = Array.from(plain)
-    .slice(0, tagLengthMax)
-    .join("")
-    .replaceAll(/^[/-]+|[/-]+$/gu, "");
-  return short === "" ? undefined : short;
-}
-
-function publishedOf(fields: CatalogFields): Published | undefined {
-  const room = hexOf<string>(fields["published"], yjsRoomBytes);
-  if (room === undefined) return undefined;
-  const by = hexOf<ReplicaId>(fields["publishedBy"], idBytes.replica);
-  return { room, token: textOf(fields["publishedToken"]), by };
-}
 
 export const channelOf = (id: DocumentId, fields: CatalogFields): CatalogChannel => ({
   id,
@@ -196,7 +136,7 @@ export const generalChannel = (
   general: true,
 });
 
-const created = (fields: CatalogFields): Pick<CatalogNote, "createdMs" | "createdBy"> => {
+export const created = (fields: CatalogFields): Pick<CatalogNote, "createdMs" | "createdBy"> => {
   const at = fields["createdMs"];
   return {
     createdMs: typeof at === "number" && Number.isSafeInteger(at) ? at : 0,
@@ -204,10 +144,10 @@ const created = (fields: CatalogFields): Pick<CatalogNote, "createdMs" | "create
   };
 };
 
-const textOf = (value: unknown): string | undefined =>
+export const textOf = (value: unknown): string | undefined =>
   typeof value === "string" && value !== "" ? clipped(value) : undefined;
 
-function hexOf<Id extends string>(value: unknown, bytes: number): Id | undefined {
+export function hexOf<Id extends string>(value: unknown, bytes: number): Id | undefined {
   const isId = typeof value === "string" && value.length === bytes * 2 && /^[0-9a-f]*$/.test(value);
   return isId ? (value as Id) : undefined;
 }

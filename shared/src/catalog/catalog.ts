@@ -40,11 +40,11 @@ import {
   compareOrder,
   generalChannel,
   type NoteKind,
-  noteOf,
   type Published,
   staysField,
   tagField,
 } from "./catalog-view.ts";
+import { noteOf } from "./note-view.ts";
 import {
   catalogValues,
   type ChannelField,

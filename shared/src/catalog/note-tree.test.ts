@@ -1,7 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { DocumentId } from "../id/id.ts";
-import { type CatalogNote, noteOf } from "./catalog-view.ts";
+import type { CatalogNote } from "./catalog-view.ts";
+import { noteOf } from "./note-view.ts";
 import { NoteTree } from "./note-tree.ts";
 
 const idOf = (byte: number): DocumentId =>

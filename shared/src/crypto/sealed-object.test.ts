@@ -8,12 +8,11 @@ import { nobleSuite } from "./noble-suite.contract.ts";
 import {
   type ObjectRef,
   objectBytesMax,
-  openObject,
   objectChunkBytes,
   readObjectRef,
-  sealObject,
   writeObjectRef,
 } from "./sealed-object.ts";
+import { openObject, sealObject } from "./object-cipher.ts";
 
 const suite = nobleSuite({ bytes: (length) => new Uint8Array(length).fill(7), fraction: () => 0 });
 const key = new Uint8Array(32).fill(9);

@@ -2,13 +2,15 @@ import { beforeAll, describe, expect, it } from "vitest";
 import { fromHex } from "../bytes/bytes.ts";
 import { type RegisterName, spaceTag } from "../id/id.ts";
 import { isRefusal } from "../log/refusal.ts";
-import { registerHeadBytes, verifyRegister } from "../log/register.ts";
+import { registerHeadBytes } from "../log/register.ts";
+import { verifyRegister } from "../log/register-signature.ts";
 import { replicaIdOf } from "../log/replica-key.ts";
 import type { StoredRegister } from "../log/store.ts";
 import { Keyring } from "./keyring.ts";
 import { nobleSuite } from "./noble-suite.contract.ts";
 import type { EntrySealer } from "./seal.ts";
-import { openRegister, registerPlainBytesMax, sealRegister } from "./sealed-register.ts";
+import { openRegister, registerPlainBytesMax } from "./sealed-register.ts";
+import { sealRegister } from "./seal-register.ts";
 
 const suite = nobleSuite({ bytes: (length) => new Uint8Array(length).fill(7), fraction: () => 0 });
 const space = spaceTag(fromHex("11".repeat(16)));

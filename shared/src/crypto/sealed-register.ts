@@ -4,19 +4,8 @@
  */
 import { isMalformed } from "../bytes/malformed.ts";
 import type { RegisterName } from "../id/id.ts";
-import { padded } from "../log/padding.ts";
-import {
-  encodeRegister,
-  parseRegister,
-  registerAad,
-  registerBodyHash,
-  type RegisterFields,
-  registerHeader,
-  registerLabels,
-} from "../log/register.ts";
-import type { StoredRegister } from "../log/store.ts";
+import { parseRegister, registerAad } from "../log/register.ts";
 import type { Keyring } from "./keyring.ts";
-import { type EntrySealer, tagBytes } from "./seal.ts";
 
 /** The 65,536-byte limit of an encrypted body, minus the tag. */
 export const registerPlainBytesMax = 65_520;
@@ -29,27 +18,6 @@ export interface RegisterDraft {
   readonly nonce: Uint8Array;
   /** The plaintext. It must encode its own length, because it is padded with zeros. */
   readonly plain: Uint8Array;
-}
-
-/** Encrypts and signs a value under the current epoch. */
-export async function sealRegister(
-  sealer: EntrySealer,
-  { name, number, nonce, plain }: RegisterDraft,
-): Promise<StoredRegister> {
-  const { keyring, space, replica, publicKey, secret } = sealer;
-  const { suite, current: epoch } = keyring;
-  const key = await keyring.registerKey(epoch, replica, name);
-  if (key === undefined) throw new Error("the current epoch has no key");
-
-  const fields: RegisterFields = { suite: suite.id, space, replica, name, number, epoch, nonce };
-  const content = padded(plain, registerPlainBytesMax);
-  const aad = registerAad(fields, content.length + tagBytes);
-  const body = await suite.seal(key, nonce, content, aad);
-  const bodyHash = registerBodyHash(suite, body);
-  const header = registerHeader(fields, body.length, bodyHash);
-  const signature = await suite.sign(secret, registerLabels.signature, header);
-  const bytes = encodeRegister({ ...fields, bodyHash, signature, body });
-  return { replica, publicKey, name, number, bodyHash, bytes };
 }
 
 /**

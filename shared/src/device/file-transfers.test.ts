@@ -1,7 +1,7 @@
 import { expect, it, vi } from "vitest";
 import type { Clock } from "../env.ts";
 import { nobleSuite } from "../crypto/noble-suite.contract.ts";
-import { sealObject } from "../crypto/sealed-object.ts";
+import { sealObject } from "../crypto/object-cipher.ts";
 import { blobId, spaceTag } from "../id/id.ts";
 import type { BlobAnswer, BlobRequest } from "../sync/blob-requests.ts";
 import { DeviceFileStore } from "./file-store.ts";

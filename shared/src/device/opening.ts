@@ -8,11 +8,10 @@ import type { Keyring } from "../crypto/keyring.ts";
 import { openRun } from "../crypto/seal.ts";
 import type { EpochId, ReplicaId } from "../id/id.ts";
 import { ifBranch } from "../log/branch.ts";
-import { zeroHash } from "../log/chain.ts";
-import { type Entry, lastSeq, type Run } from "../log/entry.ts";
+import type { Entry, Run } from "../log/entry.ts";
 import type { Plain } from "../log/plain.ts";
 import type { OpenedEntry } from "./delivery.ts";
-import type { DeviceStore, WriterNonces } from "./store.ts";
+import type { WriterNonces } from "./store.ts";
 
 /** Operations whose payload begins with a peer reference (docs/protocol.md section 4.3). */
 const peerKinds: ReadonlySet<number> = new Set([0x20, 0x40]);
@@ -82,29 +81,6 @@ export async function openEntries(
     });
   }
   return { opened, unknownEpoch: undefined };
-}
-
-/** Reads and decrypts up to `bytesMax` of entries from `seq`. Empty if they are not stored. */
-export async function openHeld(
-  { keyring, store }: { readonly keyring: Keyring; readonly store: DeviceStore },
-  replica: ReplicaId,
-  seq: number,
-  bytesMax: number,
-): Promise<readonly OpenedEntry[]> {
-  const { space } = keyring;
-  const run = await store.read(space, replica, seq, bytesMax);
-  if (run === undefined) return [];
-  const all = await store.hashes(space, replica, Math.max(1, seq - 1), lastSeq(run));
-  const previous = seq === 1 ? zeroHash : all[0];
-  if (previous === undefined) return [];
-  const hashes = seq === 1 ? all : all.slice(1);
-  const { entries, branch } = run;
-  const { opened } = await openEntries(
-    { keyring, sessionNonce: (of, at) => store.sessionNonce(space, of, at) },
-    { replica, first: seq, entries, previous, hashes, ...ifBranch(branch) },
-    new Map(),
-  );
-  return opened;
 }
 
 /** Seqs of the entries that opened the writer sessions which `plain` refers to. */

@@ -19,7 +19,8 @@
 import { isMalformed } from "../bytes/malformed.ts";
 import { dominates, mergeVectors, type VersionVector } from "../clock/version-vector.ts";
 import type { EntrySealer } from "../crypto/seal.ts";
-import { openRegister, sealRegister } from "../crypto/sealed-register.ts";
+import { openRegister } from "../crypto/sealed-register.ts";
+import { sealRegister } from "../crypto/seal-register.ts";
 import type { Env } from "../env.ts";
 import type { DocumentId, EpochId, ReplicaId } from "../id/id.ts";
 import type { Plain } from "../log/plain.ts";
@@ -34,7 +35,8 @@ import {
   type SharedHistoryRef,
   type Sharing,
 } from "./register-values.ts";
-import { noNotice, type SnapshotNotice, mergeForgottenNotice } from "./snapshot/notice.ts";
+import { noNotice, type SnapshotNotice } from "./snapshot/notice.ts";
+import { mergeForgottenNotice } from "./snapshot/offers.ts";
 import { isAddressed } from "../log/addressed.ts";
 import { AddressedReceipts, type ReceiptRoutes } from "./addressed-receipts.ts";
 import {

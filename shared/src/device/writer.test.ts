@@ -9,7 +9,7 @@ import { KvDeviceStore } from "../read-models/device-store.ts";
 import type { Kv } from "./kv.ts";
 import type { Segment } from "./log-segments.ts";
 import { MemoryDisk } from "./memory-kv.ts";
-import { openHeld } from "./opening.ts";
+import { openHeld } from "./open-held.ts";
 import type { AppliedState } from "./store.ts";
 import { deviceStores, stores } from "./stores.ts";
 import { Writer, type WriterOptions, type WrittenEntry } from "./writer.ts";

@@ -12,14 +12,16 @@ import {
   newerRegister,
   parseRegister,
   registerAad,
-  registerBodyHash,
   type RegisterFields,
   registerHeadBytes,
+  type RegisterParts,
+} from "./register.ts";
+import {
+  registerBodyHash,
   registerHeader,
   registerLabels,
-  type RegisterParts,
   verifyRegister,
-} from "./register.ts";
+} from "./register-signature.ts";
 import { replicaIdOf } from "./replica-key.ts";
 
 const suite = nobleSuite({ bytes: (length) => new Uint8Array(length).fill(7), fraction: () => 0 });

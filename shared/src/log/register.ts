@@ -5,8 +5,8 @@
  *
  *     head 114 (signed) ‖ signature 64 ‖ body
  */
-import { compareBytes, equalBytes } from "../bytes/bytes.ts";
-import { isMalformed, Malformed } from "../bytes/malformed.ts";
+import { compareBytes } from "../bytes/bytes.ts";
+import { Malformed } from "../bytes/malformed.ts";
 import { decode } from "../bytes/reader.ts";
 import { Writer } from "../bytes/writer.ts";
 import {
@@ -22,23 +22,16 @@ import {
   type SpaceTag,
 } from "../id/id.ts";
 import { hashBytes, signatureBytes } from "./entry.ts";
-import { type Refusal, refused } from "./refusal.ts";
-import { replicaIdOf } from "./replica-key.ts";
 import type { StoredRegister } from "./store.ts";
-import { readSuiteId, type SuiteId, type VerifyingSuite } from "./suite.ts";
+import { readSuiteId, type SuiteId } from "./suite.ts";
 
 const registerVersion = 1;
 const registerNonceBytes = 12;
 /** The body's additional authenticated data: the header without bodyHash. */
 const registerAadBytes = 82;
-const registerHeaderBytes = registerAadBytes + hashBytes;
+export const registerHeaderBytes = registerAadBytes + hashBytes;
 /** Everything before the body. */
 export const registerHeadBytes = registerHeaderBytes + signatureBytes;
-
-export const registerLabels = {
-  body: "skein/register-body/1",
-  signature: "skein/register/1",
-} as const;
 
 export interface RegisterFields {
   readonly suite: SuiteId;
@@ -62,19 +55,6 @@ export interface RegisterParts extends RegisterFields {
 /** The 82 bytes of additional authenticated data. `bodyLength` includes the tag. */
 export const registerAad = (fields: RegisterFields, bodyLength: number): Uint8Array<ArrayBuffer> =>
   writeAad(new Writer(registerAadBytes), fields, bodyLength).finish();
-
-/** The 114 bytes that the replica key signs. */
-export const registerHeader = (
-  fields: RegisterFields,
-  bodyLength: number,
-  bodyHash: Uint8Array,
-): Uint8Array<ArrayBuffer> =>
-  writeAad(new Writer(registerHeaderBytes), fields, bodyLength).fixed(bodyHash, hashBytes).finish();
-
-export const registerBodyHash = (
-  suite: VerifyingSuite,
-  body: Uint8Array,
-): Uint8Array<ArrayBuffer> => suite.hash(registerLabels.body, body);
 
 export const encodeRegister = (parts: RegisterParts): Uint8Array<ArrayBuffer> =>
   writeAad(new Writer(registerHeadBytes + parts.body.length), parts, parts.body.length)
@@ -105,34 +85,6 @@ export function parseRegister(bytes: Uint8Array): RegisterParts | Malformed {
   });
 }
 
-/**
- * Verifies that the holder of `publicKey` published the register in `space`, and returns its stored
- * form. Its arrays are views of the arguments.
- */
-export async function verifyRegister(
-  suite: VerifyingSuite,
-  space: SpaceTag,
-  publicKey: Uint8Array,
-  bytes: Uint8Array,
-): Promise<StoredRegister | Refusal> {
-  const parts = parseRegister(bytes);
-  if (isMalformed(parts)) return refused(parts.fault, parts.message);
-  const { replica, name, number, bodyHash, signature, body } = parts;
-  if (parts.suite !== suite.id) return refused("version", `register of suite ${parts.suite}`);
-  if (parts.space !== space) return refused("foreign", "register of another space");
-  if (replicaIdOf(suite, publicKey) !== replica) {
-    return refused("foreign", "register of another replica than its key's");
-  }
-  if (!equalBytes(registerBodyHash(suite, body), bodyHash)) {
-    return refused("forged", "register body does not fit its hash");
-  }
-  const header = bytes.subarray(0, registerHeaderBytes);
-  if (!(await suite.verify(publicKey, registerLabels.signature, header, signature))) {
-    return refused("forged", "register signature is wrong");
-  }
-  return { replica, publicKey, name, number, bodyHash, bytes };
-}
-
 /** Whether `a` replaces `b`: by higher number, then higher bodyHash. True if there is no `b`. */
 export function newerRegister(
   a: Pick<StoredRegister, "number" | "bodyHash">,
@@ -143,7 +95,7 @@ export function newerRegister(
   return compareBytes(a.bodyHash, b.bodyHash) > 0;
 }
 
-function writeAad(writer: Writer, fields: RegisterFields, bodyLength: number): Writer {
+export function writeAad(writer: Writer, fields: RegisterFields, bodyLength: number): Writer {
   return writer
     .u8(registerVersion)
     .u8(fields.suite)

@@ -10,8 +10,6 @@ import { isRefusal } from "../log/refusal.ts";
 import { replicaIdOf } from "../log/replica-key.ts";
 import {
   encodeWhisper,
-  parseWhisper,
-  verifyWhisper,
   type Whisper,
   whisperAad,
   whisperBodyHash,
@@ -19,8 +17,8 @@ import {
   whisperHeadBytes,
   whisperHeader,
   whisperLabels,
-  WhisperWindow,
 } from "./whisper.ts";
+import { parseWhisper, verifyWhisper, WhisperWindow } from "./whisper-intake.ts";
 
 const suite = nobleSuite({ bytes: (length) => new Uint8Array(length).fill(7), fraction: () => 0 });
 const space = spaceTag(fromHex("a0".repeat(16)));

@@ -13,7 +13,7 @@ import {
   type DropsBy,
   encodeBodyDrop,
 } from "../log/body-drop.ts";
-import { deleteRelayErasures, dueRelayErasures } from "./expiry-rows.ts";
+import { deleteRelayErasures, dueRelayErasures } from "./expiry-queue.ts";
 import type { Kv } from "../device/kv.ts";
 
 export interface BodyDropsOptions {

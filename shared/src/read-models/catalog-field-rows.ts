@@ -2,16 +2,11 @@
  * Stores the operations of item-fields.ts as a tail that is never compacted, so that a tab can read
  * only those that are new to it.
  */
-import { itemFieldsKind, noteOfTexts } from "../catalog/item-fields.ts";
-import { beginningWith } from "../device/key.ts";
-import type { Kv, Writing } from "../device/kv.ts";
-import type { KeptOperation } from "../device/operation-rows.ts";
+import { itemFieldsKind } from "../catalog/item-fields.ts";
+import type { Writing } from "../device/kv.ts";
 import { type PlacedOperation, rowsOf } from "../device/placement.ts";
-import { restartTail } from "../device/snapshot/restart-tails.ts";
-import { stores } from "../device/stores.ts";
-import { appendUpdates, documentState, type TailUpdate } from "../device/tail-rows.ts";
-import type { DocumentId, SpaceTag } from "../id/id.ts";
-import type { CatalogDocuments } from "../log/known-document.ts";
+import { appendUpdates, type TailUpdate } from "../device/tail-rows.ts";
+import type { SpaceTag } from "../id/id.ts";
 
 const noNonce = new Uint8Array();
 
@@ -26,30 +21,4 @@ export function appendItemFields(
     return { id, lamport, kind, payload, nonce: noNonce, timeMs, appliedAtMs };
   });
   return Array.from(rows, ([document, updates]) => appendUpdates(tx, space, document, updates));
-}
-
-/**
- * Deletes the titles, icons and tags of erased notes, and the first catalog if that is erased. Update
- * numbers keep growing, because they show whether the cached catalog is current.
- */
-export async function deleteCatalogTexts(
-  kv: Kv,
-  space: SpaceTag,
-  { catalogFields, firstCatalog }: CatalogDocuments,
-  documents: readonly DocumentId[],
-): Promise<void> {
-  if (documents.length === 0) return;
-  const erased = new Set<DocumentId | undefined>(documents);
-  const scope = [stores.documents, stores.tails, stores.snapshots, stores.pending, stores.parked];
-  await kv.write(scope, "relaxed", async (tx) => {
-    if (erased.has(firstCatalog)) await restartTail(tx, space, firstCatalog);
-    // `skein/browser` parks them first.
-    for (const { key, value } of await tx.range(stores.parked, beginningWith(space, catalogFields)))
-      if (erased.has(noteOfTexts(value as KeptOperation))) tx.delete(stores.parked, key);
-    const { updates } = await documentState(tx, space, catalogFields);
-    const left = updates.filter((update) => !erased.has(noteOfTexts(update)));
-    if (left.length === updates.length) return;
-    await restartTail(tx, space, catalogFields);
-    if (left.length > 0) await appendUpdates(tx, space, catalogFields, left);
-  });
 }

@@ -3,7 +3,7 @@ import type { DocumentId, ReplicaId, SpaceTag } from "../id/id.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
 import { amendmentStores } from "./amendment-rows.ts";
 import type { OpenedEntry } from "../device/delivery.ts";
-import { putRelayErasure } from "./expiry-rows.ts";
+import { putRelayErasure } from "./expiry-queue.ts";
 import { erasureStores, eraseInSegment } from "./erasure.ts";
 import { beginningWith } from "../device/key.ts";
 import type { Kv, Writing } from "../device/kv.ts";

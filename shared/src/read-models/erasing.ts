@@ -27,7 +27,7 @@ import { deleteCovered } from "./covered-rows.ts";
 import type { OpenedEntry } from "../device/delivery.ts";
 import { queuedErasures } from "./erasure-queue.ts";
 import { disappears, type ExpiringOptions, openStored } from "./expiring.ts";
-import { putRelayErasure } from "./expiry-rows.ts";
+import { putRelayErasure } from "./expiry-queue.ts";
 import { erasureStores, eraseEntryBody, undo, undoneStores } from "./erasure.ts";
 import { beginningWith, partOf } from "../device/key.ts";
 import type { Key, Kv, Writing } from "../device/kv.ts";

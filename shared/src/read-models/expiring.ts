@@ -14,13 +14,8 @@ import { DamagedEntries } from "../log/damage.ts";
 import { clockKind } from "../log/plain.ts";
 import { deleteCovered, readCovered } from "./covered-rows.ts";
 import type { OpenedEntry } from "../device/delivery.ts";
-import {
-  type DueEntry,
-  dueEntries,
-  deleteExpiry,
-  putRelayErasure,
-  postponeExpiry,
-} from "./expiry-rows.ts";
+import type { DueEntry } from "./expiry-rows.ts";
+import { dueEntries, deleteExpiry, putRelayErasure, postponeExpiry } from "./expiry-queue.ts";
 import {
   type Content,
   isErasableEntry,
@@ -30,7 +25,7 @@ import {
   undoneStores,
 } from "./erasure.ts";
 import type { Kv } from "../device/kv.ts";
-import { openHeld } from "../device/opening.ts";
+import { openHeld } from "../device/open-held.ts";
 import type { DeviceStore } from "../device/store.ts";
 import { stores } from "../device/stores.ts";
 

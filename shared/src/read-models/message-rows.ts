@@ -12,7 +12,8 @@ import type { DocumentId, ReplicaId, SpaceTag } from "../id/id.ts";
 import { type MessageColumns, packMessages, unpackMessages } from "./columns.ts";
 import { beginningWith, partOf } from "../device/key.ts";
 import type { Key, Reading, Writing } from "../device/kv.ts";
-import { pendingBelow, pendingFrom, type PendingSegment } from "../device/snapshot/pending-rows.ts";
+import { pendingBelow, pendingFrom } from "./pending-segments.ts";
+import type { PendingSegment } from "../device/snapshot/pending-rows.ts";
 import { stores } from "../device/stores.ts";
 import {
   type AuthorCounts,

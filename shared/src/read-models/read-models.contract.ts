@@ -32,7 +32,8 @@ import {
 } from "../device/ready-entries.contract.ts";
 import type { AppliedState, Operation, ReadyEntry } from "../device/store.ts";
 import { testSuite } from "../device/store.contract.ts";
-import { indexReplies, replyRowKey } from "./reply-rows.ts";
+import { replyRowKey } from "./reply-rows.ts";
+import { indexReplies } from "./reply-indexing.ts";
 import type { Stamp } from "../crdt/crdt.ts";
 import type { Amendment } from "../crdt/op/amendment.ts";
 import { encodeAmendment } from "../chat/amendment.ts";

@@ -25,7 +25,7 @@ import {
   unreadMessages,
 } from "./message-rows.ts";
 import type { ChannelCounts } from "../device/snapshot/channel-format.ts";
-import { pendingFrom } from "../device/snapshot/pending-rows.ts";
+import { pendingFrom } from "./pending-segments.ts";
 import { stores } from "../device/stores.ts";
 import { DocumentReads } from "../device/document-reads.ts";
 

@@ -4,7 +4,8 @@ import type { DocumentId } from "../id/id.ts";
 import { MemoryDisk } from "../device/memory-kv.ts";
 import { documents, space } from "../device/ready-entries.contract.ts";
 import { deviceStores, stores } from "../device/stores.ts";
-import { invalidateSearchIndex, SearchIndexStore, type Span } from "./search-index-rows.ts";
+import { invalidateSearchIndex, type Span } from "./search-index-rows.ts";
+import { SearchIndexStore } from "./search-index-store.ts";
 
 const { channel, note: other } = documents;
 

@@ -15,7 +15,7 @@ import { shownDigestBytes } from "../gossip/shown-state.ts";
 import type { DocumentId, SpaceTag } from "../id/id.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
 import type { DeviceStore } from "../device/store.ts";
-import { dueEntries } from "./expiry-rows.ts";
+import { dueEntries } from "./expiry-queue.ts";
 import type { Kv } from "../device/kv.ts";
 import { ReadModels } from "./read-models.ts";
 import type { SnapshotEngines } from "../device/snapshot/checkpoint-builder.ts";

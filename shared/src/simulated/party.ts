@@ -21,7 +21,7 @@ import type { SnapshotEngines } from "../device/snapshot/checkpoint-builder.ts";
 import type { Installation } from "../device/snapshot/installation.ts";
 import { readOnlySnapshotBlobs } from "../device/snapshot/coordinator.ts";
 import { SnapshotKeeper } from "../read-models/snapshot/keeper.ts";
-import type { MemberOf } from "../device/snapshot/notice.ts";
+import type { MemberOf } from "../device/snapshot/offers.ts";
 import type { SnapshotPolicy } from "../device/snapshot/policy.ts";
 import { SnapshotStore } from "../device/snapshot/stored-snapshots.ts";
 import type {

@@ -9,13 +9,13 @@ import { Writer } from "../bytes/writer.ts";
 import { numberOfRole, readRole, type Role, seedBytes } from "../crypto/access-keys.ts";
 import { publicKeyBytes } from "../log/replica-key.ts";
 import { limits } from "../protocol/limits.ts";
+import type { InviteToken } from "./invite-link.ts";
 import {
   addressBytesMax,
   inviteCodeBytes,
   inviteCodeHashBytes,
   inviteSecretBytes,
-  type InviteToken,
-} from "./invite-link.ts";
+} from "./invite-sizes.ts";
 
 const format = 1;
 

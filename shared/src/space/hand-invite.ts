@@ -10,7 +10,8 @@ import { isMalformed, Malformed } from "../bytes/malformed.ts";
 import { decode } from "../bytes/reader.ts";
 import { Writer } from "../bytes/writer.ts";
 import { limits } from "../protocol/limits.ts";
-import { inviteCodeBytes, inviteSecretBytes, type InviteToken } from "./invite-link.ts";
+import type { InviteToken } from "./invite-link.ts";
+import { inviteCodeBytes, inviteSecretBytes } from "./invite-sizes.ts";
 
 const prefix = "skeinjoin-";
 const version = 1;

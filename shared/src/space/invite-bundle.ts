@@ -22,7 +22,8 @@ import type { Random } from "../env.ts";
 import { publicKeyBytes } from "../log/replica-key.ts";
 import { accessCertificateBytes } from "../protocol/access-certificate.ts";
 import { limits } from "../protocol/limits.ts";
-import { addressBytesMax, type InviteToken } from "./invite-link.ts";
+import type { InviteToken } from "./invite-link.ts";
+import { addressBytesMax } from "./invite-sizes.ts";
 
 export const inviteLabels = {
   preview: "skein/invite-preview/1",

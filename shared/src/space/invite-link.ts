@@ -8,12 +8,7 @@ import { base64UrlLength, fromBase64Url, toBase64Url } from "../bytes/base64url.
 import { Malformed } from "../bytes/malformed.ts";
 import type { Random } from "../env.ts";
 import { type VerifyingSuite } from "../log/suite.ts";
-
-export const inviteCodeBytes = 8;
-export const inviteSecretBytes = 16;
-export const inviteCodeHashBytes = 16;
-/** The limit on the address of a relay. */
-export const addressBytesMax = 256;
+import { inviteCodeBytes, inviteSecretBytes, inviteCodeHashBytes } from "./invite-sizes.ts";
 
 const inviteCodeLabel = "skein/invite-code";
 

@@ -25,7 +25,7 @@ import { plainBytesMax } from "../log/plain.ts";
 import { publicKeyBytes } from "../log/replica-key.ts";
 import { accessCertificateBytes } from "../protocol/access-certificate.ts";
 import { limits } from "../protocol/limits.ts";
-import { inviteCodeHashBytes } from "./invite-link.ts";
+import { inviteCodeHashBytes } from "./invite-sizes.ts";
 import { nameFault } from "./name.ts";
 
 export const membershipKinds = {

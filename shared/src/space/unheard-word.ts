@@ -4,11 +4,8 @@
  * them to judge whether keys were rotated only to lock that owner out. They travel among the
  * operations of a key request.
  */
-import { isMalformed } from "../bytes/malformed.ts";
-import { decode } from "../bytes/reader.ts";
 import { Writer } from "../bytes/writer.ts";
 import type { RawOperation } from "../crdt/crdt.ts";
-import { operationsMax, plainBytesMax } from "../log/plain.ts";
 
 /** This kind never belongs in a log. A device that finds it there leaves it unapplied. */
 export const unheardWordKind = 0x1a;
@@ -29,17 +26,3 @@ export const encodeUnheardWord = ({ seq, lamport, operations }: UnheardWord): Ra
     .list(operations, (to, { kind, payload }) => to.varint(kind).bytes(payload))
     .finish(),
 });
-
-/** Returns undefined for another kind of operation or a malformed payload. */
-export function decodeUnheardWord({ kind, payload }: RawOperation): UnheardWord | undefined {
-  if (kind !== unheardWordKind) return undefined;
-  const ruling = decode(payload, (reader) => ({
-    seq: reader.varint(),
-    lamport: reader.varint(),
-    operations: reader.list(operationsMax, (from) => ({
-      kind: from.varint(),
-      payload: from.bytes(plainBytesMax),
-    })),
-  }));
-  return isMalformed(ruling) ? undefined : ruling;
-}

@@ -10,7 +10,7 @@
 import { isMalformed } from "../bytes/malformed.ts";
 import type { Env } from "../env.ts";
 import type { ReplicaId } from "../id/id.ts";
-import { parseWhisper } from "../protocol/whisper.ts";
+import { parseWhisper } from "../protocol/whisper-intake.ts";
 import { Allowance } from "./allowance.ts";
 import type { Session } from "./session.ts";
 

@@ -20,12 +20,8 @@ import { type Entry, headMessage, type Run } from "../log/entry.ts";
 import { MemoryLogStore } from "../log/memory-store.ts";
 import { replicaIdOf } from "../log/replica-key.ts";
 import type { RepairableStore } from "../log/damage.ts";
-import {
-  encodeRegister,
-  registerBodyHash,
-  registerHeader,
-  registerLabels,
-} from "../log/register.ts";
+import { encodeRegister } from "../log/register.ts";
+import { registerBodyHash, registerHeader, registerLabels } from "../log/register-signature.ts";
 import type { LogStore, StoredRegister, VerifiedRun } from "../log/store.ts";
 import { type Code } from "../protocol/codes.ts";
 import type { Hello, Party } from "../protocol/messages.ts";

@@ -3,7 +3,8 @@
  * in batches and passes them on to the space's other sync sessions.
  */
 import { isRefusal } from "../log/refusal.ts";
-import { newerRegister, parseRegister, verifyRegister } from "../log/register.ts";
+import { newerRegister, parseRegister } from "../log/register.ts";
+import { verifyRegister } from "../log/register-signature.ts";
 import type { StoredRegister } from "../log/store.ts";
 import { isMalformed } from "../bytes/malformed.ts";
 import { codeOfFault, codes } from "../protocol/codes.ts";

@@ -6,7 +6,8 @@ import type { EntrySealer } from "../crypto/seal.ts";
 import { replicaId, spaceTag } from "../id/id.ts";
 import { isRefusal } from "../log/refusal.ts";
 import { replicaIdOf } from "../log/replica-key.ts";
-import { verifyWhisper, type Whisper } from "../protocol/whisper.ts";
+import type { Whisper } from "../protocol/whisper.ts";
+import { verifyWhisper } from "../protocol/whisper-intake.ts";
 import {
   openWhisper,
   sealWhisper,

@@ -8,7 +8,7 @@ import { relaySuite } from "@skein/server/base/suite.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { Keyring } from "@skein/shared/crypto/keyring.ts";
 import type { EntrySealer } from "@skein/shared/crypto/seal.ts";
-import { sealRegister } from "@skein/shared/crypto/sealed-register.ts";
+import { sealRegister } from "@skein/shared/crypto/seal-register.ts";
 import type { SigningPair, Suite } from "@skein/shared/crypto/suite.ts";
 import type { Random } from "@skein/shared/env.ts";
 import { registerName, type ReplicaId } from "@skein/shared/id/id.ts";

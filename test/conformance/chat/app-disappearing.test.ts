@@ -6,7 +6,7 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { exportSpace } from "@skein/client/runtime/export/export-space.ts";
 import { textQuery } from "@skein/client/model/search/text-query.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
-import { nextExpiryMs } from "@skein/shared/read-models/expiry-rows.ts";
+import { nextExpiryMs } from "@skein/shared/read-models/expiry-queue.ts";
 import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";

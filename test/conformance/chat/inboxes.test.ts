@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { MemoryRelayStore } from "@skein/server/store/memory.ts";
 import { noBounds } from "@skein/server/store/store.ts";
 import type { Relay } from "@skein/server/sync/relay.ts";
-import { sealRegister } from "@skein/shared/crypto/sealed-register.ts";
+import { sealRegister } from "@skein/shared/crypto/seal-register.ts";
 import { inboxNameOf } from "@skein/shared/device/addressed-receipts.ts";
 import { documentId, type MemberId, type RegisterName } from "@skein/shared/id/id.ts";
 import type { StoredRegister } from "@skein/shared/log/store.ts";

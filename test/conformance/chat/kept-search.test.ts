@@ -11,7 +11,7 @@ import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import { beginningWith } from "@skein/shared/device/key.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import { fairRoller } from "@skein/shared/device/stories.contract.ts";
-import { SearchIndexStore } from "@skein/shared/read-models/search-index-rows.ts";
+import { SearchIndexStore } from "@skein/shared/read-models/search-index-store.ts";
 import {
   eventually,
   type Talker,

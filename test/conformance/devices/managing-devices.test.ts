@@ -14,7 +14,7 @@ import { SpaceCore } from "@skein/client/runtime/app-core/space-core.ts";
 import { ownSpaceOf } from "@skein/client/runtime/devices/own-spaces.ts";
 import { rotateWithout } from "@skein/client/runtime/devices/personal-rotation.ts";
 import { memberOf } from "@skein/client/runtime/devices/custody.ts";
-import { signRevocation } from "@skein/shared/space/membership-revocation.ts";
+import { signRevocation } from "@skein/shared/space/revoking.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import { encodeOwnSpace, ownSpaceKey } from "@skein/shared/space/own-space.ts";
 import {

@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import * as Y from "yjs";
 import { Writer } from "@skein/shared/bytes/writer.ts";
 import { beginningWith } from "@skein/shared/device/key.ts";
-import { offersOf } from "@skein/shared/device/snapshot/notice.ts";
+import { offersOf } from "@skein/shared/device/snapshot/offers.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import { deviceStores, stores } from "@skein/shared/device/stores.ts";
 import { writeValue } from "@skein/shared/device/value-bytes.ts";

@@ -10,7 +10,7 @@ import { changeMember, readEpochs } from "@skein/client/runtime/keys/key-change.
 import { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
 import { entriesWithin } from "@skein/shared/clock/version-vector.ts";
 import { Leases } from "@skein/shared/device/snapshot/leases.ts";
-import { offersOf } from "@skein/shared/device/snapshot/notice.ts";
+import { offersOf } from "@skein/shared/device/snapshot/offers.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import { isRetired } from "@skein/shared/space/epoch-operation.ts";
 import {

@@ -9,7 +9,7 @@ import { changeMember } from "@skein/client/runtime/keys/key-change.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { Delivery } from "@skein/shared/device/delivery.ts";
 import { SnapshotSource } from "@skein/shared/device/snapshot/source.ts";
-import { offersOf } from "@skein/shared/device/snapshot/notice.ts";
+import { offersOf } from "@skein/shared/device/snapshot/offers.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import { decodeFrame } from "@skein/shared/protocol/codec.ts";
 import {

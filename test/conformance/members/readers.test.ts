@@ -6,7 +6,7 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import * as Y from "yjs";
 import { unsendable } from "@skein/client/features/spaces/unsendable.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
-import { sealRegister } from "@skein/shared/crypto/sealed-register.ts";
+import { sealRegister } from "@skein/shared/crypto/seal-register.ts";
 import { encodeNotice, noNotice } from "@skein/shared/device/snapshot/notice.ts";
 import type { VerifiedRun } from "@skein/shared/log/store.ts";
 import {

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import { readErasures } from "@skein/shared/read-models/erasing.ts";
 import { DeviceFileStore } from "@skein/shared/device/file-store.ts";
-import { openHeld } from "@skein/shared/device/opening.ts";
+import { openHeld } from "@skein/shared/device/open-held.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import { stampOfName } from "@skein/client/runtime/api/chat.ts";
 import {

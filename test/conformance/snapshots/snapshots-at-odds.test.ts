@@ -3,7 +3,7 @@
  * far as they safely can, and keep working.
  */
 import { describe, expect, it } from "vitest";
-import { sealObject } from "@skein/shared/crypto/sealed-object.ts";
+import { sealObject } from "@skein/shared/crypto/object-cipher.ts";
 import type { Gate } from "@skein/shared/device/gate.ts";
 import { advance } from "@skein/shared/device/snapshot/checkpoint-builder.ts";
 import { checkpointRules } from "@skein/shared/read-models/snapshot/checkpoint-rules.ts";
@@ -14,7 +14,8 @@ import {
   encodeManifest,
   entriesIn,
 } from "@skein/shared/device/snapshot/manifest.ts";
-import { type MemberOf, noNotice, type Published } from "@skein/shared/device/snapshot/notice.ts";
+import { noNotice, type Published } from "@skein/shared/device/snapshot/notice.ts";
+import type { MemberOf } from "@skein/shared/device/snapshot/offers.ts";
 import type { DeviceWorld, TestDevice } from "../../support/device-world.ts";
 import { beginWithSnapshots, never, numbered, passive } from "../../support/snapshot-world.ts";
 

@@ -1,7 +1,7 @@
 /** Snapshots end to end: creating, confirming, loading, renewing them at relays, and pruning. */
 import { describe, expect, it } from "vitest";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
-import { openObject, sealObject } from "@skein/shared/crypto/sealed-object.ts";
+import { openObject, sealObject } from "@skein/shared/crypto/object-cipher.ts";
 import { advance } from "@skein/shared/device/snapshot/checkpoint-builder.ts";
 import { checkpointRules } from "@skein/shared/read-models/snapshot/checkpoint-rules.ts";
 import { decodeMessages, encodeMessages } from "@skein/shared/device/snapshot/contents.ts";

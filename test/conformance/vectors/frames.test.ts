@@ -10,7 +10,8 @@ import { parseAccessCertificate } from "@skein/shared/protocol/access-certificat
 import { encodeAccessCertificate } from "@skein/shared/protocol/access.ts";
 import { decodeFrame, encodeFrame, frameOfRun, runOfFrame } from "@skein/shared/protocol/codec.ts";
 import type { Frame } from "@skein/shared/protocol/messages.ts";
-import { encodeWhisper, parseWhisper } from "@skein/shared/protocol/whisper.ts";
+import { encodeWhisper } from "@skein/shared/protocol/whisper.ts";
+import { parseWhisper } from "@skein/shared/protocol/whisper-intake.ts";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {

@@ -22,7 +22,8 @@ import { epochIdOf, Keyring } from "@skein/shared/crypto/keyring.ts";
 import { agreementPublicKey } from "@skein/shared/crypto/noble-curves.ts";
 import { nobleSuite } from "@skein/shared/crypto/noble-suite.contract.ts";
 import { type EntrySealer, openRun, sealEntry } from "@skein/shared/crypto/seal.ts";
-import { openRegister, sealRegister } from "@skein/shared/crypto/sealed-register.ts";
+import { openRegister } from "@skein/shared/crypto/sealed-register.ts";
+import { sealRegister } from "@skein/shared/crypto/seal-register.ts";
 import type { AgreementPair, Suite } from "@skein/shared/crypto/suite.ts";
 import type { Random } from "@skein/shared/env.ts";
 import { documentId, memberId, registerName, replicaId, spaceTag } from "@skein/shared/id/id.ts";
@@ -31,7 +32,7 @@ import type { Entry, WriterSession } from "@skein/shared/log/entry.ts";
 import { type KnownDocument, knownDocument } from "@skein/shared/log/known-document.ts";
 import { decodePlain, type Plain } from "@skein/shared/log/plain.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
-import { parseWhisper } from "@skein/shared/protocol/whisper.ts";
+import { parseWhisper } from "@skein/shared/protocol/whisper-intake.ts";
 import {
   type AdmissionLabel,
   signAdmission,

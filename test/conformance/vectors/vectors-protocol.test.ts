@@ -39,13 +39,8 @@ import {
   parseTruncation,
   verifyTruncation,
 } from "@skein/shared/log/truncation.ts";
-import {
-  encodeRegister,
-  parseRegister,
-  registerAad,
-  registerHeader,
-  verifyRegister,
-} from "@skein/shared/log/register.ts";
+import { encodeRegister, parseRegister, registerAad } from "@skein/shared/log/register.ts";
+import { registerHeader, verifyRegister } from "@skein/shared/log/register-signature.ts";
 import { commentsOn } from "@skein/shared/note/comments-channel.ts";
 import { isRefusal } from "@skein/shared/log/refusal.ts";
 import { branchIdOf } from "@skein/shared/log/branch.ts";
@@ -63,13 +58,8 @@ import {
 } from "@skein/shared/protocol/access.ts";
 import { decodeFrame, encodeFrame, frameOfRun, runOfFrame } from "@skein/shared/protocol/codec.ts";
 import type { Frame } from "@skein/shared/protocol/messages.ts";
-import {
-  encodeWhisper,
-  parseWhisper,
-  verifyWhisper,
-  whisperAad,
-  whisperHeader,
-} from "@skein/shared/protocol/whisper.ts";
+import { encodeWhisper, whisperAad, whisperHeader } from "@skein/shared/protocol/whisper.ts";
+import { parseWhisper, verifyWhisper } from "@skein/shared/protocol/whisper-intake.ts";
 import { describe, expect, it } from "vitest";
 import { arbitraryFrames } from "../../support/arbitrary-frames.ts";
 

@@ -9,12 +9,8 @@ import { Writer } from "@skein/shared/bytes/writer.ts";
 import { orderKey } from "@skein/shared/crdt/order-key.ts";
 import type { Message } from "@skein/shared/crdt/op/channel.ts";
 import { nobleSuite } from "@skein/shared/crypto/noble-suite.contract.ts";
-import {
-  openObject,
-  readObjectRef,
-  sealObject,
-  writeObjectRef,
-} from "@skein/shared/crypto/sealed-object.ts";
+import { readObjectRef, writeObjectRef } from "@skein/shared/crypto/sealed-object.ts";
+import { openObject, sealObject } from "@skein/shared/crypto/object-cipher.ts";
 import { mergeIntoSegments } from "@skein/shared/read-models/snapshot/channel-segments.ts";
 import {
   decodeMessages,

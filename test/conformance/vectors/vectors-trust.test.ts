@@ -11,7 +11,8 @@ import {
   understandMembership,
 } from "@skein/shared/space/membership-operation.ts";
 import { signCharter } from "@skein/shared/space/membership-charter.ts";
-import { signRevocation, verifyRevocation } from "@skein/shared/space/membership-revocation.ts";
+import { verifyRevocation } from "@skein/shared/space/membership-revocation.ts";
+import { signRevocation } from "@skein/shared/space/revoking.ts";
 import { ed25519PublicKey, S } from "../../support/open-ssl.ts";
 
 const suite = nobleSuite(new Prng(1));

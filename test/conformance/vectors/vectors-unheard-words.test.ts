@@ -6,11 +6,8 @@ import {
   encodeMembershipOperation,
   understandMembership,
 } from "@skein/shared/space/membership-operation.ts";
-import {
-  decodeUnheardWord,
-  encodeUnheardWord,
-  unheardWordKind,
-} from "@skein/shared/space/unheard-word.ts";
+import { decodeUnheardWord } from "@skein/shared/space/read-unheard-word.ts";
+import { encodeUnheardWord, unheardWordKind } from "@skein/shared/space/unheard-word.ts";
 import { bytesOf, type Field, hexOf, loadVectors } from "../../support/vectors.ts";
 
 interface Vector {

@@ -64,7 +64,7 @@ export const plantedBugs: Readonly<Record<string, readonly Reversal[]>> = {
       fixed: "core.append(document, build)",
       // The order is due once the other devices have their copies.
       reverted: `core.append(document, build).then(async (written) => {
-        const { putRelayErasure } = await import("@skein/shared/read-models/expiry-rows.ts");
+        const { putRelayErasure } = await import("@skein/shared/read-models/expiry-queue.ts");
         const order = { ...written.head, seq: written.head.to, dueMs: Date.now() + 30000 };
         await core.device.kv.write(["expiries"], "relaxed", async (tx) => putRelayErasure(tx, core.tag, order));
         return written;

@@ -1,5 +1,6 @@
 import { useEffect, useEffectEvent } from "react";
-import { hasModAlt, letterOf } from "../../ui/keys.ts";
+import { letterOf } from "../../ui/keys.ts";
+import { hasModAlt } from "../../ui/keys.ts";
 
 /** Runs `action` on Ctrl Alt and a letter. This also works while a dialog holds the focus. */
 export function useCallKey(letter: "a" | "s" | "x", action: () => void, isOn = true): void {

@@ -21,7 +21,7 @@ import { useMaybeObservable, useObservable } from "../../ui/observable.ts";
 import { MenuPopover } from "../../ui/popovers.tsx";
 import { SpaceContext, useApp, useSpace, useAppNavigation } from "../common/app-context.ts";
 import { useMayPost } from "../common/moderating.tsx";
-import { markAllRead, markNewestUnread } from "../common/writing.ts";
+import { markAllRead, markNewestUnread } from "../common/channel-marks.ts";
 import {
   type ChannelTarget,
   isLockedFor,

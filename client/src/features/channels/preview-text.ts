@@ -2,7 +2,7 @@
 import { t } from "../../language/t.ts";
 import { eventMessageOf } from "../../model/chat/event-messages.ts";
 import { messagePlainText } from "../../model/chat/markdown.ts";
-import { fileLabel } from "../../model/files/transfer-text.ts";
+import { fileLabel } from "../../model/files/file-label.ts";
 import { isPicture } from "../../model/files/voice.ts";
 import type { Message } from "../../runtime/api/chat.ts";
 import { translateMarkers } from "../../model/chat/markers.ts";

@@ -1,7 +1,7 @@
 /** Chooses where to forward a message. A private or disappearing message needs a separate confirmation. */
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import { t } from "../../language/t.ts";
-import { fileLabel } from "../../model/files/transfer-text.ts";
+import { fileLabel } from "../../model/files/file-label.ts";
 import { forward } from "../../runtime/api/forward.ts";
 import { Choice, Switch } from "../../ui/field.tsx";
 import { Form, FormError } from "../../ui/form.tsx";

@@ -4,15 +4,12 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { isCallMessage } from "../../model/chat/call-messages.ts";
 import type { Message, MessageChannel, OpenChannel } from "../../runtime/api/chat.ts";
-import type { Space } from "../../runtime/api/space.ts";
 import { Cell } from "../../platform/observable.ts";
 import type { Side } from "./app-context.ts";
 import { announce } from "../../ui/announce.tsx";
 import { attempt } from "../../ui/attempt.ts";
 import { showNotice } from "../../ui/notices.tsx";
-import { openChannels } from "./open-channels.ts";
 import { forgetPlace } from "./reading-place.ts";
-import { type ChannelPart, openTimeline } from "../../runtime/api/conversations.ts";
 
 /** The composer's mode. "answer" is a reply. */
 export type WritingKind = "answer" | "edit";
@@ -72,53 +69,6 @@ export function markUnread(channel: MessageChannel, message: Message): void {
   forgetPlace(channel.id);
   attempt(channel.markUnread(message.key), t("That could not be saved."));
   announce(t("Marked unread from this message"));
-}
-
-/** Marks a channel, open or not, unread from the newest message by another member. */
-export function markNewestUnread(
-  space: Space,
-  id: DocumentId,
-  parts: readonly ChannelPart[] = [{ space, id }],
-): void {
-  inChannel(parts, id, async (channel) => {
-    // The loaded range may be far back after a jump.
-    if (channel.hasNewer.get()) await channel.toNewest();
-    const newest = channel.messages
-      .get()
-      .findLast(({ isMine, isDeleted, pending }) => !isMine && !isDeleted && !pending);
-    if (newest !== undefined) return channel.markUnread(newest.key);
-    showNotice(
-      channel.hasOlder.get()
-        ? t("No one else has posted there lately.")
-        : t("No one else has posted there yet."),
-    );
-  });
-}
-
-/**
- * Marks the whole channel read. Read marks are per writing device, so viewing the newest messages
- * does not cover devices that wrote only earlier ones.
- */
-export function markAllRead(space: Space, id: DocumentId): void {
-  inChannel([{ space, id }], id, async (channel) => {
-    await channel.markAllRead();
-    announce(t("Marked as read"));
-  });
-}
-
-function inChannel(
-  parts: readonly ChannelPart[],
-  id: DocumentId,
-  act: (channel: OpenChannel) => Promise<void>,
-): void {
-  forgetPlace(id);
-  const opened = async () => {
-    const shown = openChannels.get().find((each) => each.id === id);
-    if (shown !== undefined) return act(shown);
-    const channel = await openTimeline(parts);
-    return act(channel).finally(() => channel.close());
-  };
-  attempt(opened(), t("That could not be saved."));
 }
 
 /** Starts a reply or an edit. If that discards an unfinished edit, a notice offers it back. */

@@ -2,7 +2,7 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import type { CalendarEvent, EventChange } from "../../model/events/event.ts";
-import { plainName } from "../../model/files/transfer-text.ts";
+import { plainName } from "../../model/files/file-label.ts";
 import { shownTitle } from "../../model/note/note-labels.ts";
 import { clock } from "../../platform/clock.ts";
 import { Cell } from "../../platform/observable.ts";

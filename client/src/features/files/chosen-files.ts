@@ -9,7 +9,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { Cell } from "../../platform/observable.ts";
 import { formatBytes, formatBytesOverLimit, formatNames } from "../../model/text/formatting.ts";
-import { plainName } from "../../model/files/transfer-text.ts";
+import { plainName } from "../../model/files/file-label.ts";
 import { previewPixelsMax } from "../../model/files/picture-kind.ts";
 import { readMarks } from "../../model/files/preview-marks.ts";
 import type { FileWarning } from "../../model/files/warning-text.ts";

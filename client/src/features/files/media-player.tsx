@@ -2,7 +2,7 @@
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import { t } from "../../language/t.ts";
-import { fileLabel } from "../../model/files/transfer-text.ts";
+import { fileLabel } from "../../model/files/file-label.ts";
 import { hasVideoName, mediaHeadBytes, mediaType } from "../../model/files/media-kind.ts";
 import type { SpaceFiles } from "../../runtime/api/files.ts";
 import { useDownload } from "./use-download.ts";

@@ -11,7 +11,7 @@ import { IconButton } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { useNow } from "../../ui/observable.ts";
 import { formatDateTime } from "../../ui/time-text.ts";
-import { plainName } from "../../model/files/transfer-text.ts";
+import { plainName } from "../../model/files/file-label.ts";
 import { previewPixelsMax } from "../../model/files/picture-kind.ts";
 import { PictureState } from "./picture-state.tsx";
 import { saveFile } from "./save-file.ts";

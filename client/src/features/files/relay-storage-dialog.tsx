@@ -3,7 +3,7 @@ import { type ReactNode, useEffect, useState } from "react";
 import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
-import { plainName } from "../../model/files/transfer-text.ts";
+import { plainName } from "../../model/files/file-label.ts";
 import {
   percentUsed,
   policyText,

@@ -3,7 +3,7 @@ import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import { t } from "../../language/t.ts";
 import { fileNames, splitName } from "../../model/export/file-names.ts";
 import { createZip } from "../../model/export/zip-writer.ts";
-import { plainName } from "../../model/files/transfer-text.ts";
+import { plainName } from "../../model/files/file-label.ts";
 import { formatNames } from "../../model/text/formatting.ts";
 import { createFileDownloader } from "../../runtime/api/file-downloader.ts";
 import type { SpaceFiles } from "../../runtime/api/files.ts";

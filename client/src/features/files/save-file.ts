@@ -8,7 +8,7 @@ import type { BlobId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { showNotice } from "../../ui/notices.tsx";
-import { plainName } from "../../model/files/transfer-text.ts";
+import { plainName } from "../../model/files/file-label.ts";
 import type { SpaceFiles } from "../../runtime/api/files.ts";
 
 /** The delay before the object URL is revoked, since a download starts asynchronously. */

@@ -12,7 +12,7 @@ import { Dialog } from "../../ui/dialog.tsx";
 import { formatBytes } from "../../model/text/formatting.ts";
 import { showNotice } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";
-import { plainName } from "../../model/files/transfer-text.ts";
+import { plainName } from "../../model/files/file-label.ts";
 import { type SpaceFiles, type ListedFile, roomOf } from "../../runtime/api/files.ts";
 import { placeOfFile } from "./file-place.ts";
 import "./storage-dialog.css";

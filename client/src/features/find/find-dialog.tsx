@@ -2,7 +2,7 @@
  * The Ctrl/⌘+K palette. It matches the names of notes, channels, members and commands, and lists
  * full-text results from notes and messages below them, from all of the user's spaces or from one.
  */
-import { tagOf } from "@skein/shared/catalog/catalog-view.ts";
+import { tagOf } from "@skein/shared/catalog/note-view.ts";
 import { useId, useMemo, useRef, useState } from "react";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import {

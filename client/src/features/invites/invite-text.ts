@@ -1,7 +1,7 @@
 /** The status of an invite, and interface text for it. */
 import { t } from "../../language/t.ts";
 import type { InviteRow } from "../../runtime/api/invites.ts";
-import { formatInviteExpiry } from "../../ui/time-text.ts";
+import { formatInviteExpiry } from "../../ui/deadline-text.ts";
 
 export type InviteState = "open" | "revoked" | "expired" | "used up";
 

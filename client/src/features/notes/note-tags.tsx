@@ -2,7 +2,7 @@
 import { useState } from "react";
 import { Plus, X } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { tagOf } from "@skein/shared/catalog/catalog-view.ts";
+import { tagOf } from "@skein/shared/catalog/note-view.ts";
 import { t } from "../../language/t.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
-import { noteOf } from "@skein/shared/catalog/catalog-view.ts";
+import { noteOf } from "@skein/shared/catalog/note-view.ts";
 import { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type * as Language from "../../language/t.ts";

@@ -1,7 +1,7 @@
 /** Small dialogs: create a space, join a space, link a device, and list the keyboard shortcuts. */
 import { t } from "../../language/t.ts";
 import { useAppNavigation } from "../common/app-context.ts";
-import { shortcuts } from "../../ui/keys.ts";
+import { shortcuts } from "../../ui/shortcuts.ts";
 import { isPhone } from "../../ui/media.ts";
 import { LinkDevice } from "../devices/link-device.tsx";
 import { Dialog } from "../../ui/dialog.tsx";

@@ -1,7 +1,7 @@
 /** Interface text, grouping and ordering for the outbox, the list of unsent changes. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
-import { plainName } from "../../model/files/transfer-text.ts";
+import { plainName } from "../../model/files/file-label.ts";
 import type { Network, OutboxItem } from "../../runtime/api/sync.ts";
 import { faultWords, outdatedText } from "../../runtime/api/problem-text.ts";
 import { formatNames } from "../../model/text/formatting.ts";

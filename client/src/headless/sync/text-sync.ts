@@ -3,7 +3,7 @@
  * the note's into the file (pull). A record's "base" is the file's last synced text.
  */
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { tagsMax } from "@skein/shared/catalog/catalog-view.ts";
+import { tagsMax } from "@skein/shared/catalog/note-view.ts";
 import { type Content, isEqual } from "../../model/content/content.ts";
 import { nodesOf } from "../../model/export/space-file.ts";
 import type { Found } from "../../model/export/surroundings.ts";

@@ -59,7 +59,7 @@ it("message headers such as “Forwarded from Ana” are stored in English and t
 });
 
 it("a file named “Voice message.m4a” is labelled as a voice message in the user's language", async () => {
-  const { fileLabel } = await import("../files/transfer-text.ts");
+  const { fileLabel } = await import("../files/file-label.ts");
   expect(fileLabel("Voice message.m4a")).toBe("Голосове повідомлення");
 });
 

@@ -3,7 +3,7 @@
  * Untranslated: exports are the same in every language.
  */
 import { hasVideoName } from "../files/media-kind.ts";
-import { isVoice } from "../files/voice.ts";
+import { isVoice } from "../files/voice-name.ts";
 import type { Inline } from "../chat/inlines.ts";
 import { type Block, blocksOf } from "../chat/markdown.ts";
 import { markdownOf } from "./note-markdown.ts";

@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
-import { plainName, describeTransfer } from "./transfer-text.ts";
+import { describeTransfer } from "./transfer-text.ts";
+import { plainName } from "./file-label.ts";
 
 it("strips control and bidirectional characters from a file name", () => {
   expect(plainName("photo\u202egpj.exe")).toBe("photogpj.exe");

@@ -2,7 +2,6 @@
 import type { StallReason, Transfer } from "@skein/shared/device/file-transfers.ts";
 import { t } from "../../language/t.ts";
 import { formatBytes } from "../text/formatting.ts";
-import { isVoice } from "./voice.ts";
 
 export function describeTransfer({ way, bytes, size, stands }: Transfer): string {
   if (stands !== undefined) return describeStall(stands, way);
@@ -34,11 +33,3 @@ export function describeStall(stands: StallReason, way: Transfer["way"]): string
       return t("Damaged on this device: attach the file again");
   }
 }
-
-const controls = /[\p{Cc}\p{Bidi_Control}]/gu;
-
-/** Removes control and bidirectional characters, which could make a file name look like another. */
-export const plainName = (name: string): string => name.replaceAll(controls, "") || t("File");
-
-export const fileLabel = (name: string): string =>
-  isVoice(name) ? t("Voice message") : plainName(name);

@@ -2,11 +2,10 @@
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import { hasVideoName } from "./media-kind.ts";
 import type { DrawnPreview } from "./preview.ts";
+import { isVoice } from "./voice-name.ts";
 
 export const waveformBars = 40;
 export const waveformPeak = 31;
-
-export const isVoice = (name: string): boolean => /^Voice message\.(m4a|weba)$/.test(name);
 
 export const isPicture = ({ name, preview }: AttachedFile): boolean =>
   preview !== undefined && !isVoice(name) && !hasVideoName(name);

@@ -1,7 +1,7 @@
 /** Tells the sender about attachments that could not be processed. */
 import { t } from "../../language/t.ts";
 import { formatNames } from "../text/formatting.ts";
-import { plainName } from "./transfer-text.ts";
+import { plainName } from "./file-label.ts";
 
 export type FileWarning = "location stays" | "not a picture" | "canvas blocked";
 

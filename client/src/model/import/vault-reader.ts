@@ -1,6 +1,7 @@
 /** Reads imported files (a "vault") as notes, attachments and remarks for the import report. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { clipped, tagsMax } from "@skein/shared/catalog/catalog-view.ts";
+import { clipped } from "@skein/shared/catalog/catalog-view.ts";
+import { tagsMax } from "@skein/shared/catalog/note-view.ts";
 import { t } from "../../language/t.ts";
 import { splitName } from "../export/file-names.ts";
 import type { SavedNode } from "../export/space-file.ts";

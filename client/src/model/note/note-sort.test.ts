@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { type CatalogNote, noteOf } from "@skein/shared/catalog/catalog-view.ts";
+import type { CatalogNote } from "@skein/shared/catalog/catalog-view.ts";
+import { noteOf } from "@skein/shared/catalog/note-view.ts";
 import { type NoteSort, sorted } from "./note-sort.ts";
 
 const note = (title: string, createdMs: number, kind = "page"): CatalogNote =>

@@ -1,6 +1,6 @@
 /** Reads a note's properties. The YAML text is what is stored: no value is ever converted and written back. */
 import { isMap, parseDocument, stringify } from "yaml";
-import { tagOf } from "@skein/shared/catalog/catalog-view.ts";
+import { tagOf } from "@skein/shared/catalog/note-view.ts";
 
 /** The properties that mean something to Skein. */
 export interface KnownProperties {

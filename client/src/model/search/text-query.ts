@@ -1,6 +1,6 @@
 /** Parses a search query into words and filters, and tests text against those filters. */
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
-import { tagOf } from "@skein/shared/catalog/catalog-view.ts";
+import { tagOf } from "@skein/shared/catalog/note-view.ts";
 import { hasUmlaut, withUmlautsWrittenOut } from "../text/spellings.ts";
 import { writtenTags } from "../text/written-tags.ts";
 import { termsOf } from "../text/words.ts";

@@ -1,5 +1,5 @@
 /** Finds tags written in text, such as `#garden/beds`, as opposed to those in a note's metadata. */
-import { tagOf } from "@skein/shared/catalog/catalog-view.ts";
+import { tagOf } from "@skein/shared/catalog/note-view.ts";
 
 export interface WrittenTag {
   readonly tag: string;

@@ -2,7 +2,7 @@
  * Erases the copy of a link that has ended, here and at the relay. The host leaves its space next,
  * so a later deletion of the note could not reach it.
  */
-import { dueRelayErasures } from "@skein/shared/read-models/expiry-rows.ts";
+import { dueRelayErasures } from "@skein/shared/read-models/expiry-queue.ts";
 import { guestNoteId } from "../../model/note/derived-ids.ts";
 import { schedulerOf } from "../core/engine-device.ts";
 import { erasedOnDevice } from "../erasure/erase-notes.ts";

@@ -12,7 +12,7 @@ import {
 import { readyOf } from "@skein/shared/device/delivery.ts";
 import { queueErasure } from "@skein/shared/read-models/erasure-queue.ts";
 import { declaredExpiryMs } from "@skein/shared/read-models/expiring.ts";
-import { putRelayErasure } from "@skein/shared/read-models/expiry-rows.ts";
+import { putRelayErasure } from "@skein/shared/read-models/expiry-queue.ts";
 import type { Writing } from "@skein/shared/device/kv.ts";
 import { project, projectedStores } from "@skein/shared/read-models/projection.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";

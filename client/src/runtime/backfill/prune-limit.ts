@@ -3,7 +3,7 @@
  * from its first unexpired disappearing entry on, because snapshots omit those.
  */
 import { readCovered } from "@skein/shared/read-models/covered-rows.ts";
-import { dueEntries } from "@skein/shared/read-models/expiry-rows.ts";
+import { dueEntries } from "@skein/shared/read-models/expiry-queue.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { ownFirst } from "@skein/shared/log/branch.ts";

@@ -5,10 +5,9 @@ import {
   objectKeyBytes,
   type ObjectRef,
   objectChunkBytes,
-  chunkDecryptor,
-  chunkEncryptor,
   objectChunkCount,
 } from "@skein/shared/crypto/sealed-object.ts";
+import { chunkDecryptor, chunkEncryptor } from "@skein/shared/crypto/object-cipher.ts";
 import { DeviceFileStore, chunksPerPart } from "@skein/shared/device/file-store.ts";
 import type { BlobId } from "@skein/shared/id/id.ts";
 import { fileChunkIdOf } from "@skein/shared/log/blob.ts";

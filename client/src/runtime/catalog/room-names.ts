@@ -3,7 +3,7 @@
  * checksum of those events, which shows whether that person or device can know it.
  */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
-import { yjsRoomBytes } from "@skein/shared/catalog/catalog-view.ts";
+import { yjsRoomBytes } from "@skein/shared/catalog/note-view.ts";
 import { sha256 } from "@skein/shared/crypto/sha256.ts";
 import type { EngineCore } from "../core/engine-core.ts";
 import { addressEndings } from "../core/reader-endings.ts";

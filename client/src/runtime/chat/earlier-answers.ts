@@ -2,7 +2,7 @@
  * A background migration that adds replies ("answers") stored by an older version to the index from
  * which threads are read. It runs in the leader tab, the one that syncs.
  */
-import { indexReplies } from "@skein/shared/read-models/reply-rows.ts";
+import { indexReplies } from "@skein/shared/read-models/reply-indexing.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { schedulerOf } from "../core/engine-device.ts";
 

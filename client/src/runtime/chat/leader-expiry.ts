@@ -14,7 +14,7 @@ import {
   type ExpiringOptions,
   unexpiredEntries,
 } from "@skein/shared/read-models/expiring.ts";
-import { dueRelayErasures, nextExpiryMs } from "@skein/shared/read-models/expiry-rows.ts";
+import { dueRelayErasures, nextExpiryMs } from "@skein/shared/read-models/expiry-queue.ts";
 import type { Answer, RelayRequest } from "@skein/shared/device/link.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { announceErased } from "../outbox/erased-entries.ts";

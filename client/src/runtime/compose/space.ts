@@ -523,7 +523,7 @@ export class LiveSpace extends BaseSpace<SpaceCore> implements Space {
   async revokeInvite(
     invite: string,
   ): Promise<{ readonly kind: "done" } | { readonly kind: "failed"; readonly detail: string }> {
-    const { revokeInvite } = await import("../invites/invites.ts");
+    const { revokeInvite } = await import("../invites/revoke-invite.ts");
     return revokeInvite(this.core, this.#services.link, invite);
   }
 

@@ -3,7 +3,7 @@
  * the conversation from that summary and leaves it unloaded ("idle").
  */
 import { dominates } from "@skein/shared/clock/version-vector.ts";
-import { dueRelayErasures, nextExpiryMs } from "@skein/shared/read-models/expiry-rows.ts";
+import { dueRelayErasures, nextExpiryMs } from "@skein/shared/read-models/expiry-queue.ts";
 import { readAlreadySentRange } from "@skein/shared/device/unsent-marker.ts";
 import { inboxListOf } from "@skein/shared/log/addressed.ts";
 import type { Replica } from "@skein/shared/replica.ts";

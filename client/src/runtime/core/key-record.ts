@@ -12,7 +12,7 @@ import { parseAccessCertificate } from "@skein/shared/protocol/access-certificat
 import { certificateHash, type KnownCertificate } from "@skein/shared/protocol/access.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import { addressesMax } from "@skein/shared/space/invite-bundle.ts";
-import { addressBytesMax } from "@skein/shared/space/invite-link.ts";
+import { addressBytesMax } from "@skein/shared/space/invite-sizes.ts";
 import type { RelayOrigin } from "../../transport/address.ts";
 import type { SpaceRecord } from "./space-records.ts";
 

@@ -3,7 +3,7 @@
  * that would lose changes, the space stays until they are sent or the user deletes it here too.
  */
 import { outgoingFiles } from "@skein/shared/device/outgoing-files.ts";
-import { openHeld } from "@skein/shared/device/opening.ts";
+import { openHeld } from "@skein/shared/device/open-held.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { clockKind, type Plain } from "@skein/shared/log/plain.ts";
 import type { EngineCore } from "../core/engine-core.ts";

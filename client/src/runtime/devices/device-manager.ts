@@ -3,7 +3,7 @@
  * chooses where the recovery words are stored. Loaded on demand.
  */
 import type { DeviceId, SpaceTag } from "@skein/shared/id/id.ts";
-import { signRevocation } from "@skein/shared/space/membership-revocation.ts";
+import { signRevocation } from "@skein/shared/space/revoking.ts";
 import { t } from "../../language/t.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import {
@@ -22,7 +22,8 @@ import { memberOf, seedOfWords, storeSeed } from "./custody.ts";
 import { custodyKey, forgetKey, hasErasedItself } from "./device-requests.ts";
 import { lostSpaces, relistSpace } from "./lost-spaces.ts";
 import { reportedCustody } from "./own-devices.ts";
-import { isPersonalSafe, ownRevoked } from "./personal-keys.ts";
+import { isPersonalSafe } from "./personal-safety.ts";
+import { ownRevoked } from "./personal-keys.ts";
 import { updateAdminKey } from "./admin-key.ts";
 import { rotateWithout } from "./personal-rotation.ts";
 import { removeOther } from "./removal-lock.ts";

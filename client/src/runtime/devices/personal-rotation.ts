@@ -3,7 +3,7 @@ import type { DeviceId } from "@skein/shared/id/id.ts";
 import { denialGrant, encodeEpoch } from "@skein/shared/space/epoch-operation.ts";
 import { staying } from "@skein/shared/space/epochs.ts";
 import { membershipKinds } from "@skein/shared/space/membership-operation.ts";
-import { revocationOperations } from "@skein/shared/space/membership-revocation.ts";
+import { revocationOperations } from "@skein/shared/space/revoking.ts";
 import { nextPersonalKeys } from "@skein/shared/space/personal-epoch.ts";
 import { type NewKeys, newKeys, sealGrants } from "@skein/shared/space/rotation.ts";
 import { withKeysAhead } from "../core/key-record.ts";

@@ -11,7 +11,8 @@ import { hashOf, shownKeys } from "../core/key-record.ts";
 import type { EngineCore } from "../core/engine-core.ts";
 import type { SpaceRecord } from "../core/space-records.ts";
 import type { LeaderStatus } from "../core/status.ts";
-import { isPersonalSafe, loggedEpochs, ownRevoked } from "./personal-keys.ts";
+import { isPersonalSafe } from "./personal-safety.ts";
+import { loggedEpochs, ownRevoked } from "./personal-keys.ts";
 
 export interface Listing {
   readonly personal: EngineCore;

@@ -12,8 +12,8 @@ import {
   eraseEntries,
   queueRelayErasure,
 } from "@skein/shared/read-models/erased-documents.ts";
-import { deleteCatalogTexts } from "@skein/shared/read-models/catalog-field-rows.ts";
-import { openHeld } from "@skein/shared/device/opening.ts";
+import { deleteCatalogTexts } from "@skein/shared/read-models/catalog-text-deletion.ts";
+import { openHeld } from "@skein/shared/device/open-held.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import {
   type DocumentId,

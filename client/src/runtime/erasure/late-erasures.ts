@@ -8,7 +8,7 @@ import { seqOf } from "@skein/shared/clock/version-vector.ts";
 import type { Stamp } from "@skein/shared/crdt/crdt.ts";
 import { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
-import { openHeld } from "@skein/shared/device/opening.ts";
+import { openHeld } from "@skein/shared/device/open-held.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { authorsIn, ChannelAmendments } from "../messages/channel-amendments.ts";

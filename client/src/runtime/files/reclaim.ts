@@ -5,7 +5,7 @@
  */
 import { fileKind, fileOf, objectsOf } from "@skein/shared/chat/file.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
-import { openHeld } from "@skein/shared/device/opening.ts";
+import { openHeld } from "@skein/shared/device/open-held.ts";
 import type { BlobId } from "@skein/shared/id/id.ts";
 import { ownFirst } from "@skein/shared/log/branch.ts";
 import type { LogHead } from "@skein/shared/log/store.ts";

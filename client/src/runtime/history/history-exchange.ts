@@ -10,8 +10,8 @@ import {
   type ObjectRef,
   objectKeyBytes,
   objectChunkBytes,
-  sealObject,
 } from "@skein/shared/crypto/sealed-object.ts";
+import { sealObject } from "@skein/shared/crypto/object-cipher.ts";
 import {
   decodeHistoryIndex,
   decodeHistories,

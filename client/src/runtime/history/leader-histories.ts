@@ -5,7 +5,7 @@
  */
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import type { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
-import type { MemberOf } from "@skein/shared/device/snapshot/notice.ts";
+import type { MemberOf } from "@skein/shared/device/snapshot/offers.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import type { HistoryExchange } from "./history-exchange.ts";

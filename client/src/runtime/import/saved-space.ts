@@ -8,7 +8,7 @@ import { type AttachedFile, fileNameOf } from "@skein/shared/chat/file.ts";
 import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import { type ObjectRef, objectChunkBytes } from "@skein/shared/crypto/sealed-object.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
-import { tagOf } from "@skein/shared/catalog/catalog-view.ts";
+import { tagOf } from "@skein/shared/catalog/note-view.ts";
 import { markInitialText } from "@skein/shared/note/initial-text.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
 import type { SpaceCatalog, NotePlan } from "../catalog/catalog.ts";

@@ -3,7 +3,7 @@
  * previewing a link without using it up, and joining with its keys. Requests carry the hash of the
  * link's code, never its secret. No part of a link is logged.
  */
-import { equalBytes, fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
+import { equalBytes, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { seedBytes, seedsForRole } from "@skein/shared/crypto/access-keys.ts";
 import type { Env } from "@skein/shared/env.ts";
@@ -13,7 +13,7 @@ import { type AccessStatement } from "@skein/shared/protocol/access-certificate.
 import { verifyCertificateChain } from "@skein/shared/protocol/access.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import { inviteVersion } from "@skein/shared/protocol/relay-reports.ts";
-import { parseWhisper } from "@skein/shared/protocol/whisper.ts";
+import { parseWhisper } from "@skein/shared/protocol/whisper-intake.ts";
 import { anteroomOf, type Desk, deskKey, encodeDesk, newDesk } from "@skein/shared/space/asking.ts";
 import { encodeSetting } from "@skein/shared/space/setting.ts";
 import {
@@ -41,7 +41,7 @@ import {
 } from "@skein/shared/space/hand-invite.ts";
 import { type InviteId, inviteId } from "@skein/shared/space/membership-operation.ts";
 import { seedsFit } from "@skein/shared/space/rotation.ts";
-import { invitableRole, managesOwners, mayInvite } from "@skein/shared/space/membership.ts";
+import { invitableRole, mayInvite } from "@skein/shared/space/membership.ts";
 import { t } from "../../language/t.ts";
 import {
   inviteAddress,
@@ -57,7 +57,6 @@ import { type EngineDevice, schedulerOf } from "../core/engine-device.ts";
 import { addressesToHand, keysToHand } from "../core/key-record.ts";
 import type { EngineLink } from "../core/engine-link.ts";
 import type { EngineCore } from "../core/engine-core.ts";
-import { untilOwnApplied } from "../core/rulings.ts";
 import type { OwnIdentity } from "../core/identity.ts";
 import type { EngineDirectory } from "../core/space-directory.ts";
 import type { SpaceRecord } from "../core/space-records.ts";
@@ -82,7 +81,7 @@ const noteMark = "\u2063";
 
 const onlyOwners = t("only owners can invite to this space");
 
-type Failed = { readonly kind: "failed"; readonly detail: string };
+export type Failed = { readonly kind: "failed"; readonly detail: string };
 
 // Creating invites
 
@@ -264,33 +263,6 @@ export async function sealInvite(
   // Nobody joins with this key, so it can show members that the link needs approval (link-endings.ts).
   if (desk !== undefined) publicKey.set(codeHash);
   return { token, inviteSeed, codeHash, publicKey, preview, keys, desk, spaceName: name };
-}
-
-export async function revokeInvite(
-  core: EngineCore,
-  link: EngineLink,
-  id: string,
-): Promise<{ readonly kind: "done" } | Failed> {
-  await core.ready;
-  // An invite that this device has just created is listed once its entry is applied.
-  if (core.membership.get().invites.every(({ invite }) => invite !== id))
-    await untilOwnApplied(core);
-  const offered = core.membership.get().invites.filter(({ invite }) => invite === id);
-  const [first] = offered;
-  if (first === undefined) return { kind: "failed", detail: "there is no such invite" };
-  if (
-    first.role === "owner" &&
-    first.by !== core.me &&
-    !managesOwners(core.membership.get(), core.me)
-  ) {
-    return { kind: "failed", detail: "only the primary owner can revoke an owner link" };
-  }
-  for (const { codeHash } of offered) {
-    const answer = await link.ask({ kind: "uninvite", space: core.tag, codeHash });
-    if (answer.kind === "refused") return { kind: "failed", detail: answer.detail };
-  }
-  await core.appendMembership({ kind: "revoke", publicKey: fromHex(first.invite) });
-  return { kind: "done" };
 }
 
 // Redeeming invites

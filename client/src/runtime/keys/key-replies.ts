@@ -24,7 +24,7 @@ import {
   sealOlder,
   sealRotation,
 } from "@skein/shared/space/rotation.ts";
-import { decodeUnheardWord } from "@skein/shared/space/unheard-word.ts";
+import { decodeUnheardWord } from "@skein/shared/space/read-unheard-word.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { isRevokedDevice } from "@skein/shared/space/membership-revocation.ts";
 import { isKnownToRevoked } from "@skein/shared/space/closing.ts";

@@ -11,11 +11,8 @@ import {
   encodeMembershipOperation,
   type MembershipOperation,
 } from "@skein/shared/space/membership-operation.ts";
-import {
-  isRevokedLog,
-  revocationOperations,
-  revokedDevices,
-} from "@skein/shared/space/membership-revocation.ts";
+import { isRevokedLog, revokedDevices } from "@skein/shared/space/membership-revocation.ts";
+import { revocationOperations } from "@skein/shared/space/revoking.ts";
 import type { RevokedDevice } from "@skein/shared/space/membership.ts";
 import { derived, nested, type Observable } from "../../platform/observable.ts";
 import { hostsGuests } from "../core/space-kind.ts";

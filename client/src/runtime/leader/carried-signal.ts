@@ -3,7 +3,7 @@
  */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import type { ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
-import { parseWhisper } from "@skein/shared/protocol/whisper.ts";
+import { parseWhisper } from "@skein/shared/protocol/whisper-intake.ts";
 import { decodeHandCode } from "@skein/shared/sync/hand-code.ts";
 import type { IdleSpaces } from "../core/idle-spaces.ts";
 import type { LedSpaces } from "./led-spaces.ts";

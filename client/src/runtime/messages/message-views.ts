@@ -11,7 +11,7 @@ import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts"
 import { expiresAtMs, ownExpiresAtMs } from "@skein/shared/crdt/op/expiry.ts";
 import type { MessageRecord } from "@skein/shared/read-models/message-rows.ts";
 import { t } from "../../language/t.ts";
-import { plainName } from "../../model/files/transfer-text.ts";
+import { plainName } from "../../model/files/file-label.ts";
 import type { Message, Quote, Reaction } from "../api/chat.ts";
 import { authorsIn, type ChannelAmendments } from "./channel-amendments.ts";
 import { type Observable, sameValue } from "../../platform/observable.ts";

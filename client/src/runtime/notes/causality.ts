@@ -1,7 +1,7 @@
 /** Tells from the dependencies in the logs whether the author of one entry had another. */
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
-import { openHeld } from "@skein/shared/device/opening.ts";
+import { openHeld } from "@skein/shared/device/open-held.ts";
 import { prefixOf, type ReplicaId } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 

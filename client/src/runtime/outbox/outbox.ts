@@ -17,7 +17,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { DamagedEntries } from "@skein/shared/log/damage.ts";
 import { clockKind } from "@skein/shared/log/plain.ts";
 import { messagePlainText } from "../../model/chat/markdown.ts";
-import { plainName } from "../../model/files/transfer-text.ts";
+import { plainName } from "../../model/files/file-label.ts";
 import type { OutboxItem } from "../api/sync.ts";
 import { updateKind } from "@skein/shared/device/placement.ts";
 import type { Cell } from "../../platform/observable.ts";

@@ -1,6 +1,6 @@
 /** Reads and decrypts this device's stored entries, to find out what is unsent. */
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
-import { openHeld } from "@skein/shared/device/opening.ts";
+import { openHeld } from "@skein/shared/device/open-held.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 

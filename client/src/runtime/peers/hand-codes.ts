@@ -11,7 +11,7 @@ import {
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { isRefusal } from "@skein/shared/log/refusal.ts";
 import type { Signal } from "@skein/shared/protocol/signal.ts";
-import { verifyWhisper } from "@skein/shared/protocol/whisper.ts";
+import { verifyWhisper } from "@skein/shared/protocol/whisper-intake.ts";
 import { parseHandInvite } from "@skein/shared/space/hand-invite.ts";
 import {
   decodeHandCode,

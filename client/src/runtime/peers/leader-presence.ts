@@ -29,7 +29,7 @@ import { Gossiper, type Outgoing } from "@skein/shared/presence/gossiper.ts";
 import type { OwnPresence } from "@skein/shared/presence/voice.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import type { Signal } from "@skein/shared/protocol/signal.ts";
-import { verifyWhisper, WhisperWindow } from "@skein/shared/protocol/whisper.ts";
+import { verifyWhisper, WhisperWindow } from "@skein/shared/protocol/whisper-intake.ts";
 import type { Replica } from "@skein/shared/replica.ts";
 import { Effects } from "@skein/shared/sync/effects.ts";
 import type { MessageForwarder } from "@skein/shared/sync/message-forwarder.ts";

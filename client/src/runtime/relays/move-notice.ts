@@ -9,7 +9,7 @@ import { Writer } from "@skein/shared/bytes/writer.ts";
 import { compareStamps } from "@skein/shared/crdt/crdt.ts";
 import type { MemberId } from "@skein/shared/id/id.ts";
 import { addressesMax } from "@skein/shared/space/invite-bundle.ts";
-import { addressBytesMax } from "@skein/shared/space/invite-link.ts";
+import { addressBytesMax } from "@skein/shared/space/invite-sizes.ts";
 import { encodeSetting, understandSetting } from "@skein/shared/space/setting.ts";
 import { type RelayOrigin, relayOrigin } from "../../transport/address.ts";
 import { addressesToHand } from "../core/key-record.ts";

@@ -5,7 +5,7 @@ import type { RegisterName } from "@skein/shared/id/id.ts";
 import type { StoredRegister } from "@skein/shared/log/store.ts";
 import { namesOf, RegisterValues } from "@skein/shared/device/register-topics.ts";
 import { blobsOf, vectorOf } from "@skein/shared/device/snapshot/manifest.ts";
-import { type MemberOf, offersOf } from "@skein/shared/device/snapshot/notice.ts";
+import { type MemberOf, offersOf } from "@skein/shared/device/snapshot/offers.ts";
 import { SnapshotStore } from "@skein/shared/device/snapshot/stored-snapshots.ts";
 import { SnapshotSource } from "@skein/shared/device/snapshot/source.ts";
 import type { Session } from "@skein/shared/sync/session.ts";

@@ -7,7 +7,7 @@ import type { InviteReport } from "@skein/shared/protocol/relay-reports.ts";
 import { isSpent } from "@skein/shared/space/closing.ts";
 import type { Invite } from "@skein/shared/space/membership.ts";
 import type { RelayOrigin } from "../../transport/address.ts";
-import { fetchInviteReports } from "../../transport/relay-reports.ts";
+import { fetchInviteReports } from "../../transport/invite-reports.ts";
 import type { EngineCore } from "../core/engine-core.ts";
 import type { OwnLink } from "../core/space-records.ts";
 import { isGiven } from "@skein/shared/space/link-endings.ts";

@@ -2,7 +2,7 @@
  * Implements api/relay.ts in any tab: shows, checks and changes the relay that a space uses. The
  * leader tab reconnects accordingly (leader-relays.ts).
  */
-import { addressBytesMax } from "@skein/shared/space/invite-link.ts";
+import { addressBytesMax } from "@skein/shared/space/invite-sizes.ts";
 import { type RelayOrigin, relayOrigin } from "../../transport/address.ts";
 import { fetchConnectionReport, isUsable } from "../../transport/relay-reports.ts";
 import type { RelayChange, SpaceRelay } from "../api/relay.ts";

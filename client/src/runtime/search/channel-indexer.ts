@@ -12,7 +12,8 @@ import type { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
 import type { Message } from "@skein/shared/crdt/op/channel.ts";
 import { nameOfPending, pendingRow } from "@skein/shared/device/snapshot/pending-rows.ts";
 import { stores } from "@skein/shared/device/stores.ts";
-import { SearchIndexStore, type Span } from "@skein/shared/read-models/search-index-rows.ts";
+import type { Span } from "@skein/shared/read-models/search-index-rows.ts";
+import { SearchIndexStore } from "@skein/shared/read-models/search-index-store.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { RemoteIndex } from "./local-index.ts";
 import {

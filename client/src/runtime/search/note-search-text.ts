@@ -5,7 +5,7 @@
 import {
   type StoredNoteIndex,
   SearchIndexStore,
-} from "@skein/shared/read-models/search-index-rows.ts";
+} from "@skein/shared/read-models/search-index-store.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { NoteWords } from "./note-indexer.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";

@@ -1,12 +1,8 @@
 import { expect, it } from "vitest";
 import { fromHex } from "@skein/shared/bytes/bytes.ts";
 import { nobleSuite } from "@skein/shared/crypto/noble-suite.contract.ts";
-import {
-  type Blob,
-  type ObjectRef,
-  openObject,
-  sealObject,
-} from "@skein/shared/crypto/sealed-object.ts";
+import type { Blob, ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
+import { openObject, sealObject } from "@skein/shared/crypto/object-cipher.ts";
 import { partDigest } from "@skein/shared/device/snapshot/manifest.ts";
 import { decodeValue } from "@skein/shared/device/topic-values.ts";
 import { decompressMembership } from "./compressed-membership.ts";

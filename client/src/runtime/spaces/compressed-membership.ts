@@ -4,7 +4,8 @@
  * chunks from it, and fetches those instead if it cannot.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
-import { objectKeyBytes, type ObjectRef, sealObject } from "@skein/shared/crypto/sealed-object.ts";
+import { objectKeyBytes, type ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
+import { sealObject } from "@skein/shared/crypto/object-cipher.ts";
 import type { SnapshotCoordinator } from "@skein/shared/device/snapshot/coordinator.ts";
 import { type Manifest, partDigest, type Stored } from "@skein/shared/device/snapshot/manifest.ts";
 import type { SnapshotStore } from "@skein/shared/device/snapshot/stored-snapshots.ts";

@@ -14,7 +14,7 @@ import type {
   DocumentPorts,
   DocumentShare,
 } from "@skein/shared/device/snapshot/document-history.ts";
-import { type MemberOf, offersOf } from "@skein/shared/device/snapshot/notice.ts";
+import { type MemberOf, offersOf } from "@skein/shared/device/snapshot/offers.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import type { SnapshotStore } from "@skein/shared/device/snapshot/stored-snapshots.ts";
 import type { RelayRequest, Answer } from "@skein/shared/device/link.ts";

@@ -4,7 +4,7 @@ import { isSpent } from "@skein/shared/space/closing.ts";
 import { inviteCodeHash, parseInviteLink } from "@skein/shared/space/invite-link.ts";
 import { shownMs } from "../../runtime/core/shown-ms.ts";
 import { isGiven } from "@skein/shared/space/link-endings.ts";
-import { revokeInvite as revoke } from "../../runtime/invites/invites.ts";
+import { revokeInvite as revoke } from "../../runtime/invites/revoke-invite.ts";
 import { applyChange, checkWritable } from "../apply-change.ts";
 import { SkeinError } from "../errors.ts";
 import type { SdkSpace } from "../runtime-types.ts";

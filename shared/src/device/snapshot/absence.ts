@@ -6,7 +6,7 @@
 import { seqOf, type VersionVector } from "../../clock/version-vector.ts";
 import type { MemberId } from "../../id/id.ts";
 import { type Manifest, sizeOf } from "./manifest.ts";
-import type { MemberOf, Offer } from "./notice.ts";
+import type { MemberOf, Offer } from "./offers.ts";
 
 export interface Absence {
   readonly rotations: number;

@@ -31,7 +31,7 @@ import type { Session } from "../../sync/session.ts";
 import type { RegisterValues } from "../register-topics.ts";
 import type { Application } from "../store.ts";
 import { type Manifest, type ManifestLog, vectorOf } from "./manifest.ts";
-import { type MemberOf, type Offer, offerKey, offersLargeHistory, offersOf } from "./notice.ts";
+import { type MemberOf, type Offer, offerKey, offersLargeHistory, offersOf } from "./offers.ts";
 import type { SnapshotPolicy } from "./policy.ts";
 import type { SnapshotSource } from "./source.ts";
 import type { PartLoader } from "./part-loader.ts";

@@ -22,9 +22,8 @@ import {
   objectBytesMax,
   objectKeyBytes,
   type ObjectRef,
-  openObject,
-  sealObject,
 } from "../../crypto/sealed-object.ts";
+import { openObject, sealObject } from "../../crypto/object-cipher.ts";
 import type { Random } from "../../env.ts";
 import type { BlobId, DocumentId, EpochId, MemberId, ReplicaId } from "../../id/id.ts";
 import { type Branch, ifBranch, signerOf } from "../../log/branch.ts";

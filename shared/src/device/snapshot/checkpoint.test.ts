@@ -5,7 +5,7 @@ import { toHex } from "../../bytes/bytes.ts";
 import { isMalformed } from "../../bytes/malformed.ts";
 import { orderKey } from "../../crdt/order-key.ts";
 import { Keyring } from "../../crypto/keyring.ts";
-import { openObject } from "../../crypto/sealed-object.ts";
+import { openObject } from "../../crypto/object-cipher.ts";
 import { labels } from "../../log/chain.ts";
 import { DamagedEntries } from "../../log/damage.ts";
 import type { Entry, Run } from "../../log/entry.ts";

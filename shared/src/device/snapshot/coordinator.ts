@@ -34,7 +34,7 @@ import type { DoneErasure, ErasedDocuments } from "./erasures.ts";
 import { PendingPartQueue } from "./pending-part-queue.ts";
 import type { Installation } from "./installation.ts";
 import type { Manifest } from "./manifest.ts";
-import type { MemberOf, Offer } from "./notice.ts";
+import type { MemberOf, Offer } from "./offers.ts";
 import { type SnapshotPolicy, snapshotPolicy } from "./policy.ts";
 import type { RebaseRules } from "./rebase.ts";
 import { rewind } from "./rewind.ts";

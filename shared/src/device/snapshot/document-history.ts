@@ -10,7 +10,7 @@ import type { Session } from "../../sync/session.ts";
 import type { LogBase } from "../../log/store.ts";
 import type { SnapshotMaintenanceOptions } from "./maintenance.ts";
 import { sizeOf, vectorOf } from "./manifest.ts";
-import type { Offer } from "./notice.ts";
+import type { Offer } from "./offers.ts";
 
 /** `some`: the space also has chat or notes. */
 export type DocumentShare = "none" | "some" | "only";

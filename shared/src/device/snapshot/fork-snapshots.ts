@@ -12,7 +12,7 @@ import type { LogHead, Split } from "../../log/store.ts";
 import type { SnapshotBootstrap } from "./bootstrap.ts";
 import type { Installation } from "./installation.ts";
 import { blobsOf, decodeManifest, type Manifest, vectorOf } from "./manifest.ts";
-import { offersOf } from "./notice.ts";
+import { offersOf } from "./offers.ts";
 import type { InstalledSnapshot } from "./stored-snapshots.ts";
 import type { SnapshotSource } from "./source.ts";
 import type { PartLoader } from "./part-loader.ts";

@@ -4,7 +4,7 @@ import type { BlobId } from "../../id/id.ts";
 import { limits } from "../../protocol/limits.ts";
 import type { Session } from "../../sync/session.ts";
 import { blobsOf, decodeManifest, type Manifest } from "./manifest.ts";
-import type { Offer } from "./notice.ts";
+import type { Offer } from "./offers.ts";
 import type { SnapshotMaintenanceOptions } from "./maintenance.ts";
 
 /** New devices use the next offered snapshot if the best one has missing chunks. */

@@ -4,7 +4,6 @@ import { isMalformed } from "../../bytes/malformed.ts";
 import { entriesWithin, dominates, seqOf, type VersionVector } from "../../clock/version-vector.ts";
 import type { BlobId } from "../../id/id.ts";
 import { ownFirst } from "../../log/branch.ts";
-import { advance } from "./checkpoint-builder.ts";
 import { type ErasedDocuments, hasErasedPart } from "./erasures.ts";
 import { blobsOf, decodeManifest, encodeManifest, type Manifest, vectorOf } from "./manifest.ts";
 import type { SnapshotMaintenanceHost, SnapshotMaintenanceOptions } from "./maintenance.ts";
@@ -47,6 +46,8 @@ export class LocalCheckpoints {
   async replay(base: Manifest | undefined, target: VersionVector): Promise<Manifest | undefined> {
     const { host, policy, rules } = this.#options;
     const ports = await host.checkpointPorts();
+    // If it fails to load, the job is retried, as when the engines do.
+    const { advance } = await import("./checkpoint-builder.ts");
     let at = base;
     let isFromStart = base === undefined;
     for (;;) {

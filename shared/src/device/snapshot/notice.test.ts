@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { type MemberId, memberId, type ReplicaId, replicaId } from "../../id/id.ts";
-import { noNotice, offersOf, type SnapshotNotice } from "./notice.ts";
+import { noNotice, type SnapshotNotice } from "./notice.ts";
+import { offersOf } from "./offers.ts";
 
 const filled = (length: number, byte: number) => new Uint8Array(length).fill(byte);
 const replica = (byte: number): ReplicaId => replicaId(filled(16, byte));

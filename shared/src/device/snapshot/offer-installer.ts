@@ -12,7 +12,7 @@ import { decodeOperations } from "./contents.ts";
 import type { PendingPartQueue } from "./pending-part-queue.ts";
 import type { Installation } from "./installation.ts";
 import { type Manifest, vectorOf } from "./manifest.ts";
-import { type Offer, offerKey } from "./notice.ts";
+import { type Offer, offerKey } from "./offers.ts";
 import { ambiguousLogs } from "./ambiguous-logs.ts";
 import { type OwnLogState, replacesUnsent } from "./unsent.ts";
 import type { PartLoader } from "./part-loader.ts";

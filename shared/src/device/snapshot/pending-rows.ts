@@ -38,13 +38,13 @@ export interface PendingPart {
 }
 
 /** Sorts between "engine" and "parked", so a channel's segments are contiguous. */
-const segmentPrefix = "m";
-const afterSegments = "n";
+export const segmentPrefix = "m";
+export const afterSegments = "n";
 
 export const nameOfPending = (row: Pick<PendingRow, "kind"> | PendingSegment): PendingName =>
   ("first" in row ? segmentName(row.first) : row.kind) as PendingName;
 
-const segmentName = (first: OrderKey): string => segmentPrefix + first;
+export const segmentName = (first: OrderKey): string => segmentPrefix + first;
 
 export function putPending(
   tx: Writing,
@@ -80,36 +80,3 @@ export async function allPending(tx: Reading, space: SpaceTag): Promise<PendingP
     row: value as PendingRow,
   }));
 }
-
-/** The newest pending segment that begins below `key` (undefined: the newest of all). */
-export const pendingBelow = async (
-  tx: Reading,
-  space: SpaceTag,
-  channel: DocumentId,
-  key: OrderKey | undefined,
-): Promise<PendingSegment | undefined> => {
-  const [row] = await tx.range(stores.pending, {
-    from: [space, channel, segmentPrefix],
-    before: [space, channel, key === undefined ? afterSegments : segmentName(key)],
-    reverse: true,
-    limit: 1,
-  });
-  return row?.value as PendingSegment | undefined;
-};
-
-/** The pending segment that holds `key`, or the oldest that begins above it. */
-export const pendingFrom = async (
-  tx: Reading,
-  space: SpaceTag,
-  channel: DocumentId,
-  key: OrderKey,
-): Promise<PendingSegment | undefined> => {
-  const around = await pendingBelow(tx, space, channel, `${key}\0` as OrderKey);
-  if (around !== undefined && (around.before === undefined || key < around.before)) return around;
-  const [row] = await tx.range(stores.pending, {
-    from: [space, channel, segmentName(key)],
-    before: [space, channel, afterSegments],
-    limit: 1,
-  });
-  return row?.value as PendingSegment | undefined;
-};

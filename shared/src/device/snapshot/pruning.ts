@@ -9,7 +9,7 @@ import type { Session } from "../../sync/session.ts";
 import type { DocumentHistory } from "./document-history.ts";
 import type { Leases } from "./leases.ts";
 import type { SnapshotMaintenanceOptions } from "./maintenance.ts";
-import type { Offer } from "./notice.ts";
+import type { Offer } from "./offers.ts";
 
 interface PruningOptions extends SnapshotMaintenanceOptions {
   readonly history: DocumentHistory;

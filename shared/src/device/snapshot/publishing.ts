@@ -7,7 +7,8 @@
 import { isMalformed } from "../../bytes/malformed.ts";
 import { covers, entriesWithin, type VersionVector } from "../../clock/version-vector.ts";
 import type { OpId } from "../../crdt/crdt.ts";
-import { objectKeyBytes, sealObject } from "../../crypto/sealed-object.ts";
+import { objectKeyBytes } from "../../crypto/sealed-object.ts";
+import { sealObject } from "../../crypto/object-cipher.ts";
 import type { DocumentHistory } from "./document-history.ts";
 import type { Leases } from "./leases.ts";
 import type { LocalCheckpoints } from "./local-checkpoints.ts";
@@ -20,7 +21,7 @@ import {
   manifestBytesMax,
   vectorOf,
 } from "./manifest.ts";
-import { largeHistoryMark, withVerdict } from "./notice.ts";
+import { largeHistoryMark, withVerdict } from "./offers.ts";
 import type { HeldSnapshot } from "./stored-snapshots.ts";
 import type { Witnessing } from "./witnessing.ts";
 

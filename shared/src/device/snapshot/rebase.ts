@@ -21,7 +21,7 @@ import { limits } from "../../protocol/limits.ts";
 import { membershipKinds } from "../../space/membership-operation.ts";
 import { setKind, understandSetting } from "../../space/setting.ts";
 import type { OpenedEntry } from "../delivery.ts";
-import { openHeld } from "../opening.ts";
+import { openHeld } from "../open-held.ts";
 import { placementOf } from "../placement.ts";
 import type { DeviceStore, WriterNonces } from "../store.ts";
 import type { SnapshotMessage } from "./channel-format.ts";

@@ -3,7 +3,8 @@
  * that replay them into manifests. Signatures are blank, because they are verified at an earlier
  * stage.
  */
-import { type Blob, openObject } from "../../crypto/sealed-object.ts";
+import type { Blob } from "../../crypto/sealed-object.ts";
+import { openObject } from "../../crypto/object-cipher.ts";
 import { labelledSha256 } from "../../crypto/labelled-hash.ts";
 import { Keyring } from "../../crypto/keyring.ts";
 import { nobleSuite } from "../../crypto/noble-suite.contract.ts";

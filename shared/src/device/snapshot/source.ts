@@ -4,7 +4,8 @@
  */
 import { equalBytes } from "../../bytes/bytes.ts";
 import { isMalformed } from "../../bytes/malformed.ts";
-import { type ObjectRef, openObject } from "../../crypto/sealed-object.ts";
+import type { ObjectRef } from "../../crypto/sealed-object.ts";
+import { openObject } from "../../crypto/object-cipher.ts";
 import type { Suite } from "../../crypto/suite.ts";
 import type { BlobId, SpaceTag } from "../../id/id.ts";
 import { blobIdOf } from "../../log/blob.ts";

@@ -3,7 +3,8 @@ import { isMalformed } from "../../bytes/malformed.ts";
 import type { Session } from "../../sync/session.ts";
 import type { Leases } from "./leases.ts";
 import { decodeManifest, type Manifest } from "./manifest.ts";
-import type { Offer, Published } from "./notice.ts";
+import type { Published } from "./notice.ts";
+import type { Offer } from "./offers.ts";
 import { erasedIn, type LocalCheckpoints } from "./local-checkpoints.ts";
 import type { SnapshotMaintenanceOptions } from "./maintenance.ts";
 

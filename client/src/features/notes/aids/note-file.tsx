@@ -4,7 +4,7 @@ import type { Editor } from "@tiptap/core";
 import { Captions, Maximize2, Minimize2, MoreHorizontal, Square, Trash2 } from "lucide-react";
 import type { AttachedFile, Preview } from "@skein/shared/chat/file.ts";
 import { t } from "../../../language/t.ts";
-import { plainName } from "../../../model/files/transfer-text.ts";
+import { plainName } from "../../../model/files/file-label.ts";
 import { FileCard, PictureState } from "../../files/message-files.tsx";
 import { previewPixelsMax } from "../../../model/files/picture-kind.ts";
 import { usePicture } from "../../files/use-picture.ts";

@@ -1,7 +1,7 @@
 /** Attaches the files in HTML pasted from another space, or from a note with other readers. */
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { t } from "../../../language/t.ts";
-import { plainName } from "../../../model/files/transfer-text.ts";
+import { plainName } from "../../../model/files/file-label.ts";
 import { formatNames } from "../../../model/text/formatting.ts";
 import { attributeOf } from "./html-attribute.ts";
 import type { PuttingFiles } from "./put-files.ts";

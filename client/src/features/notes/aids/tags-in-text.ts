@@ -7,7 +7,7 @@ import type { Editor } from "@tiptap/core";
 import type { Node } from "@tiptap/pm/model";
 import type { Transaction } from "@tiptap/pm/state";
 import { ySyncPluginKey } from "@tiptap/y-tiptap";
-import { tagsMax } from "@skein/shared/catalog/catalog-view.ts";
+import { tagsMax } from "@skein/shared/catalog/note-view.ts";
 import type { TagChange } from "@skein/shared/catalog/catalog.ts";
 import { writtenTags } from "../../../model/text/written-tags.ts";
 import { canPaint, keepPainted } from "./painting.ts";

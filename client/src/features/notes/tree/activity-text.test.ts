@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { ChangedField } from "@skein/shared/catalog/catalog-history.ts";
-import { noteOf } from "@skein/shared/catalog/catalog-view.ts";
+import { noteOf } from "@skein/shared/catalog/note-view.ts";
 import { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import { describeActivity } from "./activity-text.ts";
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { noteOf } from "@skein/shared/catalog/catalog-view.ts";
+import { noteOf } from "@skein/shared/catalog/note-view.ts";
 import { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import { placeBeside, placeByKey, placeOfNote } from "./note-places.ts";
 

@@ -1,5 +1,5 @@
 /** Notion's "Markdown & CSV" export: ids in file names, and each database as CSV beside a folder of its rows. */
-import { tagOf } from "@skein/shared/catalog/catalog-view.ts";
+import { tagOf } from "@skein/shared/catalog/note-view.ts";
 import type { SavedNode } from "../../export/space-file.ts";
 import type { Found } from "../../export/surroundings.ts";
 import { yamlOf } from "../../note/properties.ts";
