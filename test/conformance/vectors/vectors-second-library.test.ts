@@ -6,6 +6,7 @@ import { argon2Sync } from "node:crypto";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
+import { lateEditsId } from "@skein/client/runtime/audiences/late-edits-note.ts";
 import { bridgeOrigin } from "@skein/client/runtime/bridge/bridge.ts";
 import { documentNamed } from "@skein/client/runtime/documents/stored-document.ts";
 import { relaySuite } from "@skein/server/base/suite.ts";
@@ -303,6 +304,12 @@ it("OpenSSL derives the key of a backup", () => {
   const plain = bytesOf(vector["plain"] as readonly Field[]);
   const sealed = AES256GCM(key, Buffer.alloc(12), plain, nothing);
   expect(sealed).toEqual(Buffer.from(fieldOf(vector["pieces"] as readonly Field[], "sealed")));
+});
+
+it("the id of a note of late edits is a hash of the edited note's id and the occasion", () => {
+  const [note, occasion] = [Buffer.alloc(8, 7), Buffer.alloc(16, 9)];
+  const hash = H("skein/late-edits", Buffer.concat([note, occasion]));
+  expect(lateEditsId(suite, documentId(note), occasion)).toBe(documentId(hash.subarray(0, 8)));
 });
 
 it("an SDK document's id is a hash of its space and its Unicode-normalised name", () => {

@@ -3,25 +3,24 @@
  * this device erases it. They become a private note of their author, which the moved note offers
  * to merge. The mover's device saves the late edits that it has, in case their author's is lost.
  */
-import { toHex } from "@skein/shared/bytes/bytes.ts";
 import type { NoteMove } from "@skein/shared/catalog/note-move.ts";
 import { seqOf } from "@skein/shared/clock/version-vector.ts";
 import type { Stamp } from "@skein/shared/crdt/crdt.ts";
-import { bytesOfId, type DocumentId, type SpaceTag } from "@skein/shared/id/id.ts";
+import { bytesOfId, type SpaceTag } from "@skein/shared/id/id.ts";
 import { versionText } from "@skein/shared/read-models/version-rows.ts";
 import { t, withoutIsolates } from "../../language/t.ts";
 import { movedHeader } from "../../model/chat/imported.ts";
 import { type Content, isSame } from "../../model/content/content.ts";
 import { readNodes } from "../../model/export/space-file.ts";
 import { shownTitle } from "../../model/note/note-labels.ts";
-import { onlyMe } from "../conversations/only-me.ts";
 import { lastComments } from "../erasure/note-writers.ts";
 import { type NotesHolder, type PastVersion, readNoteHistory } from "../notes/past.ts";
 import { copyComments } from "./copy-comments.ts";
 import { copyFiles } from "./copy-files.ts";
+import { newLateEditsNote } from "./late-edits-note.ts";
 import { type Labels, storedLabels, storeLateLabels } from "./move-note.ts";
 import { copyOrigin, withNote } from "./note-pair.ts";
-import { type NoteRef, type NoteSpaces, parentOf } from "./note-ref.ts";
+import type { NoteRef, NoteSpaces } from "./note-ref.ts";
 import { recordLateEdits } from "./records.ts";
 import { isDeletedForGood } from "./successors.ts";
 
@@ -65,19 +64,9 @@ async function keep(held: NoteSpaces, from: NoteRef, move: NoteMove & Stamp): Pr
     isMover && labels.length > 0 && now?.some((label, at) => label !== labels[at]) === true;
   if (isSame(late.before, late.after) && !hasComments && !isRelabelled) return;
 
-  const space = held.space(await onlyMe(held, parentOf(held, from.space).tag));
-  // Untranslated: an error for programs.
-  if (space === undefined) throw new Error("The private notes are not open on this device.");
-  // The id is derived, so that a retry finds the same note.
-  const hash = core.device.suite.hash(
-    "skein/late-edits",
-    bytesOfId(from.note),
-    bytesOfId(core.log),
-  );
-  const to = { space, note: toHex(hash.subarray(0, 8)) as DocumentId };
-  await space.core.ready;
-  await space.catalog.catchUp();
-  if (space.tree.get().get(to.note) || space.deletedNotes.get().has(to.note)) return;
+  const to = await newLateEditsNote(held, from, bytesOfId(core.log));
+  if (to === undefined) return;
+  const { space } = to;
   await copyFiles(from, to, late.after);
   await withNote(to, async (kept) => {
     kept.createBase(move.copy).put(late.before, copyOrigin);

@@ -4,7 +4,6 @@
  * undoes the changes. These stay in the log, and apply if the member can write again. Messages stay
  * in view, marked as not sent. Loaded on demand.
  */
-import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { Writer } from "@skein/shared/bytes/writer.ts";
 import { amendmentOf } from "@skein/shared/chat/amendment.ts";
 import { postKind, postOf } from "@skein/shared/chat/post.ts";
@@ -21,11 +20,11 @@ import { t, withoutIsolates } from "../../language/t.ts";
 import { movedHeader } from "../../model/chat/imported.ts";
 import { shownTitle } from "../../model/note/note-labels.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import { onlyMe } from "../conversations/only-me.ts";
 import { besideDatabase } from "../core/beside-database.ts";
 import { openOwn } from "../outbox/own-entries.ts";
 import { copyComments } from "./copy-comments.ts";
 import { copyFiles } from "./copy-files.ts";
+import { newLateEditsNote } from "./late-edits-note.ts";
 import { copyOrigin, withNote } from "./note-pair.ts";
 import type { NoteRef, NoteSpaces } from "./note-ref.ts";
 import { readRecords } from "./records.ts";
@@ -127,16 +126,10 @@ async function keepPrivately(
   hasComments: boolean,
 ): Promise<void> {
   const { core } = from.space;
-  const space = held.space(await onlyMe(held, core.tag));
-  // Untranslated: an error for programs.
-  if (space === undefined) throw new Error("The private notes are not open on this device.");
-  // The id is derived, so that a retry finds the same note.
   const place = new Writer().raw(bytesOfId(core.log)).varint(core.head.get()).finish();
-  const hash = core.device.suite.hash("skein/late-edits", bytesOfId(from.note), place);
-  const to = { space, note: toHex(hash.subarray(0, 8)) as DocumentId };
-  await space.core.ready;
-  await space.catalog.catchUp();
-  if (space.tree.get().get(to.note) || space.deletedNotes.get().has(to.note)) return;
+  const to = await newLateEditsNote(held, from, place);
+  if (to === undefined) return;
+  const { space } = to;
   const content = await withNote(from, ({ text }) => text.content);
   await copyFiles(from, to, content);
   await withNote(to, async (kept) => {
