@@ -110,6 +110,18 @@ const pinned: Record<string, AppOptions> = {
     seed: 200260,
     diskMsMax: 40,
   },
+  "reports no storage failure when a reader's device resumes a deletion": {
+    ...withSteps(
+      ["postFile", 4672, 0],
+      ["post", 8933, "sync"],
+      ["deleteMessage", 8933, 20],
+      ["deleteMessage", 7435, 100],
+      ["setRole", 3193, 700],
+      ["crash", 7145, 0],
+    ),
+    seed: 72000109,
+    cryptoMsMax: 5,
+  },
   "keeps the private notes of a member who leaves": withSteps(
     ["openPrivateNotes", 1, "sync"],
     ["createNote", 1, "sync"],

@@ -18,6 +18,7 @@ import {
 import { withSight } from "@skein/shared/space/membership-sight.ts";
 import { logLock } from "./log-lock.ts";
 import type { EngineCore } from "./engine-core.ts";
+import { ReadOnlyError } from "./problems.ts";
 import type { SentMarks } from "./status.ts";
 import type { Cancel, Scheduler } from "../../platform/scheduler.ts";
 import { schedulerOf } from "./engine-device.ts";
@@ -94,7 +95,7 @@ export class OwnLog {
     build: (position: WriterPosition) => readonly RawOperation[],
     appending?: Appending,
   ): Promise<WrittenEntry> {
-    if (!this.#core.mayWrite) throw new Error("Read-only members cannot write.");
+    if (!this.#core.mayWrite) throw new ReadOnlyError();
     const write = {};
     this.#core.device.troubles.startSaving(write);
     try {

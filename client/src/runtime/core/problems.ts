@@ -10,6 +10,13 @@ import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { Trouble } from "../api/app.ts";
 import { Cell, Events, type Observable, sameValue } from "../../platform/observable.ts";
 
+/** A write was refused, because the user has no write access. */
+export class ReadOnlyError extends Error {
+  constructor() {
+    super("Read-only members cannot write.");
+  }
+}
+
 export class Troubles {
   /** Text that is not committed yet, by the note, draft or message that holds it. */
   readonly pendingText = new Map<object, () => string>();
@@ -84,10 +91,11 @@ export class Troubles {
 
   /**
    * Reports a storage error from `source`, any name for the caller. Pass undefined once that source
-   * works again.
+   * works again. Background work can lose write access at any step, which is no storage failure.
    */
   storage(source: string, error: unknown): void {
-    const trouble = error === undefined ? undefined : this.troubleOf(error);
+    const isFailure = error !== undefined && !(error instanceof ReadOnlyError);
+    const trouble = isFailure ? this.troubleOf(error) : undefined;
     if (trouble === undefined) this.#failing.delete(source);
     else this.#failing.set(source, trouble);
     const kinds = new Set([...this.#failing.values()].map(({ kind }) => kind));
