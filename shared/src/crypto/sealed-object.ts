@@ -10,7 +10,7 @@ import { concatBytes } from "../bytes/bytes.ts";
 import { Malformed } from "../bytes/malformed.ts";
 import { getOrInsert } from "../bytes/maps.ts";
 import type { Reader } from "../bytes/reader.ts";
-import { Writer } from "../bytes/writer.ts";
+import type { Writer } from "../bytes/writer.ts";
 import { blobId, type BlobId, bytesOfId, idBytes } from "../id/id.ts";
 import { sha256 } from "./sha256.ts";
 
