@@ -2,6 +2,7 @@
  * A user signs out one device from another. The device erases everything, and the user loses
  * nothing.
  */
+import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { deviceStores } from "@skein/shared/device/stores.ts";
 import type { DeviceId } from "@skein/shared/id/id.ts";
@@ -15,6 +16,7 @@ import {
   textsIn,
 } from "../../support/app-people.ts";
 import { AppWorld, type Browser, type Tab } from "../../support/app-world.ts";
+import { untilAt } from "../../support/hosting.ts";
 import { untilIdle } from "../../support/idle.ts";
 import { alsoOn, linked, storeWords } from "../../support/second-device.ts";
 import { type LockedDoor, outKey } from "@skein/client/runtime/api/devices.ts";
@@ -82,6 +84,24 @@ it("a device signed out while offline sends its changes, then erases its data in
   await vi.waitFor(() => expect(textsIn(ben.channel)).toContain("Here again"), eventually);
   expect(again.app.troubles.get()).toEqual([]);
   await vi.waitFor(() => expect(devices.get()).toMatchObject([{}, { isTold: false }]), eventually);
+});
+
+it("a device that is signed out after missing a move sends its changes to the new relay first", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const second = await alsoOn(world, ana);
+  await untilIdle(ana.browser, ben.browser, second.browser);
+  second.browser.online.set(false);
+  await second.channel.post("Written on the way");
+  await signOut(ana.tab, deviceOf(second.tab));
+  await untilIdle(ana.browser);
+  const next = world.relay("https://new.test");
+  await (await ana.space.relay()).announce("new.test");
+  await untilAt(ben.space, next);
+  next.stop();
+  second.browser.online.set(true);
+  await sleep(5_000);
+  next.start();
+  await vi.waitFor(() => expect(textsIn(ben.channel)).toEqual(["Written on the way"]), eventually);
 });
 
 it("a signed-out device with a passphrase erases itself once unlocked, and stops asking for the passphrase", async () => {

@@ -54,6 +54,18 @@ describe.each(runtimes)("%s", (runtime) => {
     },
   );
 
+  it("`delivery` is not `sent` while only the relay that the space has left has the edits", async () => {
+    const { next, reopen } = await missedMove();
+    next.stop();
+    const provider = (await reopen()).space().connect("plan", new Y.Doc());
+    const states: string[] = [];
+    provider.on("delivery", (state) => states.push(state));
+    await sleep(3_000);
+    expect(states).toEqual(["loading", "waiting"]);
+    next.start();
+    await provider.waitFor("sent");
+  });
+
   it("erase() first uploads pending files to the new relay if the space has moved without the device knowing", async () => {
     const { ana, added, reopen } = await missedMove(new File(["plums"], "list.txt"));
     await (await reopen()).erase();

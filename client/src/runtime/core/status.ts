@@ -29,6 +29,11 @@ export interface SpaceStatus {
   readonly logsUsed?: number;
   /** An owner has moved the space to this relay, which this device cannot reach. */
   readonly movedTo?: string | undefined;
+  /**
+   * The last own entry that counts as sent. Unset while the connected relay is known to be the
+   * space's current one.
+   */
+  readonly surelySentTo?: number | undefined;
   /** The space is new here and names this relay, which this page cannot use. */
   readonly elsewhere?: string | undefined;
   readonly sent: SentMarks;

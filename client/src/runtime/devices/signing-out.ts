@@ -84,7 +84,13 @@ async function untilSent(
   while (!isClosed() && (await mustSignOut(personal, me))) {
     const beganAtMs = clock.now();
     const there = status.get().spaces.get(core.tag);
-    if (leftMs <= 0 || (there?.equal === true && (await areSent(device, cores())))) return true;
+    const mayHaveMoved = cores().some(
+      ({ tag, record, head }) =>
+        record.get().removed === undefined &&
+        (status.get().spaces.get(tag)?.surelySentTo ?? head.get()) < head.get(),
+    );
+    if (leftMs <= 0) return true;
+    if (there?.equal === true && !mayHaveMoved && (await areSent(device, cores()))) return true;
     if (!(await schedulerOf(device).sleep(pollEveryMs))) return false;
     const stepMs = Math.max(0, clock.now() - beganAtMs);
     // Time asleep does not count, because there was no connection. Two long steps in a row are a

@@ -88,6 +88,7 @@ export class StatusPublisher {
       spaces.set(tag, {
         ...status,
         movedTo: relays.movedTo(tag),
+        surelySentTo: relays.surelySentTo(tag),
         elsewhere: relays.elsewhere(tag),
       });
     }

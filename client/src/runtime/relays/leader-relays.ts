@@ -33,6 +33,8 @@ export interface LeaderRelaysOptions {
 }
 
 const retryMs = { first: 1_000, max: 60_000 };
+/** A device that lacks some keys never catches up. */
+const catchUpMsMax = 10_000;
 /** A relay can be upgraded or restored while a device stays online. */
 const chainCheckMs = 3_600_000;
 
@@ -47,6 +49,11 @@ export class LeaderRelays {
   /** The announced relay of a space, while this device cannot connect there. */
   movedTo(tag: SpaceTag): RelayOrigin | undefined {
     return this.#followers.get(tag)?.unreachable;
+  }
+
+  /** See `SpaceStatus.surelySentTo`. */
+  surelySentTo(tag: SpaceTag): number | undefined {
+    return this.#followers.get(tag)?.surelySentTo;
   }
 
   /** The relay that a space waits for, while the user has to say whether it has moved to the page's. */
@@ -79,6 +86,10 @@ type Job = "read notice" | "follow notice" | "follow others" | "check reach" | "
 class RelayFollower {
   readonly core: EngineCore;
   unreachable: RelayOrigin | undefined;
+  surelySentTo: number | undefined;
+  #sentTo = 0;
+  /** The relay connection, and whether it may still bring a notice that this device has missed. */
+  #catchUp: { readonly session: Session; isOver: boolean } | undefined;
   readonly #options: LeaderRelaysOptions;
   readonly #undo: (() => void)[];
   /** Jobs that are running, or waiting for a timer after a failure. */
@@ -132,6 +143,7 @@ class RelayFollower {
     }
     if (kind === "shared") {
       this.#followNotice();
+      this.#doubtAcknowledgements();
       this.#takeGuestsAlong();
       this.#checkInvites();
     } else this.#followOthers();
@@ -188,6 +200,27 @@ class RelayFollower {
       await core.changeRecord((record) => movedRecord(record, to));
       return true;
     });
+  }
+
+  /** A relay that the others have left still acknowledges entries, even before the notice arrives. */
+  #doubtAcknowledgements(): void {
+    const { core } = this;
+    const { transport, isInSync, onChanged } = this.#options;
+    const session = transport.session(core.tag);
+    if (session !== undefined && session !== this.#catchUp?.session) {
+      const begun = { session, isOver: false };
+      this.#catchUp = begun;
+      schedulerOf(core.device).after(catchUpMsMax, () => {
+        begun.isOver ||= session === transport.session(core.tag);
+        onChanged();
+      });
+    }
+    if (this.#catchUp && session && !this.#busy.has("read notice"))
+      this.#catchUp.isOver ||= isInSync(session);
+    const isInDoubt = this.#announced !== undefined || this.#catchUp?.isOver === false;
+    if (!isInDoubt) this.#sentTo = core.sent.get().sentTo;
+    // The next connection can acknowledge entries before this runs again.
+    this.surelySentTo = isInDoubt || session === undefined ? this.#sentTo : undefined;
   }
 
   /** Members learn of a move from the old relay, so an owner stays until it has the notice. */

@@ -34,9 +34,10 @@ export function deliveryOf(
     if (isOther && ledger.deliveredTo(replica, log) >= seq) return "delivered";
   }
   const { sentTo, storedTo } = core.sent.get();
+  const status = link.status.get().spaces.get(core.tag);
   // After a move, only the new relay counts.
   const isLeftBehind =
-    link.status.get().spaces.get(core.tag)?.movedTo ||
+    seq > (status ? (status.surelySentTo ?? seq) : 0) ||
     (core.record.get().movedFrom && storedTo < seq);
   if (seq <= sentTo && !(isLeftBehind && core.mayWrite)) return "sent";
   return core.mayWrite ? "waiting" : "refused";

@@ -7,7 +7,7 @@ import { Cell, derived, Events, type Observable } from "../../platform/observabl
 import { schedulerOf } from "../../runtime/core/engine-device.ts";
 import { documentNamed } from "../../runtime/documents/stored-document.ts";
 import { ProviderError, SkeinError } from "../errors.ts";
-import { untilCaughtUp, untilMoveFollowed } from "../follow-move.ts";
+import { untilCaughtUp } from "../follow-move.ts";
 import { type Lifetime, when, type WriteBuffer } from "../lifetime.ts";
 import type {
   Delivery,
@@ -201,7 +201,6 @@ export class DocumentProvider<Shared extends SharedDocument>
       const first = await outcome();
       if (level !== "saved" && (first === "sent" || first === "delivered")) {
         if (!wasSynced || !this.synced) await untilCaughtUp(this.host);
-        if (first === "sent") await untilMoveFollowed(this.host, ended);
         await this.#sync?.read();
       }
       if (this.#deletion) throw this.#deletion;
