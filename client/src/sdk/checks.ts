@@ -111,6 +111,7 @@ export const baseSpaceSignatures: Signatures<FullBrowserSpace> = {
   connect: { name: label, doc: object, options: options({ connect: flag, awareness }) },
   documents: { options: wait },
   onDocuments: { listener: callback },
+  lateEdits: {},
   deleteDocument: { name: label, options: wait },
   authors: { provider: object },
 };

@@ -54,6 +54,7 @@ export function documentsFacade(host: DocumentHost, life: Lifetime): SpaceDocume
         async (ended) => (await directory()).deleteDocument(host, life, name, ended),
         signal,
       ),
+    lateEdits: () => life.read(host, async () => (await directory()).listLateEdits(host, life)),
     authors: async (provider) => (await import("./documents/authors.ts")).authorsOf(host, provider),
   };
 }

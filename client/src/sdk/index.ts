@@ -30,6 +30,7 @@ export type {
   ConnectOptions,
   Delivery,
   DocumentInfo,
+  LateEdits,
   Provider,
   ProviderEvents,
   ProviderStatus,

@@ -45,6 +45,16 @@ export interface Authors {
   ofCursor(clientId: number): Author | undefined;
 }
 
+/** A deleted document as this device had it. It is stored only here. */
+export interface LateEdits {
+  readonly name: string | undefined;
+  readonly format: "yjs" | "automerge";
+  /** Pass each to `Y.applyUpdate` or `Automerge.loadIncremental`. */
+  readonly updates: readonly Uint8Array[];
+  /** Deletes this copy. */
+  readonly discard: () => Promise<void>;
+}
+
 export interface SpaceDocuments {
   /** Syncs `doc` with every member's document of this name. Its existing content is merged in. */
   connect<Shared extends SharedDocument>(
@@ -56,8 +66,10 @@ export interface SpaceDocuments {
   documents(options?: WaitOptions): Promise<readonly DocumentInfo[]>;
   /** Calls `listener` with the list, and whenever it changes. Returns a function that stops it. */
   onDocuments(listener: (documents: readonly DocumentInfo[]) => void): () => void;
-  /** Deletes a document, by name or id, for all members. Concurrent edits are deleted too. */
+  /** Deletes a document, by name or id, for all members. An owner's device then erases it. */
   deleteDocument(name: string, options?: WaitOptions): Promise<void>;
+  /** The deleted documents in which this device had edits that the deleting member had not seen. */
+  lateEdits(): Promise<readonly LateEdits[]>;
   /** From now on, the provider applies each remote update separately and records its author. */
   authors(provider: Provider<SharedDocument>): Promise<Authors>;
 }

@@ -83,6 +83,7 @@ export const stores = {
    * [space, note, number] → a note version's metadata. [space, note, "text", number] → its text.
    * [space, note, "moved"] → the original authors of moved text (version-rows.ts).
    * [space, note, "base"] → line digests of the text that a program last read (sdk/note-base.ts).
+   * [space, "deleted documents", document, seq] → unseen edits (erasure/kept-documents.ts).
    */
   versions: "versions",
   /** [space, document, order key] → a raw operation (operation-rows.ts). Derived. */

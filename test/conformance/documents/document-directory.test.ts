@@ -2,10 +2,12 @@
 import { Repo } from "@automerge/automerge-repo";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import * as Y from "yjs";
-import { documentNamed, StoredDocument } from "@skein/client/runtime/documents/stored-document.ts";
+import { nextDocument } from "@skein/client/runtime/core/deleted-documents.ts";
+import { documentNamed, StoredDocument } from "@skein/client/runtime/core/stored-document.ts";
 import { updateFormats } from "@skein/shared/crdt/engine/update-carrier.ts";
 import { AppWorld } from "../../support/app-world.ts";
 import { type DocumentPage, DocumentPages, settle } from "../../support/document-pages.ts";
+import { recoverableAtRelay, recoverableOnDevice } from "../../support/recoverable.ts";
 
 let pages: DocumentPages;
 beforeEach(() => void (pages = new DocumentPages(new AppWorld())));
@@ -112,6 +114,61 @@ describe("deleting a document", () => {
     const back = await pages.open("Ben");
     await settle();
     expect([await textIn(back), await textIn(ana)]).toEqual(["Attic", "Attic"]);
+
+    await settle();
+    const [kept, ...others] = await back.space.lateEdits();
+    const recovered = new Y.Doc();
+    for (const update of kept?.updates ?? []) Y.applyUpdate(recovered, update);
+    expect([kept?.name, others, await ana.space.lateEdits()]).toEqual(["plan", [], []]);
+    for (const text of ["Hall", "saved", "backed up"])
+      expect(recovered.getText().toJSON()).toContain(text);
+    await kept?.discard();
+    expect(await recoverableOnDevice(back.host.core)).not.toMatch(/Hall|saved"|backed up/u);
+  });
+
+  it("offers offline edits before an owner has erased it, and not again once they are discarded", async () => {
+    const { ana, ben } = await pages.pair();
+    const cleo = await pages.open("Cleo", await ana.space.invite());
+    const c = cleo.edit();
+    c.text.insert(0, "Hall");
+    await settle();
+    ana.crash();
+    cleo.crash();
+    cleo.browser.online.set(false);
+    const offline = await pages.open("Cleo");
+    const late = offline.edit();
+    await late.provider.whenLoaded;
+    late.text.insert(4, "way");
+    await late.provider.waitFor("saved");
+    await ben.space.deleteDocument("plan");
+    await settle();
+    cleo.browser.online.set(true);
+    await settle();
+    const [kept] = await offline.space.lateEdits();
+    const recovered = new Y.Doc();
+    for (const update of kept?.updates ?? []) Y.applyUpdate(recovered, update);
+    expect([late.errors, recovered.getText().toJSON()]).toEqual([["refused"], "Hallway"]);
+    await kept?.discard();
+
+    await pages.open("Ana");
+    await settle();
+    await settle();
+    expect(await offline.space.lateEdits()).toEqual([]);
+    expect(await recoverableOnDevice(offline.host.core)).not.toContain("Hall");
+  });
+
+  it("erases it at the relay and on every device once an owner syncs, each time the name is used", async () => {
+    const { ana, ben } = await pages.pair();
+    for (const text of ["Hallway", "Cellar"]) {
+      ana.edit("treasurer").text.insert(0, text);
+      await settle();
+      await ben.space.deleteDocument("treasurer");
+      await settle();
+    }
+    const cleo = await pages.open("Cleo", await ana.space.invite());
+    const found = [await recoverableAtRelay(ana.host.core, pages.relay.store)];
+    for (const { host } of [ana, ben, cleo]) found.push(await recoverableOnDevice(host.core));
+    expect(found.join()).not.toMatch(/Hallway|Cellar|treasurer/u);
   });
 
   it("keeps its content out of the snapshot that a new member loads", async () => {
@@ -120,11 +177,10 @@ describe("deleting a document", () => {
     ana.edit("gone").text.insert(0, "Hall");
     for (const name of ["plan", "gone"]) await ana.space.deleteDocument(name);
     ana.edit().text.insert(0, "Attic");
+    await settle();
     const ben = await pages.open("Ben", await ana.space.invite());
     expect([await namesIn(ben), await textIn(ben)]).toEqual([["plan"], "Attic"]);
-    const { core } = ben.host;
-    const { snapshot } = await core.device.models.document(core.tag, documentNamed(core, "plan"));
-    expect(snapshot?.bytes.length).toBeLessThan(1_000);
+    expect(await recoverableOnDevice(ben.host.core)).not.toMatch(/x{100}|Hall/u);
   });
 
   it.each(["open", "closed"])(
@@ -143,7 +199,7 @@ describe("deleting a document", () => {
       if (state === "closed") a.provider.destroy();
       await settle();
       reads.mockRestore();
-      core.filled(documentNamed(core, "plan"));
+      core.filled(nextDocument(core, documentNamed(core, "plan")));
       await settle();
       expect([a.errors, await textIn(ana)]).toEqual([[], "Attic"]);
       expect(await namesIn(ana)).toEqual(["plan"]);

@@ -116,9 +116,9 @@ describe("a Y.Doc connected to a space", () => {
     for (const { text } of editors) text.insert(0, "last");
     ana.navigateAway();
     const { marks } = ana.browser;
-    const [key = "", value = ""] = [...marks].find(([each]) => each.endsWith("/0/old")) ?? [];
+    const [key = "", value = ""] = [...marks].find(([each]) => each.endsWith("/old")) ?? [];
     expect(marks.delete(key)).toBe(true);
-    marks.set(key.replace("/0/old", ""), value);
+    marks.set(key.replace(/\/0\.\w+\/old$/u, ""), value);
     await commitBackups((await pages.open("Ana")).host);
     await settle();
     expect(await ben.space.documents()).toMatchObject([

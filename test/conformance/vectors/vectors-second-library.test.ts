@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { expect, it } from "vitest";
 import { lateEditsId } from "@skein/client/runtime/audiences/late-edits-note.ts";
 import { bridgeOrigin } from "@skein/client/runtime/bridge/bridge.ts";
-import { documentNamed } from "@skein/client/runtime/documents/stored-document.ts";
+import { documentNamed } from "@skein/client/runtime/core/stored-document.ts";
 import { relaySuite } from "@skein/server/base/suite.ts";
 import { addressOfRoom } from "@skein/server/store/yjs-address.ts";
 import { MemoryRelayStore } from "@skein/server/store/memory.ts";

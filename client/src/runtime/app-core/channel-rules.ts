@@ -17,6 +17,7 @@ import { OwnerTerms } from "@skein/shared/space/owner-terms.ts";
 import { understandSetting } from "@skein/shared/space/setting.ts";
 import { Cell, sameValue } from "../../platform/observable.ts";
 import { NoteDeletions } from "./note-deletions.ts";
+import { deletionKeyPrefix } from "../core/deleted-documents.ts";
 import type { EngineCore, SpaceRules } from "../core/engine-core.ts";
 
 type Operations = readonly (Stamp & RawOperation)[];
@@ -162,6 +163,10 @@ export class ChannelRules implements SpaceRules {
       [...this.#settings.values()].flatMap((each) => noteDeletionOf(each) ?? []),
       (each) => this.#terms.hadOwnerRole(this.#core.membership.get(), each),
     );
+    const documentDeletions = [...this.#settings.values()]
+      .map(understandSetting)
+      .filter((read) => read.kind === "known" && read.op.key.startsWith(deletionKeyPrefix));
+    this.deletions.documentCount.set(documentDeletions.length);
     const byOwners = [...this.#settings.values()].filter((each) => this.isByOwner(each));
     const settings = new Map<string, string>();
     for (const read of byOwners.sort(compareStamps).map(understandSetting)) {

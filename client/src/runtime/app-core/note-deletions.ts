@@ -39,6 +39,8 @@ export class NoteDeletions {
   readonly moves = new Cell<readonly (NoteMove & Stamp)[]>([]);
   /** The moves whose original is to be erased, and is not deleted yet. */
   readonly originalsToErase: Observable<readonly (NoteMove & Stamp)[]>;
+  /** The number of deletions of programs' documents. */
+  readonly documentCount = new Cell(0);
   /** Set while this tab leads. */
   leader: RestoringLeader | undefined;
   readonly #valid = new Cell<readonly NoteDeletion[]>([]);

@@ -1,7 +1,7 @@
 /**
  * Wires the app's erasure of deleted messages, deleted notes and expired messages for
- * `skein/browser`, which loads it once a space has chat or notes. The page's engine parks their
- * operations, and this moves them to the read models that erasing works on.
+ * `skein/browser`, which loads it once a space has chat, notes or a deleted document. The page's
+ * engine parks their operations, and this moves them to the read models that erasing works on.
  */
 import type { DoneErasure, ErasedDocuments } from "@skein/shared/device/snapshot/erasures.ts";
 import { KvDeviceStore } from "@skein/shared/read-models/device-store.ts";
@@ -11,7 +11,7 @@ import { ChannelRules } from "../app-core/channel-rules.ts";
 import type { RuledCore } from "../app-core/space-core.ts";
 import { LeaderExpiry } from "../chat/leader-expiry.ts";
 import type { EngineCore } from "../core/engine-core.ts";
-import { runDeletionTask } from "../erasure/deletion-task.ts";
+import { runDeletionTask, runDocumentDeletions } from "../erasure/deletion-task.ts";
 import { eraseNotes } from "../erasure/erase-notes.ts";
 import type { EngineServices } from "../leader/engine-services.ts";
 import type { EngineHost } from "../leader/engine-space.ts";
@@ -59,6 +59,7 @@ export class DocumentsErasure {
         eraseNotes({ core, sessions, isClosed, onErased }),
       ),
     });
+    services.plugIn({ close: runDocumentDeletions(core) });
     // The stored snapshots were checked before the erasures were known.
     services.snapshots.keeper.onErased();
   }

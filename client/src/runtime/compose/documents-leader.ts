@@ -14,6 +14,7 @@ import { nested } from "../../platform/observable.ts";
 import type { RetryingTask } from "../../platform/scheduler.ts";
 import type { FileCommand, FileKeeper } from "../blobs/file-keeper.ts";
 import { fileOperations } from "../blobs/file-operations.ts";
+import { deletedDocuments } from "../core/deleted-documents.ts";
 import { schedulerOf } from "../core/engine-device.ts";
 import { hasOnlyDocuments } from "../core/only-documents.ts";
 import { usesRecovery } from "../devices/recovery-use.ts";
@@ -24,7 +25,9 @@ import type { DocumentsErasure } from "./documents-erasure.ts";
 const fileCommandsMax = 1_000;
 
 const loadErasure = async (core: EngineCore) =>
-  (await hasOnlyDocuments(core)) ? undefined : import("./documents-erasure.ts");
+  (await hasOnlyDocuments(core)) && (await deletedDocuments(core)).size === 0
+    ? undefined
+    : import("./documents-erasure.ts");
 
 class LedDocuments extends EngineSpace {
   #erasure: DocumentsErasure | undefined;

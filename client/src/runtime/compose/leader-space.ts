@@ -13,7 +13,7 @@ import { type StateComparison, stateComparisonOf } from "../comparison/state-com
 import type { LeaderFeature } from "../core/leader-feature.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import type { FileCommand } from "../blobs/file-keeper.ts";
-import { runDeletionTask } from "../erasure/deletion-task.ts";
+import { runDeletionTask, runDocumentDeletions } from "../erasure/deletion-task.ts";
 import type { KeepLateEdits } from "../erasure/erase-with-files.ts";
 import type { FilesInUse } from "../erasure/unused-files.ts";
 import { LeaderFiles } from "../files/leader-files.ts";
@@ -135,6 +135,7 @@ export class LeaderSpace extends EngineSpace<LeaderSnapshots, SpaceCore> {
       maintainOutline(core),
       new LeaderModeration(core, () => replica.exchange.sessions),
       { close: runDeletionTask(core, "erasing notes", (isClosed) => this.#eraseNotes(isClosed)) },
+      { close: runDocumentDeletions(core) },
       { close: () => (core.rules.deletions.leader = undefined) },
       { close: indexEarlierAnswers(core) },
     ];

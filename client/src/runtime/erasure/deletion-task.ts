@@ -67,3 +67,14 @@ export function runDeletionTask(
     for (const each of undo) each();
   };
 }
+
+/** On an owner's device, has deleted documents erased. Returns a function that stops it. */
+export function runDocumentDeletions(core: RuledCore): () => void {
+  const { documentCount } = core.rules.deletions;
+  return runDeletionTask(
+    core,
+    "deleting documents",
+    async () => (await import("./document-deletion.ts")).confirmDeletedDocuments(core),
+    { isDue: () => documentCount.get() > 0, triggers: [documentCount] },
+  );
+}

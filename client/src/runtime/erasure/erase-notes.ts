@@ -81,6 +81,8 @@ export async function eraseNotes(options: EraseOptions): Promise<boolean> {
   if (!(await scan.readLocal(before.scannedTo, vector, isClosed))) return false;
   await scan.readDeferred(vector);
   const documents = [...new Set([...added, ...scan.documents])];
+  if (documents.length > 0 && core.rules.deletions.documentCount.get() > 0)
+    await (await import("./kept-documents.ts")).keepUnseenEdits(core, documents);
   const dropFiles = await prepareFiles?.(documents);
   if (isClosed() || core.rules.deletions.erased.get() !== erased) return false;
   await dropFiles?.();

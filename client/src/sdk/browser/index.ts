@@ -18,6 +18,7 @@ export type {
   ConnectOptions,
   Delivery,
   DocumentInfo,
+  LateEdits,
   Provider,
   ProviderEvents,
   ProviderStatus,

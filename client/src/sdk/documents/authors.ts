@@ -17,13 +17,11 @@ export function authorsOf({ core }: DocumentHost, provider: unknown): Authors {
 
 export class DocumentAuthors implements Authors {
   readonly #provider: DocumentProvider<SharedDocument>;
-  readonly #clients: NoteAuthors;
   /** Keyed by a Yjs transaction, or by the Automerge document that a change produced. */
   readonly #signers = new WeakMap<object, ReplicaId>();
 
   constructor(provider: DocumentProvider<SharedDocument>) {
     this.#provider = provider;
-    this.#clients = new NoteAuthors(provider.host.core.device.suite, provider.id);
   }
 
   readonly ofChange: Authors["ofChange"] = (change) => {
@@ -68,7 +66,7 @@ export class DocumentAuthors implements Authors {
   /** Any editor can insert a chunk into another's update, so each one is checked. */
   #isSoleSource({ stored, unapplied }: DocumentSession, operation: TailUpdate): boolean {
     const written = new Set<unknown>(
-      this.#clients
+      new NoteAuthors(this.#provider.host.core.device.suite, stored.id)
         .authored([operation])
         .flatMap(({ client }) => stored.carrier.doc.store.clients.get(client) ?? [])
         .flatMap((struct): unknown[] =>

@@ -3,11 +3,20 @@ import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import { RecentMap } from "@skein/shared/bytes/recent-map.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { sameValue } from "../../platform/observable.ts";
+import { endGeneration } from "@skein/shared/crdt/engine/end-generation.ts";
+import { updateFormats } from "@skein/shared/crdt/engine/update-carrier.ts";
+import {
+  type DeletedDocuments,
+  deletedDocuments,
+  liveDocument,
+} from "../../runtime/core/deleted-documents.ts";
+import { markDeleted } from "../../runtime/erasure/document-deletion.ts";
+import { keptDocuments } from "../../runtime/erasure/kept-documents.ts";
 import { schedulerOf } from "../../runtime/core/engine-device.ts";
-import { documentNamed, StoredDocument } from "../../runtime/documents/stored-document.ts";
+import { documentNamed, StoredDocument } from "../../runtime/core/stored-document.ts";
 import { SkeinError } from "../errors.ts";
 import type { Lifetime } from "../lifetime.ts";
-import type { DocumentInfo } from "../provider-types.ts";
+import type { DocumentInfo, LateEdits } from "../provider-types.ts";
 import { appliedMsMax, type DocumentHost } from "./binding.ts";
 import { canSave, departureOf } from "./space-state.ts";
 
@@ -22,8 +31,9 @@ export async function listDocuments(
 ): Promise<DocumentInfo[]> {
   await applyOwnEdits(host, life);
   const found: (DocumentInfo | undefined)[] = [];
-  for (const id of await storedIds(host))
-    found.push(infoOf(host, id, await readWhole(host, id, signal)));
+  const deleted = await deletedDocuments(host.core);
+  for (const id of await storedIds(host, deleted))
+    found.push(infoOf(host, deleted, await readWhole(host, id, signal)));
   return sorted(found);
 }
 
@@ -50,7 +60,8 @@ export function watchDocuments(
       found.clear();
       loaded = new RecentMap(loadedMax);
     }
-    const ids = await storedIds(host);
+    const deleted = await deletedDocuments(core);
+    const ids = await storedIds(host, deleted);
     for (const id of ids) {
       if (!changed.delete(id) && found.has(id)) continue;
       const open = (): StoredDocument => new StoredDocument(core, id, peers);
@@ -61,7 +72,7 @@ export function watchDocuments(
         stored = open();
         await stored.read();
       }
-      if (stored.isComplete) found.set(id, infoOf(host, id, stored));
+      if (stored.isComplete) found.set(id, infoOf(host, deleted, stored));
     }
     const documents = sorted(ids.map((id) => found.get(id)));
     if (signal.aborted || sameValue(documents, reported)) return;
@@ -103,16 +114,35 @@ export async function deleteDocument(
   await applyOwnEdits(host, life);
   if (!canSave(core))
     throw new SkeinError("read-only", departureOf(core) ?? "Readers cannot delete documents.");
-  const ids = await storedIds(host);
-  const named = documentNamed(core, wanted);
+  const deleted = await deletedDocuments(core);
+  const ids = await storedIds(host, deleted);
+  const named = liveDocument(core, deleted, documentNamed(core, wanted));
   const id = ids.includes(named) ? named : (ids.find((each) => each === wanted) ?? named);
   const stored = await readWhole(host, id, signal);
   if (stored.updates.length === 0)
     throw new SkeinError("not-found", `There is no document "${wanted}".`);
   signal.throwIfAborted();
-  stored.carrier.delete();
-  await life.write(() => inTurn(() => stored.commit()));
+  // An owner's device erases only a document whose name proves that it is one.
+  if (id === named) stored.carrier.setName(wanted.normalize());
+  else if (infoOf(host, deleted, stored)?.name === undefined) endGeneration(stored.carrier);
+  await life.write(() =>
+    inTurn(async () => {
+      await stored.commit();
+      await core.untilApplied(core.head.get(), appliedMsMax);
+      await markDeleted(core, id);
+    }),
+  );
   await core.untilApplied(core.head.get(), appliedMsMax);
+}
+
+export async function listLateEdits(host: DocumentHost, life: Lifetime): Promise<LateEdits[]> {
+  await applyOwnEdits(host, life);
+  const formats = ["yjs", "automerge"] as const;
+  return (await keptDocuments(host.core)).map(({ name, updates, discard }) => {
+    const format = formats.find((each) => updateFormats[each] === updates.at(-1)?.format) ?? "yjs";
+    const readable = updates.filter((update) => update.format === updateFormats[format]);
+    return { name, format, updates: readable.map(({ bytes }) => bytes), discard };
+  });
 }
 
 async function applyOwnEdits({ core }: DocumentHost, life: Lifetime): Promise<void> {
@@ -122,9 +152,11 @@ async function applyOwnEdits({ core }: DocumentHost, life: Lifetime): Promise<vo
 }
 
 /** Includes notes, which only their content tells apart. */
-async function storedIds({ core }: DocumentHost): Promise<DocumentId[]> {
+async function storedIds({ core }: DocumentHost, deleted: DeletedDocuments): Promise<DocumentId[]> {
   const tails = await core.device.models.tails(core.tag);
-  return tails.map(({ document }) => document).filter((id) => !core.isCatalog(id));
+  return tails
+    .map(({ document }) => document)
+    .filter((id) => !core.isCatalog(id) && !deleted.has(id));
 }
 
 /** Waits while the document's part of a snapshot is downloading. */
@@ -150,11 +182,12 @@ async function readWhole(
 
 function infoOf(
   { core }: DocumentHost,
-  id: DocumentId,
-  { updates, carrier: { name } }: StoredDocument,
+  deleted: DeletedDocuments,
+  { id, updates, carrier: { name } }: StoredDocument,
 ): DocumentInfo | undefined {
   if (updates.length === 0) return undefined;
-  const isItsName = typeof name === "string" && documentNamed(core, name) === id;
+  const isItsName =
+    typeof name === "string" && liveDocument(core, deleted, documentNamed(core, name)) === id;
   return { id, name: isItsName ? name : undefined };
 }
 

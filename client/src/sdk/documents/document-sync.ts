@@ -2,9 +2,10 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Cell } from "../../platform/observable.ts";
 import type { Timer } from "../../platform/scheduler.ts";
+import { deletedDocuments, liveDocument } from "../../runtime/core/deleted-documents.ts";
 import { EditPace } from "../../runtime/core/edit-pace.ts";
 import { schedulerOf } from "../../runtime/core/engine-device.ts";
-import { StoredDocument } from "../../runtime/documents/stored-document.ts";
+import { StoredDocument } from "../../runtime/core/stored-document.ts";
 import { ProviderError } from "../errors.ts";
 import type { DocumentAuthors } from "./authors.ts";
 import type { Bind, DocumentHost } from "./binding.ts";
@@ -48,6 +49,9 @@ export class DocumentSync {
   #isApplying = false;
   #isClosing = false;
   #isClosed = false;
+  #isDeleted = false;
+  /** The settings, which list the deleted documents, have changed since they were read. */
+  #maySettingsDiffer = true;
   #compactAfterMs: number = compactAfterMs.first;
 
   constructor(options: DocumentSyncOptions) {
@@ -57,18 +61,28 @@ export class DocumentSync {
     this.#pace = new EditPace(core);
     this.#throttle = schedulerOf(core.device).timer("saving a document");
     this.#compaction = schedulerOf(core.device).timer();
-    this.#session = this.#newSession();
+    this.#session = this.#newSession(id);
     this.#backup = new EditBackup(core, id, this.#session.binding.format);
     void this.read();
+    const { settings } = core.documents;
+    const readAll = (): void => {
+      this.#maySettingsDiffer = true;
+      void this.read();
+    };
     this.#cleanups = [
       core.onApplied.on((entries) => {
-        for (const { document, replica } of entries) if (document === id) this.#pace.heard(replica);
-        if (entries.some((entry) => this.#session.stored.isChangedBy(entry))) void this.read();
+        const { stored } = this.#session;
+        for (const { document, replica } of entries)
+          if (document === stored.id) this.#pace.heard(replica);
+        if (entries.some(({ document }) => document === settings)) readAll();
+        else if (entries.some((entry) => stored.isChangedBy(entry))) void this.read();
       }),
       // The program's document keeps undone changes, and edits after a promotion may build on them.
       core.onAnew.on(() => core.mayOnlyRead && void this.#restart()),
-      core.onMissed.on(() => void this.read()),
-      core.onFilled.on((filled) => filled === id && void this.read()),
+      core.onMissed.on(readAll),
+      core.onFilled.on(
+        (filled) => [settings, this.#session.stored.id].includes(filled) && readAll(),
+      ),
       core.record.subscribe(() => {
         if (
           canSave(core) &&
@@ -148,8 +162,8 @@ export class DocumentSync {
     this.#session.binding.close();
   }
 
-  #newSession(generation?: number): DocumentSession {
-    const { core, id, name, peers, bind, origin } = this.#options;
+  #newSession(id: DocumentId, generation?: number): DocumentSession {
+    const { core, name, peers, bind, origin } = this.#options;
     const stored = new StoredDocument(core, id, peers);
     stored.carrier.resume(generation, name);
     return new DocumentSession(stored, bind, {
@@ -165,20 +179,37 @@ export class DocumentSync {
   #restart(): Promise<boolean> {
     const { binding, stored } = this.#session;
     binding.close();
-    this.#session = this.#newSession(stored.carrier.pinnedGeneration);
+    this.#session = this.#newSession(stored.id, stored.carrier.pinnedGeneration);
     this.#uncommitted.length = 0;
     return this.read();
   }
 
+  /** Moves on to the name's next document, unless this one's content was read or edited. */
+  async #followDeletions(): Promise<void> {
+    const { core } = this.#options;
+    this.#maySettingsDiffer = false;
+    const deleted = await deletedDocuments(core);
+    const { stored, binding } = this.#session;
+    if (!deleted.has(stored.id)) return;
+    this.#isDeleted = stored.carrier.pinnedGeneration !== undefined;
+    if (this.#isDeleted || this.#isClosed) return;
+    binding.close();
+    this.#session = this.#newSession(liveDocument(core, deleted, stored.id));
+    this.#uncommitted.length = 0;
+    if (stored.ownSeq > 0) this.#onEdited();
+  }
+
   async #read(): Promise<boolean> {
-    const { core, link, id, ownSeq, state } = this.#options;
+    const { core, link, ownSeq, state } = this.#options;
+    if (this.#maySettingsDiffer) await this.#followDeletions();
     const session = this.#session;
     const { stored } = session;
     const authors = this.#options.authors();
     const apply = (): boolean => this.#apply(session);
     await stored.read(authors && ((operation) => authors.attribute(session, operation, apply)));
-    if (!stored.isComplete) link.wish({ kind: "want", space: core.tag, document: id });
-    if (stored.carrier.isDeleted) this.#options.onDeleted();
+    if (!stored.isComplete) link.wish({ kind: "want", space: core.tag, document: stored.id });
+    this.#isDeleted ||= stored.carrier.isDeleted;
+    if (this.#isDeleted) this.#options.onDeleted();
     if (!apply()) return false;
     ownSeq.set(stored.ownSeq);
     // Refused content is no longer an edit once somebody else has stored it.
@@ -189,7 +220,12 @@ export class DocumentSync {
 
   /** Returns false if the session must not apply anything now. */
   #apply(session: DocumentSession): boolean {
-    if (this.#isClosed || session !== this.#session || session.stored.carrier.isDeleted)
+    if (
+      this.#isClosed ||
+      session !== this.#session ||
+      this.#isDeleted ||
+      session.stored.carrier.isDeleted
+    )
       return false;
     if (this.#options.isPaused() && !this.#isClosing) return false;
     this.#isApplying = true;
@@ -227,7 +263,7 @@ export class DocumentSync {
   }
 
   #compact(): void {
-    if (canSave(this.#options.core)) this.#session.compact();
+    if (canSave(this.#options.core) && !this.#isDeleted) this.#session.compact();
   }
 
   /** Runs `change` after all earlier writes, and commits what it has added. */
@@ -286,8 +322,9 @@ export class DocumentSync {
     const edits = this.#session.binding.unsaved();
     const fits = edits === undefined || this.#session.surelyFits(edits);
     const updates = [...this.#uncommitted, ...(edits && fits ? [edits] : [])];
-    const { earlyName, generation } = this.#session.stored.carrier;
-    return this.#backup.write(updates, earlyName === undefined ? generation : "", name) && fits;
+    const { id, carrier } = this.#session.stored;
+    const place = carrier.earlyName === undefined ? `${carrier.generation}.${id}` : "";
+    return this.#backup.write(updates, place, name) && fits;
   }
 }
 

@@ -5,12 +5,16 @@
 import { fromBase64Url, toBase64Url } from "@skein/shared/bytes/base64url.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Marks } from "../../platform/ports.ts";
+import { deletedDocuments, liveDocument } from "../../runtime/core/deleted-documents.ts";
 import type { EngineCore } from "../../runtime/core/engine-core.ts";
-import { StoredDocument } from "../../runtime/documents/stored-document.ts";
+import { StoredDocument } from "../../runtime/core/stored-document.ts";
 import type { DocumentHost } from "./binding.ts";
 import { canSave } from "./space-state.ts";
 
-/** A key continues with `document/format/random/generation/name`. Version 0.4.0 omits the last two. */
+/**
+ * A key continues with `document/format/random/generation.id/name`. Version 0.5.0 omits the id, and
+ * 0.4.0 the last two parts.
+ */
 const prefixOf = ({ device, replica }: EngineCore): string => `${device.name}/unsaved/${replica}/`;
 
 /** Has the browser ask before it closes the page. Returns a function that stops it. */
@@ -36,12 +40,12 @@ export class EditBackup {
 
   /**
    * Returns false without storage, or beyond its quota of a few megabytes.
-   * @param generation is empty until the document has downloaded.
+   * @param place the generation and the id. It is empty until the document has downloaded.
    */
-  write(updates: readonly Uint8Array[], generation: number | "", name: string): boolean {
+  write(updates: readonly Uint8Array[], place: string, name: string): boolean {
     if (updates.length === 0) return true;
     try {
-      this.#writtenKey = `${this.#prefix}/${generation}/${name}`;
+      this.#writtenKey = `${this.#prefix}/${place}/${name}`;
       this.#storage?.setItem(this.#writtenKey, updates.map(toBase64Url).join());
       return this.#storage !== undefined;
     } catch {
@@ -63,9 +67,12 @@ export async function commitBackups({ core, peers }: DocumentHost, document = ""
   const keys = Array.from({ length: storage.length }, (_, at) => storage.key(at) ?? "");
   for (const key of keys.filter((each) => each.startsWith(prefix + document))) {
     try {
-      const [id, format, , generation = 0, ...name] = key.slice(prefix.length).split("/");
+      const [first, format, , place = "0", ...name] = key.slice(prefix.length).split("/");
+      const [generation, pinned = first] = place.split(".");
       await core.ready;
-      const stored = new StoredDocument(core, id as DocumentId, peers);
+      const id = pinned as DocumentId;
+      const live = place ? id : liveDocument(core, await deletedDocuments(core), id);
+      const stored = new StoredDocument(core, live, peers);
       stored.carrier.resume(generation === "" ? undefined : Number(generation), name.join("/"));
       await stored.read();
       // The next update is ordered after those that were read.

@@ -5,7 +5,7 @@ import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { Cell, derived, Events, type Observable } from "../../platform/observable.ts";
 import { schedulerOf } from "../../runtime/core/engine-device.ts";
-import { documentNamed } from "../../runtime/documents/stored-document.ts";
+import { documentNamed } from "../../runtime/core/stored-document.ts";
 import { ProviderError, SkeinError } from "../errors.ts";
 import { untilCaughtUp } from "../follow-move.ts";
 import { type Lifetime, when, type WriteBuffer } from "../lifetime.ts";

@@ -2,6 +2,7 @@ import * as Automerge from "@automerge/automerge";
 import { expect, it } from "vitest";
 import * as Y from "yjs";
 import { fromBase64Url } from "../../bytes/base64url.ts";
+import { endGeneration } from "./end-generation.ts";
 import { UpdateCarrier } from "./update-carrier.ts";
 
 function writer(client: number) {
@@ -80,7 +81,7 @@ it("deleting an embedded document discards concurrent updates, and recreating it
   a.carrier.setName("plan");
   a.carrier.add(1, Uint8Array.of(1));
   exchange(a, b);
-  a.carrier.delete();
+  endGeneration(a.carrier);
   b.carrier.add(1, Uint8Array.of(2), b.carrier.read());
   exchange(a, b);
   expect([contentOf(a), contentOf(b), b.carrier.isDeleted]).toEqual([[], [], true]);
@@ -89,7 +90,7 @@ it("deleting an embedded document discards concurrent updates, and recreating it
   next.add(1, Uint8Array.of(3));
   expect(a.doc.getMap("generations").toJSON()).toEqual({ "0/deleted": true, "1/name": "plan" });
   expect(a.doc.getArray("updates/1").toJSON()).toEqual([[Uint8Array.of(1, 1, 0, 1, 3)]]);
-  next.delete();
+  endGeneration(next);
   expect(a.doc.getArray("updates").length).toBe(0);
 });
 

@@ -1,8 +1,8 @@
 /**
  * Stores the opaque updates of a program's document in a Yjs document, the *carrier*
  * (docs/protocol/documents.md). Every version syncs and snapshots a carrier as it does a note, and
- * Yjs discards the bytes of deleted updates. Deleting the document ends a *generation*, and the
- * next one starts empty.
+ * Yjs discards the bytes of deleted updates. A *generation* can end (end-generation.ts), and
+ * the next one starts empty.
  */
 import * as Y from "yjs";
 import { concatBytes } from "../../bytes/bytes.ts";
@@ -75,16 +75,6 @@ export class UpdateCarrier {
   setName(name: string): void {
     if (this.name !== name && !this.isDeleted)
       this.#generations.set(`${this.generation}/name`, name);
-  }
-
-  /** Ends this generation. It also discards what reached earlier ones after their end. */
-  delete(): void {
-    const { generation } = this;
-    this.#generations.set(`${generation}/deleted`, true);
-    for (let each = 0; each <= generation; each++) {
-      this.#generations.delete(`${each}/name`);
-      this.#lists(each).delete(0, this.#lists(each).length);
-    }
   }
 
   /** The complete updates, in order. Each call returns the same object for the same update. */

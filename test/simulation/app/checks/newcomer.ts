@@ -7,12 +7,9 @@ import type { Model, Person } from "../model/model.ts";
 import type { Simulation } from "../simulation.ts";
 import { savedEdits } from "./erasure.ts";
 
-/** Connected documents are not erased. */
-const kept = /^item/u;
-
 export async function checkNewcomer(sim: Simulation, device: Device): Promise<void> {
   const forbidden = marksOf(sim.model).filter((mark) =>
-    placesOpenTo(mark, device.person).every((place) => isGone(place) && !kept.test(mark.token)),
+    placesOpenTo(mark, device.person).every(isGone),
   );
   if (forbidden.length === 0) return;
   const saved = (await savedEdits(sim, device)).map(({ text }) => text).join();

@@ -8,9 +8,9 @@ import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { DocumentState, TailUpdate } from "@skein/shared/device/tail-rows.ts";
 import { NoteAuthors } from "@skein/shared/device/update-authors.ts";
 import { bytesOfId, documentId, type DocumentId, idBytes } from "@skein/shared/id/id.ts";
-import { noteEntries } from "../core/note-entries.ts";
-import type { NotePeer, NotePeers } from "../core/note-peers.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import { noteEntries } from "./note-entries.ts";
+import type { NotePeer, NotePeers } from "./note-peers.ts";
+import type { EngineCore } from "./engine-core.ts";
 
 /** Leaves room in an entry for the client ids that an update refers to. */
 const operationBytesMax = 49_152;
@@ -22,12 +22,12 @@ export function documentNamed({ device, tag }: EngineCore, name: string): Docume
 }
 
 export class StoredDocument {
+  readonly id: DocumentId;
   /** The position of this device's last entry for the document, or 0. */
   ownSeq = 0;
   /** False until the first read, and while its part of a snapshot is still downloading. */
   isComplete = false;
   readonly #core: EngineCore;
-  readonly #id: DocumentId;
   readonly #authors: NoteAuthors;
   readonly #document = new YjsDocument<NotePeer>();
   readonly carrier: UpdateCarrier = new UpdateCarrier(this.#document.doc);
@@ -37,7 +37,7 @@ export class StoredDocument {
 
   constructor(core: EngineCore, id: DocumentId, peers: NotePeers) {
     this.#core = core;
-    this.#id = id;
+    this.id = id;
     this.#authors = new NoteAuthors(core.device.suite, id);
     this.#document.write(() => peers.next(id));
   }
@@ -52,7 +52,7 @@ export class StoredDocument {
 
   /** Whether `read` may find something new after this entry was applied. */
   isChangedBy({ document, replica, seq }: ReadyEntry): boolean {
-    return document === this.#id && (replica !== this.#core.log || seq !== this.#writtenSeq);
+    return document === this.id && (replica !== this.#core.log || seq !== this.#writtenSeq);
   }
 
   /**
@@ -90,7 +90,7 @@ export class StoredDocument {
   async commit(): Promise<void> {
     // Deletions come last, so an interrupted compaction loses nothing.
     for (const build of noteEntries(this.#document.take(operationBytesMax).updates)) {
-      const { head } = await this.#core.append(this.#id, build);
+      const { head } = await this.#core.append(this.id, build);
       this.#writtenSeq = head.to;
       this.ownSeq = Math.max(this.ownSeq, head.to);
     }
@@ -98,9 +98,9 @@ export class StoredDocument {
 
   async #storedSinceRead(): Promise<DocumentState> {
     const { device, tag } = this.#core;
-    const tail = this.isComplete && (await device.models.updatesAfter(tag, this.#id, this.#upTo));
+    const tail = this.isComplete && (await device.models.updatesAfter(tag, this.id, this.#upTo));
     // Without a tail, a snapshot has replaced updates that were not read yet.
-    if (!tail) return device.models.document(tag, this.#id);
+    if (!tail) return device.models.document(tag, this.id);
     return { ...tail, snapshot: undefined, pending: false };
   }
 }

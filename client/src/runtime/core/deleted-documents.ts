@@ -1,0 +1,37 @@
+/**
+ * The deletions of programs' documents (docs/protocol/documents.md). A deleted document's id is
+ * erased for good, so its name continues under the next id.
+ */
+import { understandSetting } from "@skein/shared/space/setting.ts";
+import { bytesOfId, documentId, type DocumentId, idBytes } from "@skein/shared/id/id.ts";
+import type { EngineCore } from "./engine-core.ts";
+
+export const deletionKeyPrefix = "deleted/";
+
+/** Each deleted document, with the value of its first deletion. */
+export type DeletedDocuments = ReadonlyMap<DocumentId, Uint8Array>;
+
+export async function deletedDocuments(core: EngineCore): Promise<DeletedDocuments> {
+  const deleted = new Map<DocumentId, Uint8Array>();
+  for (const operation of await core.device.models.operations(core.tag, core.documents.settings)) {
+    const read = understandSetting(operation);
+    if (read.kind !== "known" || !read.op.key.startsWith(deletionKeyPrefix)) continue;
+    const id = read.op.key.slice(deletionKeyPrefix.length) as DocumentId;
+    if (read.op.value && !deleted.has(id)) deleted.set(id, read.op.value);
+  }
+  return deleted;
+}
+
+export const nextDocument = ({ device }: EngineCore, id: DocumentId): DocumentId =>
+  documentId(device.suite.hash("skein/next-document/1", bytesOfId(id)).slice(0, idBytes.document));
+
+/** `id`, or the first of its successors that is not deleted. */
+export function liveDocument(
+  core: EngineCore,
+  deleted: DeletedDocuments,
+  id: DocumentId,
+): DocumentId {
+  let live = id;
+  while (deleted.has(live)) live = nextDocument(core, live);
+  return live;
+}

@@ -1,0 +1,73 @@
+/**
+ * Deletes a program's document. Any writer can hide it, and an owner's device then has it erased
+ * like a note.
+ */
+import { isMalformed } from "@skein/shared/bytes/malformed.ts";
+import { decode } from "@skein/shared/bytes/reader.ts";
+import { Writer } from "@skein/shared/bytes/writer.ts";
+import { encodeNoteDeletion } from "@skein/shared/catalog/note-deletion.ts";
+import {
+  bytesOfId,
+  type DocumentId,
+  idBytes,
+  replicaId,
+  type ReplicaId,
+} from "@skein/shared/id/id.ts";
+import { encodeSetting } from "@skein/shared/space/setting.ts";
+import type { RuledCore } from "../app-core/space-core.ts";
+import {
+  type DeletedDocuments,
+  deletedDocuments,
+  deletionKeyPrefix,
+  nextDocument,
+} from "../core/deleted-documents.ts";
+import type { EngineCore } from "../core/engine-core.ts";
+import { carrierOf } from "../core/read-carrier.ts";
+import { documentNamed } from "../core/stored-document.ts";
+import { lastEdits } from "./note-writers.ts";
+
+/** The number of log positions that fit into one setting. */
+const logsMax = 600;
+
+/** Hides the document, and records which edits this device had. */
+export async function markDeleted(core: EngineCore, id: DocumentId): Promise<void> {
+  const seen = [...(await lastEdits(core, id))].slice(0, logsMax);
+  const value = new Writer()
+    .list(seen, (to, [log, seq]) => to.raw(bytesOfId(log)).varint(seq))
+    .finish();
+  const after = core.membership.get().spokenAt;
+  const operation = encodeSetting({ key: deletionKeyPrefix + id, value });
+  await core.append(core.documents.settings, () => [operation], { after });
+}
+
+/** The last edit in `log` that the deleting device had, given the value of its deletion. */
+export function seenByDeleter(value: Uint8Array, log: ReplicaId): number {
+  const seen = decode(value, (reader) =>
+    reader.list(logsMax, (from) => [replicaId(from.raw(idBytes.replica)), from.varint()] as const),
+  );
+  return isMalformed(seen) ? 0 : (new Map(seen).get(log) ?? 0);
+}
+
+/** An owner's step. Any editor could name a note or a channel, so each id must be proved. */
+export async function confirmDeletedDocuments(core: RuledCore): Promise<boolean> {
+  const { deletions } = core.rules;
+  if (!deletions.mayDelete) return true;
+  const deleted = await deletedDocuments(core);
+  const due: DocumentId[] = [];
+  for (const id of deleted.keys()) {
+    if (deletions.byNote.get().has(id)) continue;
+    const name = (await carrierOf(core, id))?.name;
+    if (typeof name === "string" && idsOf(core, deleted, name).includes(id)) due.push(id);
+  }
+  for (const operation of encodeNoteDeletion("erase", due))
+    await core.rules.append(() => [operation]);
+  return true;
+}
+
+/** The ids that the name has had. */
+function idsOf(core: EngineCore, deleted: DeletedDocuments, name: string): DocumentId[] {
+  const ids: DocumentId[] = [];
+  for (let id = documentNamed(core, name); deleted.has(id); id = nextDocument(core, id))
+    ids.push(id);
+  return ids;
+}

@@ -1,0 +1,70 @@
+/**
+ * Stores this device's copy of a deleted document if it has own edits that the deleting device had
+ * not seen. The copy outlasts the erasure, until the program discards it.
+ */
+import { beginningWith, partOf } from "@skein/shared/device/key.ts";
+import { stores } from "@skein/shared/device/stores.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { deletedDocuments } from "../core/deleted-documents.ts";
+import type { EngineCore } from "../core/engine-core.ts";
+import { carrierOf } from "../core/read-carrier.ts";
+import { seenByDeleter } from "./document-deletion.ts";
+import { lastEdits } from "./note-writers.ts";
+
+interface Row {
+  readonly name: string | undefined;
+  readonly updates: readonly { readonly format: number; readonly bytes: Uint8Array }[];
+}
+
+export interface KeptDocument extends Row {
+  readonly discard: () => Promise<void>;
+}
+
+const keptKey = "deleted documents";
+/** Replaces a discarded copy, which would otherwise be stored again before the erasure. */
+const discarded: Row = { name: undefined, updates: [] };
+
+/** Call it before erasing `documents`. By default it covers all deleted documents. */
+export async function keepUnseenEdits(
+  core: EngineCore,
+  documents?: readonly DocumentId[],
+): Promise<void> {
+  for (const [id, value] of await deletedDocuments(core)) {
+    if (documents?.includes(id) === false) continue;
+    const own = (await lastEdits(core, id)).get(core.log) ?? 0;
+    if (own <= seenByDeleter(value, core.log)) continue;
+    const carrier = await carrierOf(core, id);
+    const updates = carrier?.read().map(({ format, bytes }) => ({ format, bytes })) ?? [];
+    if (updates.length === 0) continue;
+    const row: Row = {
+      name: typeof carrier?.name === "string" ? carrier.name : undefined,
+      updates,
+    };
+    const key = [core.tag, keptKey, id, own];
+    await core.device.kv.write([stores.versions], "strict", async (tx) => {
+      if ((await tx.get(stores.versions, key)) === undefined) tx.put(stores.versions, key, row);
+    });
+  }
+}
+
+/** Includes the documents that are not erased yet. */
+export async function keptDocuments(core: EngineCore): Promise<KeptDocument[]> {
+  const { kv } = core.device;
+  await keepUnseenEdits(core);
+  const all = await kv.read([stores.versions], (tx) =>
+    tx.range(stores.versions, beginningWith(core.tag, keptKey)),
+  );
+  const rows = all
+    .map(({ key, value }) => ({ key, ...(value as Row) }))
+    .filter(({ updates }) => updates.length > 0);
+  // An edit that a closed page had backed up can be saved after the rest was erased.
+  const byDocument = Map.groupBy(rows, ({ key }) => partOf<DocumentId>(key, 2));
+  return Array.from(byDocument.values(), (same) => ({
+    name: same.find(({ name }) => name !== undefined)?.name,
+    updates: same.flatMap(({ updates }) => updates),
+    discard: () =>
+      kv.write([stores.versions], "strict", async (tx) => {
+        for (const { key } of same) tx.put(stores.versions, key, discarded);
+      }),
+  }));
+}
