@@ -1,7 +1,10 @@
 /** The app in a space that also holds programs' documents, which no catalog lists. */
+import { Repo } from "@automerge/automerge-repo";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import * as Y from "yjs";
 import { exportWithPrivate } from "@skein/client/runtime/api/export-private.ts";
+import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import { documentsFacade } from "@skein/client/sdk/documents.ts";
+import { Lifetime } from "@skein/client/sdk/lifetime.ts";
 import { checkPage, linkToPage } from "@skein/client/sdk/page-link.ts";
 import {
   arrive,
@@ -18,6 +21,7 @@ import {
 import { AppWorld } from "../../support/app-world.ts";
 import { idle } from "../../support/chatting.ts";
 import { planText } from "../../support/program-documents.ts";
+import { recoverableOnDevice } from "../../support/recoverable.ts";
 
 let world: AppWorld;
 let ana: Talker;
@@ -30,7 +34,6 @@ beforeEach(async () => {
 afterEach(() => world.end());
 
 const text = "Kitchen taskItem @Ana";
-const nowhere = { write: async () => {} };
 
 async function benWrites(): Promise<void> {
   await planText(ben.space, text);
@@ -82,19 +85,33 @@ it("includes SDK documents in a backup", async () => {
   expect(await planText(spaceOf(tab, ana.space.tag))).toBe(text);
 });
 
-it("warns that an export or copy omits SDK documents, but does not warn for a deleted note", async () => {
+it("includes SDK documents in an export and in a copy of the space, unless they are deleted", async () => {
   const { tab, space } = ana;
-  const note = await space.createNote("Beans");
-  const open = await space.openNote(note);
-  open.doc.getXmlFragment(open.fragment).push([new Y.XmlElement("paragraph")]);
-  await open.close();
-  await space.trashNote(note, true);
-  await space.deleteNotes([note]);
-  expect((await space.exportTo(nowhere, {})).omitsDocuments).toBeUndefined();
+  const paths = async (): Promise<string[]> => {
+    const written: string[] = [];
+    await exportWithPrivate(tab.app, space, { write: async (path) => void written.push(path) }, {});
+    return written.filter((path) => path.startsWith("documents/"));
+  };
   await benWrites();
-  expect((await space.exportTo(nowhere, {})).omitsDocuments).toBe(true);
-  expect((await exportWithPrivate(tab.app, space, nowhere, {})).omitsDocuments).toBe(true);
-  expect((await tab.app.copySpace(space, "Garden 2")).omitsDocuments).toBe(true);
+  const life = new Lifetime();
+  const documentsOf = ({ core, link, notePeers }: LiveSpace) =>
+    documentsFacade({ core, link, peers: notePeers }, life);
+  const bens = documentsOf(ben.space);
+  await bens.connect("tasks", new Repo().create({ count: 7 })).waitFor("sent");
+  await life.flush();
+  await idle(ana, ben);
+  expect((await paths()).toSorted()).toEqual(["documents/plan.yjs", "documents/tasks.automerge"]);
+  const copy = spaceOf(tab, (await tab.app.copySpace(space, "Garden 2")).tag);
+  expect(await planText(copy)).toBe(text);
+  const tasks = documentsOf(copy).connect("tasks", new Repo().create<object>());
+  await tasks.whenLoaded;
+  expect(tasks.doc.doc()).toEqual({ count: 7 });
+  for (const provider of life.buffers) provider.destroy();
+
+  await bens.deleteDocument("plan");
+  await idle(ana, ben);
+  expect(await paths()).toEqual(["documents/tasks.automerge"]);
+  expect(await recoverableOnDevice(space.core, true)).not.toContain("Kitchen");
 });
 
 it("the app joins a space at the right relay through an invite link that points to another site's page", async () => {

@@ -17,7 +17,7 @@ it("the SDK's `changes` stream does not report a connected Y.Doc as a note", asy
   expect(changes[0]).toMatchObject({ kind: "note-created", note: { title: "Later" } });
 });
 
-it("the CLI joins through a link to another app's page, syncs no file for that app's document, and warns that exports omit it", async () => {
+it("the CLI joins through a link to another app's page, syncs no file for that app's document, and exports it, with a warning about its files", async () => {
   const { ana, folder } = await sdkPair();
   const main = join(import.meta.dirname, "../../../scripts/cli/main.ts");
   const skein = (...words: string[]) =>
@@ -25,11 +25,15 @@ it("the CLI joins through a link to another app's page, syncs no file for that a
   const doc = new Y.Doc();
   doc.getText().insert(0, "Kitchen");
   await ana.connect("plan", doc).waitFor("sent");
+  await ana.addFile(new File(["3 by 4"], "sizes.txt"));
+  await ana.sync();
   const link = await ana.invite({ page: "https://my.app.test/editor?plan=7" });
   expect(link).toMatch("https://my.app.test/editor?plan=7#/join/");
   await skein("sync", "notes", "--once", `--link=${link}`);
   expect(readdirSync(join(folder, "notes")).filter((name) => !name.startsWith("."))).toEqual([]);
   expect(await skein("peer", "--export=export")).toContain(
-    "Documents that other apps store in this space are not included.",
+    "Files that other apps store in this space are not included.",
   );
+  const paths = readdirSync(join(folder, "export"), { recursive: true }).map(String);
+  expect(paths.filter((path) => path.endsWith("plan.yjs"))).toHaveLength(1);
 });

@@ -24,6 +24,15 @@ export interface SpaceFile {
   /** In the order in which the app lists them. */
   readonly notes: readonly SavedNote[];
   readonly channels: readonly SavedChannel[];
+  readonly documents?: readonly SavedDocument[];
+}
+
+/** A document that a program stores in the space. */
+export interface SavedDocument {
+  readonly name: string;
+  readonly format: "yjs" | "automerge";
+  /** A Yjs update, or what `Automerge.load` reads. Relative to the folder of `space.json`. */
+  readonly path: string;
 }
 
 export interface SavedFolder {
@@ -180,8 +189,14 @@ export function readSpaceFile(text: string): SpaceFile | string {
   if (!isListOf(file["folders"] ?? [], isFolder)) return "a folder in it is damaged";
   if (!isListOf(file["notes"], isNote)) return "a note in it is damaged";
   if (!isListOf(file["channels"], isChannel)) return "a channel in it is damaged";
+  if (!isListOf(file["documents"] ?? [], isDocument)) return "a document in it is damaged";
   return file as unknown as SpaceFile;
 }
+
+const isDocument = (document: unknown): boolean =>
+  hasTexts(document, "name", "format") &&
+  ["yjs", "automerge"].includes(String(document["format"])) &&
+  isWithin(document["path"]);
 
 const isDays = (days: unknown): boolean =>
   Number.isInteger(days) && Number(days) > 0 && Number(days) <= expiryDaysMax;

@@ -16,7 +16,7 @@ import { t } from "../../language/t.ts";
 import type { Content } from "../../model/content/content.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
 import { NoteFiles } from "../files/note-files.ts";
-import { hasProgramDocuments } from "../notes/program-documents.ts";
+import { programFiles } from "../blobs/program-files.ts";
 import { shownMs } from "../core/shown-ms.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import type { OpenSpace } from "../app-core/open-space.ts";
@@ -25,6 +25,7 @@ import { fileNames, splitName } from "../../model/export/file-names.ts";
 import { addressIn, channelMarkdown } from "../../model/export/message-markdown.ts";
 import { noteFileText } from "../../model/export/note-head.ts";
 import { wikiNames } from "../../model/export/wiki-links.ts";
+import { exportDocuments } from "./documents.ts";
 import { savedMessages } from "./saved-messages.ts";
 import { savedName } from "./saved-name.ts";
 import {
@@ -83,6 +84,7 @@ async function exportNow(
   const files = new FileWriter(await space.files(), target, options);
   const noted = await exportNotes(space, target, files);
   const channels = await exportChannels(space, target, files);
+  const documents = await exportDocuments(space, target);
   const { members } = core.membership.get();
   const file: SpaceFile = {
     format: spaceFormat,
@@ -91,10 +93,16 @@ async function exportNow(
     members: [...members.values()].map(({ id, role }) => ({ name: savedName(core, id), role })),
     ...noted,
     channels,
+    ...(documents.length > 0 && { documents }),
   };
   await target.write(spaceFileName, `${JSON.stringify(file, undefined, 1)}\n`);
-  const omitsDocuments = await hasProgramDocuments(space);
-  return { name, missing: files.missing, isBehind, ...(omitsDocuments && { omitsDocuments }) };
+  const omitsProgramFiles = (await programFiles(core)).some(({ isDeleted }) => !isDeleted);
+  return {
+    name,
+    missing: files.missing,
+    isBehind,
+    ...(omitsProgramFiles && { omitsProgramFiles }),
+  };
 }
 
 async function exportNotes(

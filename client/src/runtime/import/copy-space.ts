@@ -22,7 +22,7 @@ export async function copySpace(
       parts.push(new Blob([piece.slice()]));
     written.set(path, new Blob(parts));
   };
-  const { missing, isBehind, omitsDocuments } = await source.exportTo(
+  const { missing, isBehind, omitsProgramFiles } = await source.exportTo(
     { write },
     { bring: createFileDownloader(), after: (files, object) => files.free([object]) },
   );
@@ -40,6 +40,6 @@ export async function copySpace(
     tag: copy.tag,
     missing,
     isBehind: isBehind || isOffline,
-    ...(omitsDocuments && { omitsDocuments }),
+    ...(omitsProgramFiles && { omitsProgramFiles }),
   };
 }

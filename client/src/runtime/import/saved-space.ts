@@ -7,6 +7,7 @@
 import { type AttachedFile, fileNameOf } from "@skein/shared/chat/file.ts";
 import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import { type ObjectRef, objectChunkBytes } from "@skein/shared/crypto/sealed-object.ts";
+import { updateFormats } from "@skein/shared/crdt/engine/update-carrier.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { tagOf } from "@skein/shared/catalog/note-view.ts";
 import { markInitialText } from "@skein/shared/note/initial-text.ts";
@@ -14,6 +15,8 @@ import { LiveContent } from "../../model/content/live-content.ts";
 import type { SpaceCatalog, NotePlan } from "../catalog/catalog.ts";
 import type { Space } from "../api/space.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
+import type { NotePeers } from "../core/note-peers.ts";
+import { documentNamed, StoredDocument } from "../core/stored-document.ts";
 import type { SpaceFiles } from "../api/files.ts";
 import {
   contentOf,
@@ -27,7 +30,11 @@ import { anchorImportedComments, importSavedComments } from "./saved-comments.ts
 import { importSavedMessages, timeOf } from "./saved-messages.ts";
 import { stringOf } from "../../model/note/source-syntax.ts";
 
-type NewSpace = Space & { readonly core: SpaceCore; readonly catalog: SpaceCatalog };
+type NewSpace = Space & {
+  readonly core: SpaceCore;
+  readonly catalog: SpaceCatalog;
+  readonly notePeers: NotePeers;
+};
 
 export interface SpaceMaker<Made extends NewSpace = NewSpace> {
   createSpace(name: string): Promise<SpaceTag>;
@@ -109,6 +116,14 @@ export async function createFromSaved<Made extends NewSpace>(
     if (longestDays > 0 || disappearAfterDays > 0)
       await space.setStays(channel, disappearAfterDays);
     await importSavedMessages(space.core, channel, { messages, notes, keep, ...options });
+  }
+  for (const { name, format, path } of file.documents ?? []) {
+    const source = await read(path);
+    if (source === undefined) continue;
+    const stored = new StoredDocument(space.core, documentNamed(space.core, name), space.notePeers);
+    stored.add(updateFormats[format], new Uint8Array(await source.arrayBuffer()));
+    stored.carrier.setName(name.normalize());
+    await stored.commit();
   }
   return space;
 }
