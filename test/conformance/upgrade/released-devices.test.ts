@@ -15,7 +15,9 @@ import {
 } from "../../upgrade/upgraded-world.ts";
 import { admin, tempFolder } from "../../support/admin.ts";
 import { joined, spaceOf, textsIn } from "../../support/app-people.ts";
+import { idle, newcomer } from "../../support/chatting.ts";
 import { append, linesOf, untilReads } from "../../support/note-places.ts";
+import { recoverableAtRelay, recoverableOnDevice } from "../../support/recoverable.ts";
 import { deviceOf } from "../../support/revoking.ts";
 import { passphrase, releasesSince } from "../../upgrade/fixture.ts";
 import { eagerSnapshots } from "../../upgrade/team.ts";
@@ -137,5 +139,26 @@ describe.each(releasesSince("0.3.0"))("given data from release %s, the app", (_,
     await tab.app.introduce("Hana");
     const space = await joined(tab, String(old.bytes("guest-link.txt")).trim());
     await untilReads({ tab }, await noteNamed(space, "Rota"), ...lines);
+  });
+
+  it("gives a new member nothing of a note that was made private, or of one that is then deleted", async () => {
+    const old = new UpgradedWorld(release);
+    await old.serve("audiences-sqlite");
+    const ana = await old.open("audiences-device");
+    const { note } = await noteNamed(ana.space, "Rota");
+    await ana.space.trashNote(note, true);
+    await ana.space.deleteNotes([note]);
+    await idle(ana);
+
+    const { space } = await newcomer(old.world, "Nina", ana);
+    await noteNamed(space, "Tools");
+    const stores = [
+      await recoverableOnDevice(space.core),
+      await recoverableAtRelay(space.core, old.relay.store),
+    ];
+    const found = stores.map((all) => [...new Set(all.match(/Tools|Diary|Rota|waters/gu))]);
+    expect(found).toEqual([["Tools"], ["Tools"]]);
+    const onlyMe = spaceOf(ana.tab, await innerSpace(ana.space, "private notes"));
+    await untilReads(ana, await noteNamed(onlyMe, "Diary"), "Quinces in October");
   });
 });
