@@ -50,7 +50,7 @@ const deletedMessage =
   };
 
 const deletedNote: Content = async (ana, ben) => {
-  const note = await ben.space.createNote("Plan");
+  const note = await ben.space.createNote(`A ${secret}`);
   const open = await ben.space.openNote(note);
   const paragraph = new Y.XmlElement("paragraph");
   paragraph.insert(0, [new Y.XmlText(secret)]);
