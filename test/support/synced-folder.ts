@@ -71,7 +71,7 @@ export async function syncedFolder(role: "editor" | "reader" = "editor") {
 }
 
 /** @param everyone the space on each device, the owner's first. */
-function folderOn(
+export function folderOn(
   joined: FullSpace,
   root: string,
   state: ReturnType<typeof openState>,
@@ -116,6 +116,7 @@ function folderOn(
       const lines: string[] = [];
       const report = (...parts: string[]) => void lines.push(parts.join(": "));
       const sync = new FolderSync(wrap(state.open()), {
+        app: runtimeOf(joined).app,
         space: runtimeOf(joined).space,
         disk: new Disk(folder),
         adoptsBranch,

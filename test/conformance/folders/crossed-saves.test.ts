@@ -107,6 +107,7 @@ it("keeps each replacement in the note or a comment, and invents no value", asyn
   // A save waits for a connection, so this folder loses its own just before it writes.
   save(two, "two");
   const interrupted = new FolderSync(two.state.open(), {
+    app: runtimeOf(two.joined).app,
     space: runtimeOf(two.joined).space,
     disk: new Disk(two.root),
     isDryRun: false,

@@ -48,6 +48,7 @@ it("a watched folder sends a save that it held while offline as soon as it recon
   const [stop, lines] = [new AbortController(), [] as string[]];
   const report = (...parts: string[]) => void lines.push(parts.join(": "));
   const options = {
+    app: runtimeOf(joined).app,
     space: runtimeOf(joined).space,
     disk: new Disk(root),
     isDryRun: false,

@@ -2,11 +2,14 @@ import * as fs from "node:fs";
 import { join } from "node:path";
 import { Disk } from "@skein/client/headless/sync/disk.ts";
 import { draftEdit } from "@skein/client/headless/sync/note-store.ts";
+import { titlesTo } from "@skein/client/headless/sync/observe.ts";
 import { finishUpkeep } from "@skein/client/runtime/core/upkeep.ts";
+import { readThreads } from "@skein/client/runtime/export/comments.ts";
 import { openSkein } from "@skein/client/sdk/index.ts";
 import { runtimeOf, spaceFacade } from "@skein/client/sdk/space.ts";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { deliver, syncedFolder, withFiles } from "../../support/synced-folder.ts";
+import { recoverableOnDevice } from "../../support/recoverable.ts";
+import { deliver, folderOn, syncedFolder, withFiles } from "../../support/synced-folder.ts";
 
 it("merges both ways, keeps the file's own syntax, and previews without changing anything", async () => {
   const plan =
@@ -260,6 +263,51 @@ it("moves an edited file to the trash, keeping the edit, if its note was made pr
   expect(await sync()).toEqual(["trash file: A.md", "update note: A.md"]);
   expect(read(".trash/A.md")).toBe("a edited");
 });
+
+it("moves the notes of files that are put in a private directory, and has their originals erased", async () => {
+  const pay = "* plums\n* see [[Kept]]\n\n![](chart.txt)\n";
+  const { joined, live, state, at, move, write, command, id, sync } = await withFiles({
+    "Kept.md": "stays\n",
+    "Work/Pay.md": pay,
+    "Work/chart.txt": "figures",
+    "Plan.md": "figs\n",
+    "Diary.md": "quinces in late October\n",
+    "Old.md": "pears\n",
+  });
+  const { app, space, life } = runtimeOf(joined);
+  const own = app.space(await app.onlyMe(space.tag)) as typeof space;
+  const comments = await space.openComments(id("Pay"));
+  await comments.add("medlars", undefined);
+  comments.close();
+
+  // While the command watches, the private directory notices the move first.
+  const directory = "Skein private/Only me";
+  const onlyMe = spaceFacade(app, own, life);
+  const mine = folderOn(onlyMe, at(directory), state, [onlyMe]);
+  fs.mkdirSync(mine.at("Money"), { recursive: true });
+  move("Work/Pay.md", `${directory}/Money/Wages.md`);
+  await mine.sync();
+  expect(await sync()).toEqual([]);
+  const wages = own.notes.get().find(({ title }) => title === "Wages")!;
+  expect(titlesTo(own.tree.get(), wages.id)).toEqual(["Money", "Wages"]);
+  const threads = [...(await readThreads(own.core, wages.id)).values()].flat();
+  expect(threads).toMatchObject([{ text: expect.stringContaining("medlars") as unknown }]);
+
+  // A single run trashes the note first.
+  move("Plan.md", `${directory}/Ideas.md`);
+  for (const path of ["Diary.md", "Old.md"]) fs.rmSync(at(path));
+  write(`${directory}/Diary.md`, "quinces in late November\n");
+  await (await command(["notes", "--once", "--private"])).output();
+  const readable = async () =>
+    new Set((await recoverableOnDevice(live.core)).match(/plums|figs|quinces|medlars|pears/gu));
+  await expect.poll(readable, { timeout: 20_000 }).toEqual(new Set(["pears"]));
+  expect(mine.files()).toEqual({
+    "Money/Wages.md": pay.replace("chart", "../attachments/chart"),
+    "attachments/chart.txt": "figures",
+    "Ideas.md": "figs\n",
+    "Diary.md": "quinces in late November\n",
+  });
+}, 60_000);
 
 it("refuses to sync an emptied or missing folder, and restores its files on request", async () => {
   const { sync, at, root, files, titles } = await withFiles({ "A.md": "a\n" });

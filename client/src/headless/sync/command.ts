@@ -130,6 +130,7 @@ async function syncSpaces(
       throw new SkeinError("unreachable", "The space has not arrived yet. Connect and try again.");
     const stopListening = space.isRemoved.subscribe(() => space.isRemoved.get() && removed.abort());
     const options: SyncOptions = {
+      app,
       space,
       disk,
       isDryRun: flags.dryRun === true,
@@ -160,6 +161,7 @@ async function syncSpaces(
       if (sync.hasHeld) await sync.syncAll().then(() => remote.sync(deadline(flags)));
       await when(space.core.outgoing, ({ size }) => size === 0, deadline(flags).signal);
       await sync.syncSome([], []);
+      await sync.untilOriginalsRetired(deadline(flags).signal);
     };
     const finish = async (): Promise<void> => {
       if (watches) await watchFolder(sync, options, () => print(`Watching ${disk.root}`));

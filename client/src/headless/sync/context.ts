@@ -1,5 +1,6 @@
 /** The options and state that the parts of `skein sync` share while syncing one directory. */
 import { KvFailure } from "@skein/shared/device/kv.ts";
+import type { LiveApp } from "../../runtime/compose/app.ts";
 import type { LiveSpace } from "../../runtime/compose/space.ts";
 import type { Disk } from "./disk.ts";
 import type { GitGuard } from "./git.ts";
@@ -7,6 +8,7 @@ import type { AttachmentRecord, Listing, NoteRecord } from "./records.ts";
 import type { Table } from "./state.ts";
 
 export interface SyncOptions {
+  readonly app: Pick<LiveApp, "space" | "openSharing">;
   readonly space: LiveSpace;
   readonly disk: Disk;
   readonly isDryRun: boolean;

@@ -11,6 +11,7 @@ import { attempt, commit, type Context, type SyncOptions } from "./context.ts";
 import { keepUnrecorded, recoverWrite } from "./displaced.ts";
 import { GitGuard } from "./git.ts";
 import { isLeftAlone } from "./ignored.ts";
+import { findOriginals, type Original, untilRetired } from "./moved-in.ts";
 import { versionOf } from "./note-store.ts";
 import { observe, vanished } from "./observe.ts";
 import { isNotePath } from "./paths.ts";
@@ -29,6 +30,7 @@ export class FolderSync {
   readonly #owner: string;
   readonly #unsent = new Set<DocumentId>();
   readonly #reportedCopies = new Set<string>();
+  readonly #originals: Original[] = [];
   readonly #kv: Kv;
   #isClaimed = false;
   #isPaused = false;
@@ -122,8 +124,14 @@ export class FolderSync {
         break;
       }
       await this.#claim();
-      if (steps.length === 0 || !(await new StepRunner(context, observed, this.#text).run(steps)))
-        break;
+      if (steps.length === 0) break;
+      const created = new Set(
+        steps.flatMap(({ kind, path }) => (kind === "create note" ? path : [])),
+      );
+      const newFiles = new Map([...observed.texts].filter(([path]) => created.has(path)));
+      const originals = await findOriginals(context, this.#kv, newFiles);
+      this.#originals.push(...originals.values());
+      if (!(await new StepRunner(context, observed, this.#text, originals).run(steps))) break;
     }
     this.#text.relink(texts ?? new Map());
     const tree = space.tree.get();
@@ -177,6 +185,11 @@ export class FolderSync {
       await this.#syncTexts([...new Set([...listed, ...(await this.#text.rescue())])]);
     });
     if (git.hasMoved()) await this.syncAll(false, due);
+  }
+
+  /** Waits until the owners know which originals to erase, of the notes that moved here. */
+  async untilOriginalsRetired(signal: AbortSignal): Promise<void> {
+    for (const original of this.#originals.splice(0)) await untilRetired(original, signal);
   }
 
   /** Whether git has acted since the last check, so that the next pass may pause or resume. */

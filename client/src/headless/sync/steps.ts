@@ -10,6 +10,7 @@ import type { NotePlan } from "../../runtime/catalog/catalog.ts";
 import { checkWritable } from "../../sdk/channels.ts";
 import { parseNote } from "../../sdk/note-text.ts";
 import { attempt, batchesOf, commit, type Context } from "./context.ts";
+import type { Original } from "./moved-in.ts";
 import { checkNesting } from "./nesting.ts";
 import { titlesTo } from "./observe.ts";
 import { directoriesFor, stepsTo, titleOf } from "./paths.ts";
@@ -29,13 +30,21 @@ export class StepRunner {
   readonly #context: Context;
   readonly #observed: Observed;
   readonly #text: TextSync;
+  readonly #originals: ReadonlyMap<string, Original>;
   readonly #folders = new Map<string, Folder>([["", { id: undefined, titles: [] }]]);
   /** New notes and folders that are not in the catalog (the space's note tree) yet. */
   readonly #plans: NotePlan[] = [];
   /** Directories that notes have left. */
   readonly #left = new Set<string>();
 
-  constructor(context: Context, observed: Observed, text: TextSync) {
+  /** @param originals by the path of each new file that came from another audience. */
+  constructor(
+    context: Context,
+    observed: Observed,
+    text: TextSync,
+    originals: ReadonlyMap<string, Original>,
+  ) {
+    this.#originals = originals;
     this.#context = context;
     this.#observed = observed;
     this.#text = text;
@@ -76,7 +85,10 @@ export class StepRunner {
   async #run(step: Step): Promise<boolean> {
     const { records, space } = this.#context;
     if (step.kind.endsWith("note")) checkWritable(space);
-    if (step.kind === "create note") return this.#createNote(step.path);
+    if (step.kind === "create note") {
+      const original = this.#originals.get(step.path);
+      return original ? this.#moveHere(original, step.path) : this.#createNote(step.path);
+    }
     const { id, path } = step;
     const record = records.get(id);
     // The step that was to free the path has failed.
@@ -120,6 +132,24 @@ export class StepRunner {
       createdMs,
     });
     records.put({ id, path, place: { folders: folder.titles, title }, identity: file?.identity });
+    return true;
+  }
+
+  async #moveHere({ space: source, record: old }: Original, path: string): Promise<boolean> {
+    const { app, space, records, listing, write } = this.#context;
+    const sharing = await app.openSharing(source.tag, old.id);
+    // The other directory's sync may have trashed the note already.
+    const move = async (): Promise<void> => {
+      const id = await sharing.move(space.tag, { isFromTrash: true });
+      const { base, isSaved, earlier, pastTexts, place } = old;
+      const { identity } = listing.files.get(path) ?? {};
+      const atTop = { ...place, folders: [] };
+      records.put({ id, path, place: atTop, base, isSaved, earlier, pastTexts, identity });
+    };
+    await write(move).finally(() => sharing.close());
+    await commit(this.#context);
+    const record = records.at(path);
+    if (record) await this.#moveNote({ ...record, path: nameOf(old.path) }, path);
     return true;
   }
 

@@ -56,7 +56,7 @@ export interface NoteSharing {
   /** An original that was edited after this note was moved from it, and whose changes are not merged. */
   readonly editedOriginal: Observable<NotePlace | undefined>;
   /** Copies the note and trashes the original. Resolves with the new id. Can reject with `SharingRefused`. */
-  move(audience: SpaceTag): Promise<DocumentId>;
+  move(audience: SpaceTag, options?: { readonly isFromTrash?: boolean }): Promise<DocumentId>;
   /** Resolves `editedOriginal` by merging or ignoring its changes. */
   settle(answer: "merge" | "ignore"): Promise<void>;
   /** Needs the relay. Resolves with the link. Can reject with `SharingRefused`. */

@@ -41,6 +41,7 @@ export async function moveNote(
   held: NoteSpaces,
   from: NoteRef,
   space: NoteSpace,
+  isFromTrash = false,
 ): Promise<DocumentId> {
   const { core } = from.space;
   await space.core.ready;
@@ -53,7 +54,7 @@ export async function moveNote(
   // Read before the text: an edit that arrives in between then counts as late, and is not missed.
   const [copied, comments] = [await editsOf(from), await lastComments(core, from.note)];
   await withPair(from, to, async (original, copy) => {
-    const row = requireNote(from);
+    const row = (isFromTrash && from.space.tree.get().get(from.note)) || requireNote(from);
     if (row.published !== undefined)
       throw new SharingRefused(t("Stop publishing this note first."));
     const [{ content }, labels] = [original.text, labelsOf(from)];

@@ -98,13 +98,13 @@ export class LiveNoteSharing implements NoteSharing {
     this.#watch("records", (onChange) => watchDocument(core, core.documents.settings, onChange));
   }
 
-  async move(audience: SpaceTag): Promise<DocumentId> {
+  async move(audience: SpaceTag, { isFromTrash = false } = {}): Promise<DocumentId> {
     const target = this.#held.space(audience);
     if (target === undefined)
       throw new SharingRefused(t("You are no longer in that conversation."));
     const [{ moveNote }] = await Promise.all([loadMoves(), this.#refresh()]);
     if (this.links.get().length > 0) throw new SharingRefused(t("Revoke the guest links first."));
-    return moveNote(this.#held, this.#ref, target);
+    return moveNote(this.#held, this.#ref, target, isFromTrash);
   }
 
   async settle(answer: "merge" | "ignore"): Promise<void> {
