@@ -3,6 +3,7 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import * as Y from "yjs";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
 import { HandingOver } from "@skein/client/runtime/conversations/handing-over.ts";
+import { finishUpkeep } from "@skein/client/runtime/core/upkeep.ts";
 import type { DocumentId, MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import {
   another,
@@ -136,6 +137,30 @@ it("a member who was made a reader while offline sees what the others see, and l
   const accepted = await shownIn(ana.space);
   expect(accepted).toEqual({ channels: 2, notes: [["Peas", expect.stringMatching(/broad.*wax/)]] });
   expect(await shownIn(again.space)).toEqual(accepted);
+});
+
+it("a program that closes right after learning of its demotion undoes its late edits, and keeps them privately", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const note = await ana.space.createNote("Beans");
+  await type(ana.space, note, "runner");
+  await idle(ana, ben);
+  ben.browser.online.set(false);
+  await type(ben.space, note, "broad");
+  await ana.space.setRole(idOf(ben), "reader");
+  await untilNewKeys(ana.space, 2);
+  ben.browser.online.set(true);
+  const { core } = ben.space;
+  const isReader = () => core.membership.get().members.get(core.me)?.role === "reader";
+  await vi.waitUntil(() => isReader() && core.catchUp.isInSync.get(), eventually);
+  await finishUpkeep(core);
+  ben.tab.close();
+
+  ben.browser.online.set(false);
+  const again = await another(ben);
+  expect((await shownIn(again.space)).notes).toEqual([["Beans", "runner"]]);
+  const own = spaceOf(again.tab, await again.tab.app.onlyMe(core.tag));
+  await own.catalog.catchUp();
+  expect((await shownIn(own)).notes).toEqual([["Beans (late edits)", "runner broad"]]);
 });
 
 it.each([

@@ -3,6 +3,7 @@ import type { SpaceCore } from "../app-core/space-core.ts";
 import { isCutOff } from "../core/cut-off.ts";
 import { schedulerOf } from "../core/engine-device.ts";
 import { kindOf } from "../core/space-kind.ts";
+import { addUpkeep, finishUpkeep } from "../core/upkeep.ts";
 import type { NoteSpaces } from "./note-ref.ts";
 import { forgetOutdatedWarning } from "./undone-warning.ts";
 
@@ -21,12 +22,26 @@ export function watchDemotion(held: NoteSpaces, core: SpaceCore): () => void {
     const isLate = kindOf(core) === "workspace" && isCutOff(core, { replica: core.log, seq: head });
     return isStaying && isLate && core.catchUp.isInSync.get();
   };
-  const settingAside = scheduler.retrying(async () => {
-    const head = core.head.get();
+  const setAside = async (): Promise<void> => {
     const { setLateChangesAside } = await import("./unaccepted-changes.ts");
-    if (isDue() && (await setLateChangesAside(held, core))) handledTo = head;
+    // Two runs at once would both fill the same private note.
+    await core.device.platform.locks.request(`${core.device.name}/late/${core.tag}`, async () => {
+      const head = core.head.get();
+      if (isDue() && (await setLateChangesAside(held, core))) handledTo = head;
+    });
+  };
+  const settingAside = scheduler.retrying(async () => {
+    await setAside();
     return true;
   }, "setting late changes aside");
+  /** A short-lived program would never reach the end of the wait. */
+  const finish = async (): Promise<void> => {
+    if (!isDue()) return;
+    // After a failure, the timer or the next start tries again.
+    await setAside().catch(() => {});
+    // Undoing the changes has become due only now.
+    if (core.undoesOwnEntries) await finishUpkeep(core);
+  };
   const showing = scheduler.retrying(async () => {
     await (await import("./unaccepted-changes.ts")).showUnsentMessages(core);
     return true;
@@ -40,6 +55,7 @@ export function watchDemotion(held: NoteSpaces, core: SpaceCore): () => void {
   const sources = [core.record, core.membership, core.catchUp.isInSync, held.all];
   const stops = [...sources.map((each) => each.subscribe(schedule)), core.onMissed.on(show)];
   stops.push(core.record.subscribe(() => forgetOutdatedWarning(core)));
+  stops.push(addUpkeep(core, finish));
   forgetOutdatedWarning(core);
   schedule();
   show();
