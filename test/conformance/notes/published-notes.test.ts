@@ -9,7 +9,7 @@ import { Carrier, type CarriedNote } from "@skein/client/runtime/bridge/carrier.
 import { emptyRoom } from "@skein/client/runtime/bridge/empty-room.ts";
 import type { RoomAddress } from "@skein/client/runtime/api/notes.ts";
 import { Cell } from "@skein/client/platform/observable.ts";
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
 import * as Y from "yjs";
 import { spaceOf, together } from "../../support/app-people.ts";
 import { AppWorld } from "../../support/app-world.ts";
@@ -309,6 +309,32 @@ describe("note publishing in the app", () => {
     const fred = await stranger();
     await until(() => textOf(contentOf(fred)) === "from Ana");
     await ana.tab.app.leave(ana.space.tag);
+    expect(textOf(contentOf(await stranger()))).toBe("");
+  });
+
+  it("a last member who leaves while offline empties the published copy on reconnecting, even if the first attempt fails", async () => {
+    const [ana] = await together(world, "Ana");
+    const { note } = await written(ana, ana.space, "Bees", "from Ana");
+    await ana.space.publishing.publish(note, "open sesame");
+    room = ana.space.notes.get()[0]?.published?.address.room ?? "";
+    const fred = await stranger();
+    await until(() => textOf(contentOf(fred)) === "from Ana");
+    await ana.tab.app.setOffline(true);
+    await until(() => ana.space.sync.get().network.kind !== "connected");
+    await ana.tab.app.leave(ana.space.tag);
+    await until(() => ana.space.core.hasLeft);
+    const { platform } = ana.space.core.device;
+    const open = platform.newSocket.bind(platform);
+    const dropping = vi.spyOn(platform, "newSocket").mockImplementation((to) => {
+      const socket = open(to);
+      if (to.includes(room)) {
+        dropping.mockRestore();
+        socket.addEventListener("open", () => socket.close());
+      }
+      return socket;
+    });
+    await ana.tab.app.setOffline(false);
+    await until(() => ana.space.core.isClosed);
     expect(textOf(contentOf(await stranger()))).toBe("");
   });
 

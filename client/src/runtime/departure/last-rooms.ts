@@ -5,8 +5,8 @@ import { kindOf } from "../core/space-kind.ts";
 import { isUnshared, loadFamily, type Spaces } from "./departure-record.ts";
 
 /**
- * Call after private notes have been detached, which stay published. An unreachable relay keeps its
- * copies, because it must not keep the user from leaving.
+ * Call after private notes have been detached, which stay published. Does nothing while offline: the
+ * departure then stops the publishing, and spaces/leaving.ts waits for the rooms.
  * @param isDeleted the space ends for all members, so none of them will stop the publishing.
  */
 export async function emptyLastRooms(

@@ -20,6 +20,8 @@ import { hasLeftBy } from "../members/members.ts";
 import { schedulerOf } from "../core/engine-device.ts";
 
 const registerSendDelayMs = 3_000;
+/** A relay that refuses its rooms must not keep the user from leaving. */
+const roomsMsMax = 30_000;
 /** Reasons for a stalled upload that clear up by themselves. */
 const transientStalls: ReadonlySet<StallReason> = new Set(["offline", "disk fails"]);
 
@@ -125,6 +127,9 @@ async function sendRemaining(core: EngineCore, context: LeavingContext): Promise
     await untilWritten([core], Number.POSITIVE_INFINITY, scheduler);
     isOver ||= core.head.get() === head;
   }
+  // The leader is emptying these rooms (audiences/stopped-rooms.ts), and no other device knows them.
+  const areEmptied = until(core.record, () => !core.record.get().stoppedRooms?.length);
+  await scheduler.within(roomsMsMax, Promise.race([shutOut, areEmptied]));
 }
 
 /** Whether the relay rejects the space's keys, so that nothing more can be sent there. */
