@@ -72,7 +72,9 @@ export function membersFacade(
     leave: ({ signal, words } = {}) =>
       life.run(async (ended) => {
         const parts = [space, ...(inner?.get() ?? [])];
-        if (core.record.get().left === undefined)
+        if (core.record.get().left === undefined) {
+          if (space.ownership.get().primary === core.me)
+            await (await import("./tools/hand-over.ts")).untilMayHandOver(space, ended);
           await life.write(async () => {
             await life.flush();
             await inTurn(async () => {
@@ -81,6 +83,7 @@ export function membersFacade(
               await app.leave(space.tag);
             });
           });
+        }
         while (parts.some((part) => app.space(part.tag) === part)) await pause(pollMs, ended);
       }, signal),
   };

@@ -26,6 +26,7 @@ import {
 } from "../../support/app-people.ts";
 import { AppWorld } from "../../support/app-world.ts";
 import { untilIdle } from "../../support/idle.ts";
+import { alsoOn } from "../../support/second-device.ts";
 
 let world: AppWorld;
 beforeEach(() => {
@@ -109,6 +110,25 @@ it("after ownership is transferred, both open and new tabs reject a backdated tr
     await space.core.gate.restore(forged);
     expect(space.ownership.get()).toMatchObject({ primary: idOf(ben), isContested: true });
   }
+});
+
+it("a device that has missed a hand-over cannot hand the role over again, not even by leaving", async () => {
+  const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
+  for (const person of [ben, cleo]) await promote(ana, person);
+  const phone = await alsoOn(world, ana);
+  await untilIdle(ana.browser, phone.browser);
+  await ana.tab.app.setOffline(true);
+  await untilIdle(ana.browser);
+  await phone.space.namePrimary(idOf(cleo), await ana.tab.app.recoveryWords());
+  await untilPrimary(cleo, ben);
+  await expect(ana.space.namePrimary(idOf(ben))).rejects.toThrow("Connect before");
+  await expect(ana.tab.app.leave(ana.space.tag)).rejects.toThrow("Connect before");
+
+  await ana.tab.app.setOffline(false);
+  await expect(ana.space.namePrimary(idOf(ben))).rejects.toThrow("Only the primary owner");
+  await untilIdle(ana.browser, ben.browser, cleo.browser);
+  for (const { space } of [ana, ben, cleo])
+    expect(space.ownership.get()).toMatchObject({ primary: idOf(cleo), isContested: false });
 });
 
 it("a primary owner who leaves transfers ownership to the longest-standing member", async () => {

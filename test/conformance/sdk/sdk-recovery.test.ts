@@ -285,14 +285,19 @@ describe.each(runtimes)("%s", (runtime) => {
     expect(await read(recovered!)).toBe("one");
   });
 
-  it("a primary owner needs the words to leave from a recovered device, and hands the role over", async () => {
+  it("a primary owner needs the words to leave from a recovered device, and hands the role over once connected", async () => {
     const [ana, ben, phone] = [await sdk.open(), await sdk.open(), await sdk.open()];
     await ben.join(await (await ana.createSpace("Studio", { ranked: true })).invite());
     const words = await ana.recoveryWords();
     await phone.recover(words);
     await expect(phone.space().leave()).rejects.toThrow("`words`");
-    await phone.space().leave({ words });
-    await sleep(2_000);
+    relay.stop();
+    await sleep(1_000);
+    const leaving = phone.space().leave({ words });
+    await sleep(10_000);
+    relay.start();
+    await leaving;
+    await sleep(30_000);
     const { ownership, core } = ben.app.space(ben.app.spaces.get()[0]!.tag)!;
     expect(ownership.get().primary).toBe(core.me);
   });

@@ -8,10 +8,14 @@ import { closingOfOwnerLinks } from "@skein/shared/space/membership-closing.ts";
 import { policyFor } from "@skein/shared/space/membership-restriction.ts";
 import { currentOwners } from "@skein/shared/space/membership.ts";
 import { t } from "../../language/t.ts";
+import { until } from "../../platform/observable.ts";
 import { appendAndApply, prepareRuling, untilOwnApplied } from "../core/rulings.ts";
 import type { EngineCore } from "../core/engine-core.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 import { memberOf, unlockSeed } from "../devices/custody.ts";
 import { setRole } from "./member-changes.ts";
+
+const inSyncWithinMs = 5_000;
 
 export async function restrictInvites(core: EngineCore, ownersOnly: boolean): Promise<void> {
   await prepareAsOwner(core);
@@ -23,6 +27,22 @@ export async function namePrimary(
   primary: MemberId,
   secret?: string,
 ): Promise<void> {
+  await core.ready;
+  if (core.membership.get().ranks?.primary === core.me) await checkInSync(core);
+  await appendCharter(core, primary, secret);
+}
+
+/**
+ * Another of the user's devices may have handed the role over already. Members would then disagree
+ * for good about which hand-over counts.
+ */
+async function checkInSync({ device, catchUp: { isInSync } }: EngineCore): Promise<void> {
+  const inSync = until(isInSync, () => isInSync.get());
+  await schedulerOf(device).within(inSyncWithinMs, inSync);
+  if (!isInSync.get()) throw new Error(t("Connect before you hand the role over."));
+}
+
+async function appendCharter(core: EngineCore, primary: MemberId, secret?: string): Promise<void> {
   const { device, tag, membership, vector } = core;
   const me = core.identity();
   const seed = secret === undefined ? me.seed : await unlockSeed(device, me, secret);
@@ -53,20 +73,18 @@ export async function namePrimary(
  */
 export async function handOverToSenior(core: EngineCore, secret?: string): Promise<void> {
   const { seed, member } = core.identity();
-  if (
-    core.hasLeft ||
-    core.record.get().seeds.role !== "owner" ||
-    (secret ?? seed ?? member) === undefined
-  )
-    return;
+  const { seeds, removed, isLeftElsewhere } = core.record.get();
+  const isOut = core.hasLeft || removed !== undefined || isLeftElsewhere === true;
+  if (isOut || seeds.role !== "owner" || (secret ?? seed ?? member) === undefined) return;
   await untilOwnApplied(core);
   const others = [...core.membership.get().members.values()].filter(
     ({ id, hasLeft }) => id !== core.me && !hasLeft,
   );
   const successor = others.find(({ role }) => role === "owner") ?? others[0];
   if (successor === undefined) return;
+  await checkInSync(core);
   if (successor.role !== "owner") await setRole(core, successor.id, "owner");
-  await namePrimary(core, successor.id, secret);
+  await appendCharter(core, successor.id, secret);
 }
 
 async function prepareAsOwner(core: EngineCore): Promise<void> {

@@ -2,13 +2,22 @@
 import { handOverToSenior } from "../../runtime/keys/ownership-changes.ts";
 import type { SdkApp, SdkSpace } from "../runtime-types.ts";
 import { checkMayManage } from "./recovery.ts";
+import { isRemoved, poll } from "./waits.ts";
+
+const isAlone = ({ members }: SdkSpace): boolean => members.get().every(({ isMe }) => isMe);
+
+/** A hand-over needs a connection. Waiting for it here holds up no other write. */
+export async function untilMayHandOver(space: SdkSpace, signal: AbortSignal): Promise<void> {
+  const { core } = space;
+  await poll(() => isAlone(space) || isRemoved(core) || core.catchUp.isInSync.get(), signal);
+}
 
 export async function handOver(
   app: SdkApp,
-  { core, members }: SdkSpace,
+  space: SdkSpace,
   words: string | undefined,
 ): Promise<void> {
-  if (members.get().every(({ isMe }) => isMe)) return;
+  if (isAlone(space)) return;
   await checkMayManage(app, words);
-  await handOverToSenior(core, words);
+  await handOverToSenior(space.core, words);
 }
