@@ -8,6 +8,7 @@ import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import * as Y from "yjs";
 import type { NotePlace } from "@skein/client/runtime/api/note-sharing.ts";
 import { readComments } from "@skein/client/runtime/export/comments.ts";
+import { personalSpace } from "@skein/client/runtime/core/space-directory.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
 import type { VerifiedRun } from "@skein/shared/log/store.ts";
@@ -47,7 +48,7 @@ import {
 } from "../../support/note-places.ts";
 import { PeerHub } from "../../support/peer-hub.ts";
 import { alsoOn } from "../../support/second-device.ts";
-import { recoverableAtRelay } from "../../support/recoverable.ts";
+import { recoverableAtRelay, recoverableOnDevice } from "../../support/recoverable.ts";
 
 let world: AppWorld;
 let relay: RelayHost;
@@ -159,6 +160,37 @@ it("a guest link's preview shows the note's title, and says that it is a note", 
   const plan = await written(ana, ana.space, "Plan", "Dig");
   const link = await (await sharingOf(ana, plan)).createLink("reader");
   expect(await ana.tab.app.readInvite(link)).toMatchObject({ space: "Plan", isNote: true });
+});
+
+it("a guest copy is named after its note's current title, which its host's later devices cannot recover after a deletion", async () => {
+  const [ana] = await together(world, "Ana");
+  const phone = await alsoOn(world, ana);
+  const { note } = await written(ana, ana.space, "Dismissal", "Dig");
+  const sharing = await sharingOf(ana, { space: ana.space.tag, note });
+  const link = await sharing.createLink("reader");
+  const gus = await visit(link);
+  const copies = [
+    gus.space,
+    await untilHas(ana.tab, gus.space),
+    await untilHas(phone.tab, gus.space),
+  ];
+  const names = () => copies.map(({ name }) => name.get());
+  await expect.poll(names, eventually).toEqual(copies.map(() => "Dismissal"));
+  await ana.space.renameNote(note, "Dismissal in May");
+  await expect.poll(names, eventually).toEqual(copies.map(() => "Dismissal in May"));
+
+  await ana.space.trashNote(note, true);
+  await ana.space.deleteNotes([note]);
+  await untilOut(gus);
+  await idle(ana, phone, gus);
+  expect(gus.space.name.get()).toBe("Dismissal in May");
+  const tablet = await alsoOn(world, ana, "tablet");
+  await idle(ana, tablet);
+  const recovered = [
+    await recoverableOnDevice(personalSpace(tablet.tab.app.engine.held)[0]),
+    await recoverableAtRelay(gus.space.core, relay.store),
+  ];
+  expect(recovered.map((text) => text.includes("Dismissal"))).toEqual([false, false]);
 });
 
 it("a guest link is revoked when its creator is made read-only, even if they have unsent changes", async () => {

@@ -8,7 +8,6 @@ export const excuseLimits = {
   "a device ended while it showed a file as unsent": 0,
   "a guest link's host may have received a void ruling before the one that voids it": 0,
   "a guest link may have closed": 7,
-  "a host's devices keep the name of a guest link": 4,
   "a message's edit was concurrent with its author's demotion": 0,
   "a person may or may not have a conversation, private notes or a guest copy": 16,
   "a refusal depends on what the device has received": 3,

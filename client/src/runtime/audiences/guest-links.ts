@@ -12,6 +12,7 @@ import type { CatalogNote } from "@skein/shared/catalog/catalog-view.ts";
 import { hostsGuests } from "../core/space-kind.ts";
 import { awaitRevocations } from "../devices/await-revocations.ts";
 import { changeMember } from "../keys/key-change.ts";
+import { nameForTitle } from "./guest-name.ts";
 import {
   type NoteRef,
   type NoteSpace,
@@ -46,7 +47,6 @@ const unreadableTimeoutMs = 60_000;
  * dialog can show it.
  */
 const linkLifeMs = 365 * 86_400_000;
-const nameCharactersMax = 60;
 
 export async function createGuestLink(
   held: NoteSpaces,
@@ -59,9 +59,7 @@ export async function createGuestLink(
   const row = checkShareable(parent, source);
   // The new space's first keys exclude the devices that are revoked in its parent.
   await untilRevoked(held, source.space);
-  // Untranslated: stored as a name.
-  const name = Array.from(row.title.trim()).slice(0, nameCharactersMax).join("") || "Untitled";
-  const { tag } = await held.found("shared", name, core.identity(), {
+  const { tag } = await held.found("shared", nameForTitle(row.title), core.identity(), {
     within: parent.tag,
     relays: parent.core.record.get().relays,
   });

@@ -14,7 +14,7 @@ import {
   grantsPerEpochMax,
 } from "@skein/shared/space/epoch-operation.ts";
 import type { EngineCore } from "./engine-core.ts";
-import { hostsGuests } from "./space-kind.ts";
+import { guestCopyName, hostsGuests } from "./space-kind.ts";
 import { omitsDependencies } from "@skein/shared/space/readmitted-invites.ts";
 
 export async function admissionOperations(core: EngineCore): Promise<readonly RawOperation[]> {
@@ -40,10 +40,9 @@ export async function admissionOperations(core: EngineCore): Promise<readonly Ra
     if (seeds.role !== "owner") return [encodeMembershipOperation(introduce)];
     const { secret } = await suite.signingPairFromSeed(seeds.admin);
     const signature = await signAdmission(suite, secret, "skein/genesis", admission);
-    const [spaceKind, spaceName] = [
-      hostsGuests(core) ? "private" : record.kind,
-      record.name,
-    ] as const;
+    const [spaceKind, spaceName] = hostsGuests(core)
+      ? (["private", guestCopyName] as const)
+      : [record.kind, record.name];
     admissionOperation = { kind: "genesis", spaceKind, spaceName, name, signature };
   }
   const others = record.admission.kind === "founder" ? (record.admission.others ?? []) : [];

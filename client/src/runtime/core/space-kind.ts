@@ -9,6 +9,13 @@ import type { EngineCore } from "./engine-core.ts";
 // Untranslated: a stored marker.
 export const onlyMeName = "Only me";
 
+/**
+ * Stands in for a guest copy's name in its genesis and in its host's list of spaces. Neither can be
+ * erased, so they must not have the note's title.
+ */
+// Untranslated: stored as a name.
+export const guestCopyName = "Guest link";
+
 /** Can change when the membership is first read: until then, a guest's copy counts as a workspace. */
 export function kindOf(core: EngineCore): KindOfSpace {
   const { kind, within } = core.record.get();
@@ -30,6 +37,12 @@ export function kindOf(core: EngineCore): KindOfSpace {
 /** Whether it is a guest copy that this user created. */
 export const hostsGuests = (core: EngineCore): boolean =>
   core.record.get().within !== undefined && kindOf(core) === "guest copy";
+
+/** A guest copy is named in its record (audiences/guest-name.ts). */
+export function currentName(core: EngineCore): string {
+  const { name } = core.record.get();
+  return kindOf(core) === "guest copy" ? name : (core.membership.get().spaceName ?? name);
+}
 
 /** The name alone proves nothing, because any member can hand over a conversation with that name. */
 function isOnlyMe(core: EngineCore): boolean {

@@ -36,7 +36,7 @@ import { isByRevoked, isSigned, setSigned } from "./signed-settings.ts";
 import { signOut } from "./signing-out.ts";
 import type { EngineCore } from "../core/engine-core.ts";
 import { type SpaceRecord, SpaceRecords } from "../core/space-records.ts";
-import { onlyMeName } from "../core/space-kind.ts";
+import { guestCopyName, onlyMeName } from "../core/space-kind.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { markIfNew } from "./own-revocations.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
@@ -424,7 +424,8 @@ export function withOwnKeys(record: SpaceRecord, keys: IncomingKeys): SpaceRecor
 }
 
 export function ownSpaceOf(record: SpaceRecord): Extract<OwnSpace, { state: "in" }> | undefined {
-  const { kind, name, sinceMs, within } = record;
+  const { kind, sinceMs, within } = record;
   if (kind === "personal") return undefined;
+  const name = kind === "shared" && within !== undefined ? guestCopyName : record.name;
   return { state: "in", kind, name, sinceMs, within, keys: keysOf(record) };
 }

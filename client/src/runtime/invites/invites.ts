@@ -66,7 +66,7 @@ import {
   rememberedToken,
   showToken,
 } from "../core/relay-admission.ts";
-import { hostsGuests } from "../core/space-kind.ts";
+import { currentName, hostsGuests } from "../core/space-kind.ts";
 import { shownMs } from "../core/shown-ms.ts";
 import { readmissionMark } from "@skein/shared/space/readmitted-invites.ts";
 
@@ -242,7 +242,7 @@ export async function sealInvite(
   const desk = made.asks === true ? newDesk(env.random) : undefined;
   const agreement = desk && (await suite.agreementPairFromSeed(desk.agreementSeed));
   const { publicKey } = await suite.signingPairFromSeed(inviteSeed);
-  const name = core.membership.get().spaceName ?? core.record.get().name;
+  const name = currentName(core);
   const preview = await sealPreview(suite, env.random, token, {
     spaceName: hostsGuests(core) ? name + noteMark : name,
     inviterName: core.identity().name,

@@ -14,6 +14,7 @@ import { relayOrigin } from "../../transport/address.ts";
 import { bringAnteroom, expiryAtRelay, sealInvite, publishJoinRequestKeys } from "./invites.ts";
 import type { KeysAside } from "../core/keys-aside.ts";
 import type { EngineCore } from "../core/engine-core.ts";
+import { currentName } from "../core/space-kind.ts";
 import type { OwnLink } from "../core/space-records.ts";
 import { isUnexpired, overlookedInvites } from "@skein/shared/space/link-endings.ts";
 
@@ -39,7 +40,7 @@ export async function renewInvites(
     const underKeys = certificates.length;
     const token = parseInviteLink(url);
     const offered = offerOf(core, link);
-    const { spaceName: name = link.spaceName } = core.membership.get();
+    const name = currentName(core);
     const isCurrent = before === underKeys && (link.spaceName ?? name) === name;
     if (token.kind === "refusal" || isCurrent) continue;
     if (inviteSeed === undefined && !asks) continue;

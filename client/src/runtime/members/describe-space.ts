@@ -8,7 +8,7 @@ import { disambiguatedName } from "../api/members.ts";
 import type { SpaceDescription } from "../api/space-kind.ts";
 import type { Space } from "../api/space.ts";
 import type { EngineCore } from "../core/engine-core.ts";
-import { kindOf } from "../core/space-kind.ts";
+import { currentName, kindOf } from "../core/space-kind.ts";
 import { isVerified, namesakesIn } from "./safety.ts";
 
 type DescribedSpace = Space & { readonly core: EngineCore };
@@ -16,7 +16,7 @@ type Settings = ReadonlyMap<string, string> | undefined;
 
 export function describeSpace(core: EngineCore, settings?: Settings): SpaceDescription {
   const [kind, record, membership] = [kindOf(core), core.record.get(), core.membership.get()];
-  const common = { space: core.tag, kind, name: membership.spaceName ?? record.name };
+  const common = { space: core.tag, kind, name: currentName(core) };
   if (kind !== "conversation")
     return { ...common, isDirect: false, others: [], former: [], awaited: [], isBlocked: false };
   const isDirect = record.kind === "direct";

@@ -2,8 +2,7 @@
 import { recoverableAtRelay, recoverableOnDevice } from "../../../support/recoverable.ts";
 import type { Device } from "../device.ts";
 import { decryptable } from "../keys.ts";
-import { isGone, marksOf, placesOpenTo, titlesOf } from "../model/marks.ts";
-import type { Model, Person } from "../model/model.ts";
+import { isGone, marksOf, placesOpenTo } from "../model/marks.ts";
 import type { Simulation } from "../simulation.ts";
 import { savedEdits } from "./erasure.ts";
 
@@ -17,21 +16,11 @@ export async function checkNewcomer(sim: Simulation, device: Device): Promise<vo
     for (const mark of forbidden.filter(
       ({ token }) => text.includes(token) && !saved.includes(token),
     )) {
-      if (namesOwnLink(sim.model, device.person, mark.token)) {
-        sim.excuse("a host's devices keep the name of a guest link");
-        continue;
-      }
       const what = placesOpenTo(mark, device.person).length > 0 ? "deleted" : "others'";
       sim.fail(`a newcomer recovers ${what} content`, `${mark.token} by ${device.name}, ${where}`);
     }
   }
 }
-
-/** A guest copy's space is named after the note, and a space's name cannot be erased. */
-const namesOwnLink = ({ links }: Model, person: Person, token: string): boolean =>
-  links.some(
-    ({ created, note }) => created.device.person === person && titlesOf(note).includes(token),
-  );
 
 /** The relay counts too, because it gives a member whatever their device did not download. */
 async function recoverableBy(sim: Simulation, device: Device): Promise<Record<string, string>> {

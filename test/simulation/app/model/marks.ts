@@ -38,7 +38,7 @@ export function marksOf(model: Model): Mark[] {
   return Array.from(places, ([token, where]) => ({ token, places: where }));
 }
 
-export const titlesOf = ({ title, lineage }: Note): string[] => [
+const titlesOf = ({ title, lineage }: Note): string[] => [
   title,
   ...lineage.flatMap(({ labels }) => labels.flatMap(({ tokens }) => tokens.slice(0, 1))),
 ];
