@@ -71,7 +71,9 @@ export class NoteHistory implements NoteHistoryApi {
   #isClosed = false;
 
   static async open(options: NoteHistoryOptions): Promise<NoteHistory> {
-    await options.core.ready;
+    const { core } = options;
+    await core.ready;
+    await core.untilApplied(core.head.get(), appliedMsMax);
     const history = new NoteHistory(options);
     await history.#readNow();
     return history;
