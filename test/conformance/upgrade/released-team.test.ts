@@ -3,7 +3,7 @@
  *
  * @module-tag slow
  */
-import { describe, expect, it, vi } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import {
   expectConfirmed,
   inFirstSpace,
@@ -15,6 +15,8 @@ import {
 import * as Y from "yjs";
 import { readEpochs } from "@skein/client/runtime/keys/key-change.ts";
 import { decodeRetiredList, readRetiredList } from "@skein/server/sync/retired-list.ts";
+import { SnapshotSource } from "@skein/shared/device/snapshot/source.ts";
+import { KvDeviceStore } from "@skein/shared/read-models/device-store.ts";
 import { isRetired } from "@skein/shared/space/epoch-operation.ts";
 import { joined, openGeneral, spaceOf, type Talker, textsIn } from "../../support/app-people.ts";
 import { idle } from "../../support/chatting.ts";
@@ -171,6 +173,31 @@ describe.each(releasesSince("0.5.0"))("given a team's data from release %s,", (_
     await old.serve("team-sqlite");
     old.world.snapshots = eagerSnapshots;
     await expectConfirmed(await old.open("team-erased"));
+  });
+
+  it("a member who learns of a restored note while verifying the snapshot does not reject it", async () => {
+    const old = upgraded();
+    await old.serve("team-sqlite");
+    old.world.snapshots = eagerSnapshots;
+    // The entries apply between the start of the verification and the manifest's arrival.
+    const [requested, applied] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+    const applying = vi.spyOn(KvDeviceStore.prototype, "apply");
+    applying.mockImplementationOnce(async function (this: KvDeviceStore, ...parts) {
+      await requested.promise;
+      return this.apply(...parts);
+    });
+    const loading = vi.spyOn(SnapshotSource.prototype, "manifest");
+    loading.mockImplementationOnce(async function (this: SnapshotSource, ...parts) {
+      requested.resolve();
+      await applied.promise;
+      return this.manifest(...parts);
+    });
+    onTestFinished(() => void vi.restoreAllMocks());
+    const cleo = await old.open("team-erased");
+    await noteNamed(cleo.space, "Choir");
+    await expect.poll(() => cleo.space.core.catchUp.isInSync.get(), patiently).toBe(true);
+    applied.resolve();
+    await expectConfirmed(cleo);
   });
 
   it("a new member loads the snapshot of a pruned relay, with its members from the compressed copy", async () => {

@@ -59,6 +59,7 @@ type ContentHooks =
   | "compress"
   | "decompress"
   | "canReplay"
+  | "isPaused"
   | "firstChannel"
   | "authorOf"
   | "isByOwner"
@@ -80,8 +81,6 @@ export interface SnapshotContent extends Pick<KeeperHost, ContentHooks> {
   isPending?(): boolean;
   /** Whether the space may have such content, so that a snapshot would save no download. */
   needsEntries?(): Promise<boolean>;
-  /** Whether publishing and verifying must wait. */
-  isPaused?(): boolean;
   onArrived?(): void;
   onChanged?(): void;
 }

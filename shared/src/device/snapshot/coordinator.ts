@@ -88,6 +88,8 @@ export interface KeeperHost {
   decompress?(author: ReplicaId, manifest: Manifest): Promise<void>;
   /** False once the space has content of which this device cannot build a snapshot. */
   canReplay?(): Promise<boolean>;
+  /** Whether publishing and verifying must wait. */
+  isPaused?(): boolean;
   /** The channel that a new device's user is waiting for. It is installed before the catalog. */
   firstChannel?(): DocumentId | undefined;
   /** Signs a prune order as an owner, and sends it to every connected relay. */
@@ -297,6 +299,10 @@ export class SnapshotCoordinator implements SnapshotBootstrapHost, SnapshotMaint
 
   erasures(): Promise<readonly DoneErasure[]> {
     return this.#options.host.erasures?.() ?? Promise.resolve([]);
+  }
+
+  get isPaused(): boolean | undefined {
+    return this.#options.host.isPaused?.();
   }
 
   canReplay(): Promise<boolean> | undefined {

@@ -43,6 +43,8 @@ export type SnapshotMaintenanceProblem =
 export interface SnapshotMaintenanceHost {
   /** Whether no entries are being applied and the user is inactive. */
   readonly isIdle: boolean;
+  /** Whether a replay may be wrong for now, because erased entries are being restored. */
+  readonly isPaused?: boolean | undefined;
   readonly applied: VersionVector;
   readonly sessions: Iterable<Session>;
   readonly mayWrite: boolean;

@@ -84,6 +84,8 @@ export class Witnessing {
     const mayRestart = !this.#options.hasOnlyDocuments();
     const replayed = await checkpoints.reach(target, installed !== undefined, mayRestart);
     if (replayed === undefined || this.#options.isClosed()) return skip();
+    // The entries that began a pause may have arrived after this job started.
+    if (host.isPaused === true) return skip(this.#options.retryAtMs());
     if (!isSameVector(vectorOf(replayed), target)) return skip();
     // It follows the other side of a fork (conflicting entries by one signer), which is not its
     // author's fault. Once the fork is known, no device installs it, so it covers nothing.
