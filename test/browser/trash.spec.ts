@@ -44,6 +44,6 @@ test("an owner deletes a note permanently and empties the trash", async ({ brows
       database.close();
       return count;
     });
-  // The catalog and the welcome note remain.
-  await expect.poll(storedNotes).toBe(2);
+  // The catalog, its fields and the welcome note remain.
+  await expect.poll(storedNotes).toBe(3);
 });

@@ -9,6 +9,7 @@ import { blobs, type TableRow } from "@skein/server/admin/tables.ts";
 import { readConfig } from "@skein/server/base/config.ts";
 import { openLog } from "@skein/server/base/log.ts";
 import type { CopyName } from "@skein/server/blobs/blob-bytes.ts";
+import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import { SnapshotCoordinator } from "@skein/shared/device/snapshot/coordinator.ts";
 import { type BlobId, blobId, type DocumentId } from "@skein/shared/id/id.ts";
 import { admin, type Settings } from "./admin.ts";
@@ -52,7 +53,9 @@ export function archiveSuite(newStore: () => Promise<Settings> | Settings): void
       await ana.space.createNote("Old"),
     ];
     await append(ana.space, trashed, "In the trash");
-    await new NoteFiles(ana.space.core, trashed).attach([await upload(ana.space, "in-note.txt")]);
+    const inNote = await upload(ana.space, "in-note.txt");
+    await new NoteFiles(ana.space.core, trashed).attach([inNote]);
+    await append(ana.space, trashed, ` ${nameOfObject(inNote.object)}`);
     await ana.space.trashNote(trashed, true);
     const direct = spaceOf(
       ana.tab,
@@ -113,7 +116,7 @@ export function archiveSuite(newStore: () => Promise<Settings> | Settings): void
     expect(await allTexts(space)).toEqual(texts);
     expect(await allTexts(conversation)).toEqual(["direct.txt"]);
     expect(await noteText(space, diary)).toBe("Round 0. Round 1. Round 2. ");
-    expect(await noteText(space, trashed)).toBe("In the trash");
+    expect(await noteText(space, trashed)).toBe(`In the trash ${nameOfObject(inNote.object)}`);
     expect(await intactFiles(space)).toEqual([
       "by-cem.txt",
       "in-note.txt",

@@ -228,7 +228,7 @@ it("keeps a file's mode, owner, group and extended attributes", async () => {
 
 it("uploads no local file that another member referenced, even when merging an outdated save", async () => {
   const { space, sync, write } = await withFiles({ "A.md": "a\n", "own.txt": "own" });
-  await space.updateNote("A", "a\n\n![[own.txt]]\n\ntheirs\n", { overwrite: true });
+  await space.updateNote("A", "a\n\n![[own.txt]]\n\ntheirs\n\nmore\n", { overwrite: true });
   await sync();
   write("A.md", "a\n\n![[own.txt]]\n");
   expect(await sync()).toEqual(["keep changes that the save lacked: A.md", "update file: A.md"]);
