@@ -534,6 +534,45 @@ it("restoring a note that a removed owner erased also creates a copy, which hold
   expect((await shown(ana, note)).text).toMatch(/Treasurer.*afterwards/);
 }, 600_000);
 
+it("a restored note has the comments that the restoring owner had not seen, and not those deleted meanwhile", async () => {
+  const [ana, ben, cleo, dan] = await talking(world, "Ana", "Ben", "Cleo", "Dan");
+  const note = await noteOf(ana, "Contacts", secret);
+  await idle(ana, cleo, dan);
+  const [cleos, dans] = [await cleo.space.openComments(note), await dan.space.openComments(note)];
+  await dans.add("Regretted", undefined);
+  await settle();
+  await cutOff(ana, ben, "removed");
+  const [regretted] = dans.threads.get();
+  dans.remove(regretted!, regretted!.messages[0]!.key);
+  await settle();
+  for (const text of ["Ask Dora", "Withdrawn"]) await cleos.add(text, undefined);
+  await settle();
+  const [asked, withdrawn] = cleos.threads.get();
+  await cleos.answer(asked!, "Or Emil");
+  await cleos.edit(asked!.messages[0]!.key, "Ask Dora first");
+  cleos.remove(withdrawn!, withdrawn!.messages[0]!.key);
+  await settle();
+  for (const comments of [cleos, dans]) comments.close();
+  await goOffline(cleo);
+  await destroy(ben, note);
+  await expectReadable([ben, dan], [secret, "Ask Dora"], []);
+
+  for (const { tab } of [ana, cleo]) {
+    await tab.app.setOffline(false);
+    await settle();
+  }
+  const eve = await newcomer(world, "Eve", ana);
+  await settle();
+  for (const { space } of [ana, cleo, dan, eve]) {
+    const comments = await space.openComments(note);
+    await settle();
+    const threads = comments.threads.get().map(({ messages }) => messages.map(({ text }) => text));
+    expect(threads).toEqual([["Ask Dora first", "Or Emil"]]);
+    comments.close();
+  }
+  await expectReadable([ana, cleo, dan, eve], ["Regretted", "Withdrawn"], []);
+}, 600_000);
+
 it("a note erased by a removed owner is restored, also for members who joined from an earlier or later snapshot", async () => {
   const { ana, ben: cleo, note } = await withSnapshot();
   const ben = await newcomer(world, "Bob", ana);

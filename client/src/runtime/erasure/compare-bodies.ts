@@ -1,5 +1,6 @@
 /** Finds the entries of some notes that are erased at the relay but not here, and the reverse. */
 import { subjectOf } from "@skein/shared/catalog/item-fields.ts";
+import { amendmentOf } from "@skein/shared/chat/amendment.ts";
 import { seqOf } from "@skein/shared/clock/version-vector.ts";
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
 import { openEntries, type Opening } from "@skein/shared/device/opening.ts";
@@ -54,6 +55,22 @@ export async function compareBodies(
     }
   }
   return found;
+}
+
+export const positionOf = ({ replica, seq }: Pick<ComparedEntry, "replica" | "seq">): string =>
+  `${replica}:${seq}`;
+
+/** The entries that the relay lacks, except comments that were erased in their own right. */
+export function lostAmong(entries: readonly ComparedEntry[]): ComparedEntry[] {
+  const targets = ({ plain }: ComparedEntry, kind: "erase" | "edit"): string[] =>
+    (plain?.operations ?? [])
+      .map(amendmentOf)
+      .flatMap((op) => (op?.kind === kind ? [positionOf(op.message.id)] : []));
+  const erased = new Set(entries.flatMap((entry) => targets(entry, "erase")));
+  const isErasedComment = (entry: ComparedEntry): boolean =>
+    entry.plain?.document !== entry.note &&
+    [positionOf(entry), ...targets(entry, "edit")].some((position) => erased.has(position));
+  return entries.filter((entry) => entry.erasedAt === "relay" && !isErasedComment(entry));
 }
 
 async function compareRun(

@@ -4,6 +4,7 @@
  */
 import { Writer } from "@skein/shared/bytes/writer.ts";
 import { subjectOf } from "@skein/shared/catalog/item-fields.ts";
+import { amendmentOf } from "@skein/shared/chat/amendment.ts";
 import { seqOf, type VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
 import {
@@ -21,7 +22,7 @@ import {
   type ReplicaId,
   type ReplicaPrefix,
 } from "@skein/shared/id/id.ts";
-import { clockKind, dependenciesMax } from "@skein/shared/log/plain.ts";
+import { clockKind, dependenciesMax, type Plain } from "@skein/shared/log/plain.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { hasBase } from "../backfill/backfill-state.ts";
 import { LogScan } from "../backfill/log-scan.ts";
@@ -143,6 +144,14 @@ async function eraseBelowBases(
   return heads.every(({ replica }) => scanned.has(replica));
 }
 
+/** Such an entry has no content. It stays, or restoring the note would bring the comment back. */
+function onlyDeletes({ operations }: Plain): boolean {
+  const kinds = operations
+    .filter(({ kind }) => kind !== clockKind)
+    .map((operation) => amendmentOf(operation)?.kind);
+  return kinds.length > 0 && kinds.every((kind) => kind === "delete" || kind === "erase");
+}
+
 /** Collects the entries of erased documents. */
 class Scan {
   readonly entries: EntryPosition[] = [];
@@ -161,8 +170,9 @@ class Scan {
   add(entry: OpenedEntry): void {
     const { replica, seq, hash, plain } = entry;
     if (plain === undefined || !this.isErased(entry)) return;
-    this.entries.push({ replica, seq, hash });
     this.documents.add(subjectOf(plain));
+    if (onlyDeletes(plain)) return;
+    this.entries.push({ replica, seq, hash });
     if (!mayOrderDrops(this.#core, replica)) return;
     for (const each of plain.deps)
       this.#dependencies.set(

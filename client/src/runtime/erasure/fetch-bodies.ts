@@ -12,9 +12,10 @@ import { eraseEntries } from "@skein/shared/read-models/erased-documents.ts";
 import { restoreEntries } from "@skein/shared/read-models/restored-entries.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { hasBase } from "../backfill/backfill-state.ts";
-import { compareBodies, type ComparedEntry, relayOf } from "./compare-bodies.ts";
+import { compareBodies, type ComparedEntry, lostAmong, relayOf } from "./compare-bodies.ts";
 import { copyNote, type NotesContext } from "./copy-note.ts";
 import { erasedOnDevice } from "./erase-notes.ts";
+import { repeatOwnComments } from "./repeat-comments.ts";
 import { restorableAmong } from "./stored-catalog.ts";
 
 /** Resolves with false if it has to be tried again. */
@@ -93,7 +94,8 @@ async function mayLack({ device, tag }: SpaceCore, notes: readonly DocumentId[])
 
 /**
  * Erases entries that no owner could supply, because nobody else could apply edits that build on
- * them. A device whose own edits are affected first saves the text in a copy.
+ * them. A device whose own edits are affected first saves the text in a copy, and it writes its own
+ * comments again.
  */
 async function giveUp(context: NotesContext, entries: readonly ComparedEntry[]): Promise<boolean> {
   const { core, catalog } = context;
@@ -113,6 +115,7 @@ async function giveUp(context: NotesContext, entries: readonly ComparedEntry[]):
     // Without a copy, the text must stay.
     if (!core.mayWrite || (await copyNote(context, note)) === undefined) return true;
   }
+  if (core.mayWrite) await repeatOwnComments(core, lostAmong(entries));
   await eraseEntries(core.device.kv, core.device.suite, core.tag, lost, () => false);
   return true;
 }

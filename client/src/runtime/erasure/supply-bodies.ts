@@ -3,7 +3,6 @@
  * relay the bodies that it lacks, and writes the `restore` step, which tells the others to fetch them.
  */
 import type { NoteDeletion } from "@skein/shared/catalog/note-deletion.ts";
-import { amendmentOf } from "@skein/shared/chat/amendment.ts";
 import { keyOfId, type OpId } from "@skein/shared/crdt/crdt.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import type { DocumentState } from "@skein/shared/device/tail-rows.ts";
@@ -18,7 +17,13 @@ import { limits } from "@skein/shared/protocol/limits.ts";
 import { queueRelayErasure } from "@skein/shared/read-models/erased-documents.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { isErasedAtRelay } from "../moderation/review-deletions.ts";
-import { compareBodies, type ComparedEntry, relayOf } from "./compare-bodies.ts";
+import {
+  compareBodies,
+  type ComparedEntry,
+  lostAmong,
+  positionOf,
+  relayOf,
+} from "./compare-bodies.ts";
 import { copyNote, type NotesContext } from "./copy-note.ts";
 import { erasedOnDevice } from "./erase-notes.ts";
 import { appendStep } from "./owner-steps.ts";
@@ -95,22 +100,6 @@ async function supplyNotes(context: NotesContext, notes: readonly DocumentId[]):
   }
   await appendStep(core, "restore", restored);
   return true;
-}
-
-const positionOf = ({ replica, seq }: Pick<ComparedEntry, "replica" | "seq">): string =>
-  `${replica}:${seq}`;
-
-/** The entries that the relay lacks, except comments that were erased in their own right. */
-function lostAmong(entries: readonly ComparedEntry[]): ComparedEntry[] {
-  const targets = ({ plain }: ComparedEntry, kind: "erase" | "edit"): string[] =>
-    (plain?.operations ?? [])
-      .map(amendmentOf)
-      .flatMap((op) => (op?.kind === kind ? [positionOf(op.message.id)] : []));
-  const erased = new Set(entries.flatMap((entry) => targets(entry, "erase")));
-  const isErasedComment = (entry: ComparedEntry): boolean =>
-    entry.plain?.document !== entry.note &&
-    [positionOf(entry), ...targets(entry, "edit")].some((position) => erased.has(position));
-  return entries.filter((entry) => entry.erasedAt === "relay" && !isErasedComment(entry));
 }
 
 async function send(core: SpaceCore, entries: readonly ComparedEntry[]): Promise<boolean> {
