@@ -66,7 +66,10 @@ async function enter(person: Talker, tag: SpaceTag): Promise<Talker> {
 const bySeniority = (
   { space }: Talker,
   [one, other]: readonly [Talker, Talker],
-): [Talker, Talker] => (space.members.get()[1]?.id === idOf(one) ? [one, other] : [other, one]);
+): [Talker, Talker] => {
+  const ids = space.members.get().map(({ id }) => id);
+  return ids.indexOf(idOf(one)) < ids.indexOf(idOf(other)) ? [one, other] : [other, one];
+};
 
 const untilGone = ({ tab }: Talker, tag: SpaceTag): Promise<void> =>
   expect.poll(() => tab.app.space(tag), eventually).toBeUndefined();
@@ -286,6 +289,28 @@ it("the owner role passes on if the last owner's successor has left at the same 
   await untilGone(heir, heir.space.tag);
   await untilMembers(last.space, 1);
   await expect.poll(() => last.space.myRole.get(), eventually).toBe("owner");
+});
+
+it("an owner who leaves offline appoints a successor if the other owner has left meanwhile", async () => {
+  const [ana, ben, ...others] = await talking(withoutRanks(world), "Ana", "Ben", "Cleo", "Dev");
+  const { tag } = ana.space;
+  const [heir, other] = bySeniority(ana, others);
+  await ana.space.setRole(idOf(ben), "owner");
+  await idle(ana, ben, ...others);
+  ben.browser.online.set(false);
+  await settle(ben);
+  await ben.tab.app.leave(tag);
+  await ana.tab.app.leave(tag);
+  await untilGone(ana, tag);
+  ben.browser.online.set(true);
+  await untilGone(ben, tag);
+  await settle(heir, other);
+  await heir.space.removeMember(idOf(other));
+  await idle(heir);
+  await joined(ana.tab, await inviteFrom(heir.space));
+  await settle(ana, heir);
+  expect(heir.space.members.get().map(({ id }) => id)).toEqual([idOf(ana), idOf(heir)]);
+  expect(heir.space.myRole.get()).toBe("owner");
 });
 
 it("a removal by the last owner's successor stands when that owner returns", async () => {

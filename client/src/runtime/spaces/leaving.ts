@@ -8,7 +8,7 @@ import type { BlobId } from "@skein/shared/id/id.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { isListed } from "../devices/space-list.ts";
 import { leave } from "../keys/key-change.ts";
-import { appointHeir } from "../keys/appoint-heir.ts";
+import { appointHeir, untilOwnersKnown } from "../keys/appoint-heir.ts";
 import { derived, nested, type Observable, until } from "../../platform/observable.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import type { EngineCore } from "../core/engine-core.ts";
@@ -107,11 +107,12 @@ async function sendRemaining(core: EngineCore, context: LeavingContext): Promise
       );
   if (core.record.get().partingHandovers !== undefined)
     await Promise.race([shutOut, untilRegisterSent(core, context, () => true)]);
+  const hasEqualOwners = kindOf(core) === "workspace" && !core.membership.get().ranks;
+  if (isLeaving && hasEqualOwners) await Promise.race([shutOut, untilOwnersKnown(core, status)]);
   // A read-only member announces the departure in a register, which the leader tab writes.
   if (isLeaving) await Promise.race([shutOut, until(core.record, () => core.mayWrite)]);
   // Private notes have nobody to tell, and nobody who could readmit the user if another device has more.
   if (isLeaving && core.mayWrite && kindOf(core) !== "private notes") {
-    const hasEqualOwners = kindOf(core) === "workspace" && !core.membership.get().ranks;
     if (hasEqualOwners) await appointHeir(core);
     await leave(core);
     if (hasEqualOwners && !(await Promise.race([core.untilSent(core.head.get()), shutOut]))) {
