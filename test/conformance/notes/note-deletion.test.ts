@@ -15,6 +15,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { commentsOn } from "@skein/shared/note/comments-channel.ts";
 import { CatalogEngine } from "@skein/client/runtime/catalog/catalog-engine.ts";
 import { draftName } from "@skein/client/runtime/api/comments.ts";
+import { Element } from "@skein/client/model/content/content.ts";
 import { exportSpace } from "@skein/client/runtime/export/export-space.ts";
 import { appendStep } from "@skein/client/runtime/erasure/owner-steps.ts";
 import { NoteFiles } from "@skein/client/runtime/files/note-files.ts";
@@ -33,6 +34,14 @@ import {
 } from "../../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../../support/app-world.ts";
 import { conversationOf, idle, newcomer } from "../../support/chatting.ts";
+import {
+  append,
+  attach as attachText,
+  edit,
+  fileText,
+  linesOf,
+  paragraph,
+} from "../../support/note-places.ts";
 import { PeerHub } from "../../support/peer-hub.ts";
 import { planText } from "../../support/program-documents.ts";
 import { asText, recoverableAtRelay, recoverableOnDevice } from "../../support/recoverable.ts";
@@ -214,8 +223,53 @@ it("a permanently deleted folder stays erased despite an offline member's edit a
   await ana.space.deleteNotes([folder]);
   await expectReadable([ana], [secret], []);
   await ben.tab.app.setOffline(false);
-  await expectReadable([ana, ben], [secret, "late edit", "late title", "sow beans"], ["sow beans"]);
+  await idle(ana, ben);
+  await expectReadable([ana], [secret, "late edit", "late title", "sow beans"], ["sow beans"]);
+  await expectReadable([ben], [secret, "sow beans"], ["sow beans"]);
+  expect(await recoverableOnDevice(ben.space.core, true)).not.toMatch(/late edit|late title/u);
   await expectListed([ana, ben], ["Minutes"]);
+});
+
+it("keeps what a member wrote too late in a permanently deleted note as their private note, without the rest", async () => {
+  const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
+  const note = await noteOf(ben, "Contacts", secret);
+  const place = { space: ana.space.tag, note };
+  const comment = async ({ space }: Talker, text: string) => {
+    const comments = await space.openComments(note);
+    await comments.add(text, undefined);
+    comments.close();
+  };
+  const list = (...items: string[]) =>
+    new Element(
+      "bulletList",
+      {},
+      items.map((text) => new Element("listItem", {}, [paragraph(text)])),
+    );
+  await append(ben, place, list("early item"));
+  await comment(ben, "early remark");
+  await idle(ana, ben, cleo);
+  await write(cleo, note, "Cleo's line");
+  await idle(ana, ben, cleo);
+  for (const person of [ben, cleo]) await goOffline(person);
+  await edit(ben, place, (now) => now.with(1, list("early item", "late item")));
+  await append(ben, place, "late line");
+  const file = await attachText(ben, place, "late file");
+  await comment(ben, "late remark");
+  // Its erasure also erases the dependencies that show what Ana had received.
+  await write(ana, note, "Ana's line");
+  await destroy(ana, note);
+  await expectReadable([ana], [secret], []);
+  for (const { tab } of [ben, cleo]) await tab.app.setOffline(false);
+  await idle(ana, ben, cleo);
+
+  const { tag, notes } = spaceOf(ben.tab, await ben.tab.app.onlyMe(place.space));
+  expect(notes.get()).toMatchObject([{ title: "Contacts (late edits)" }]);
+  const kept = { space: tag, note: notes.get()[0]!.id };
+  expect(await linesOf(ben, kept)).toEqual(["late item", "late line", "late remark"]);
+  expect(await fileText(ben, kept, file)).toBe("late file");
+  const earlier = [secret, "early item", "early remark", "Cleo's line", "Ana's line"];
+  await expectReadable([ben], earlier, []);
+  await expectReadable([ana, cleo], [...earlier, "late line", "late remark", "Contacts"], []);
 });
 
 it("erases a removed member's late edit with its note, although nobody applied it", async () => {
@@ -349,7 +403,10 @@ it("erases a note at once although a device that never listed its features is aw
   silent.mockRestore();
   const updated = await another(ben);
   await updated.tab.app.setOffline(false);
-  await expectReadable([updated, ana], [secret, "unsent edit"], []);
+  await expectReadable([updated, ana], [secret], []);
+  await idle(updated, ana);
+  await expectReadable([ana], ["unsent edit"], []);
+  expect(await recoverableOnDevice(updated.space.core, true)).not.toContain("unsent edit");
 });
 
 /** Leaves a device's deletions confirmed but not erased, as if it closed between these steps. */

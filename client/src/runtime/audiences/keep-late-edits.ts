@@ -3,51 +3,56 @@
  * this device erases it. They become a private note of their author, which the moved note offers
  * to merge. The mover's device saves the late edits that it has, in case their author's is lost.
  */
+import { deletedEditsIn } from "@skein/shared/catalog/deleted-edits.ts";
 import type { NoteMove } from "@skein/shared/catalog/note-move.ts";
 import { seqOf } from "@skein/shared/clock/version-vector.ts";
 import type { Stamp } from "@skein/shared/crdt/crdt.ts";
-import { bytesOfId, type SpaceTag } from "@skein/shared/id/id.ts";
-import { versionText } from "@skein/shared/read-models/version-rows.ts";
-import { t, withoutIsolates } from "../../language/t.ts";
+import { bytesOfId, type DocumentId, type SpaceTag } from "@skein/shared/id/id.ts";
 import { movedHeader } from "../../model/chat/imported.ts";
-import { type Content, isSame } from "../../model/content/content.ts";
-import { readNodes } from "../../model/export/space-file.ts";
-import { shownTitle } from "../../model/note/note-labels.ts";
+import { isSame } from "../../model/content/content.ts";
+import { kindOf } from "../core/space-kind.ts";
 import { lastComments } from "../erasure/note-writers.ts";
-import { type NotesHolder, type PastVersion, readNoteHistory } from "../notes/past.ts";
 import { copyComments } from "./copy-comments.ts";
 import { copyFiles } from "./copy-files.ts";
+import { keepOwnWriting } from "./keep-own-writing.ts";
 import { newLateEditsNote } from "./late-edits-note.ts";
-import { type Labels, storedLabels, storeLateLabels } from "./move-note.ts";
+import { lastLabels, lateTitle, lateVersions } from "./late-versions.ts";
+import { storedLabels, storeLateLabels } from "./move-note.ts";
 import { copyOrigin, withNote } from "./note-pair.ts";
 import type { NoteRef, NoteSpaces } from "./note-ref.ts";
 import { recordLateEdits } from "./records.ts";
 import { isDeletedForGood } from "./successors.ts";
 
-interface LateText {
-  readonly before: Content;
-  readonly after: Content;
-}
-
+/** Of a note that was deleted for good, only this device's own late writing is saved. */
 export async function keepLateEdits(
   held: NoteSpaces,
   tag: SpaceTag,
-  moves: readonly (NoteMove & Stamp)[],
+  notes: readonly DocumentId[],
 ): Promise<void> {
   await held.whole;
   const space = held.space(tag);
   // Untranslated: an error for programs.
   if (space === undefined) throw new Error(`The space ${tag} is not open on this device.`);
-  for (const move of moves) {
-    const from = { space, note: move.original };
-    if (!(await isDeletedForGood(held, from))) await keep(held, from, move);
+  const { device, documents, rules } = space.core;
+  // A host's edits of the copy came from the note.
+  if (kindOf(space.core) === "guest copy") return;
+  const deleted = deletedEditsIn(await device.models.operations(tag, documents.settings));
+  for (const note of notes) {
+    const [from, seen] = [{ space, note }, deleted.get(note)];
+    const moves = rules.deletions.moves
+      .get()
+      .filter(({ step, original }) => step !== "withdraw" && original === note);
+    if (moves.length > 0 && !(await isDeletedForGood(held, from)))
+      for (const move of moves) await keep(held, from, move);
+    else if (seen !== undefined) await keepOwnWriting(held, from, seen);
   }
 }
 
 async function keep(held: NoteSpaces, from: NoteRef, move: NoteMove & Stamp): Promise<void> {
   const { core } = from.space;
   const isMover = move.id.replica === core.log;
-  const own = await ownLateText(from, move);
+  const versions = await lateVersions(from, move.edits);
+  const own = versions && isSame(versions.before, versions.after) ? undefined : versions;
   const hasComments =
     seqOf(await lastComments(core, from.note), core.log) > seqOf(move.comments, core.log);
   if (own === undefined && !hasComments && !isMover) return;
@@ -76,46 +81,5 @@ async function keep(held: NoteSpaces, from: NoteRef, move: NoteMove & Stamp): Pr
   });
   if (hasComments) await copyComments(from, to, movedHeader);
   await recordLateEdits(space.core, to.note, move.copy);
-  const title = shownTitle(now?.[0] ?? labels[0]);
-  await space.catalog.createNotes([
-    { id: to.note, title: withoutIsolates(t("{title} (late edits)", { title })) },
-  ]);
-}
-
-/**
- * Reads them from the history, which still has the text after a snapshot without the note was
- * installed.
- */
-async function ownLateText(
-  { space: { core }, note }: NoteRef,
-  { edits }: NoteMove,
-): Promise<LateText | undefined> {
-  const { tag, device, log } = core;
-  // Without own replicas, a version also ends at this device's position in `edits`.
-  const holder: NotesHolder = {
-    tag,
-    device,
-    ownReplicas: () => new Set(),
-    memberOf: (replica) => core.memberOf(replica),
-    signerOf: (replica) => core.signerOf(replica),
-  };
-  const { versions } = await readNoteHistory(holder, note, edits);
-  const first = versions.findIndex(({ version }) => seqOf(version.vector, log) > seqOf(edits, log));
-  if (first < 0) return undefined;
-  const contentOf = async (past: PastVersion | undefined): Promise<Content> => {
-    if (past?.number === undefined) return past?.text?.content ?? [];
-    const stored = await versionText(device.kv, tag, note, past.number);
-    return (stored && readNodes(stored.content)) ?? [];
-  };
-  const [before, after] = [await contentOf(versions[first - 1]), await contentOf(versions.at(-1))];
-  return isSame(before, after) ? undefined : { before, after };
-}
-
-/** The note is no longer listed. */
-async function lastLabels({ space, note }: NoteRef): Promise<Labels | undefined> {
-  const { readCatalog } = await import("../catalog/catalog-engine.ts");
-  const { catalog } = await readCatalog(space.core);
-  const [last] = catalog.lastStatesOf(new Set([note]));
-  catalog.close();
-  return last && [last.title, last.icon ?? "", last.tags.join(" ")];
+  await space.catalog.createNotes([{ id: to.note, title: lateTitle(now?.[0] ?? labels[0]) }]);
 }

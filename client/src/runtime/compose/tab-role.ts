@@ -64,8 +64,8 @@ export class TabRole extends EngineRole<Leader> {
         summarized: this.#spaces.allowsIdle ? this.#spaces.all : undefined,
         onHandedOver: (tag, entrance, readmission) =>
           this.#spaces.takeOffer({ tag, entrance, readmission }),
-        keepLateEditsIn: (tag) => async (moves) =>
-          (await import("../audiences/keep-late-edits.ts")).keepLateEdits(this.#spaces, tag, moves),
+        keepLateEditsIn: (tag) => async (notes) =>
+          (await import("../audiences/keep-late-edits.ts")).keepLateEdits(this.#spaces, tag, notes),
         watchDemotion: (core) => watchDemotion(this.#spaces, core),
         ownSpaces: {
           ...person,

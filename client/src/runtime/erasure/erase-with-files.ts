@@ -1,6 +1,5 @@
 /** The app's erasure of deleted notes, which also needs their files and the catalog. */
-import type { NoteMove } from "@skein/shared/catalog/note-move.ts";
-import type { Stamp } from "@skein/shared/crdt/crdt.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import type { LeaderFiles } from "../files/leader-files.ts";
 import { erasedOnDevice, eraseNotes, type EraseOptions } from "./erase-notes.ts";
@@ -8,8 +7,8 @@ import { saveFirstCatalog } from "./first-catalog.ts";
 import { repeatRefused } from "./refused-erasures.ts";
 import { filesOf, keepSharedFiles } from "./shared-files.ts";
 
-/** Saves what the originals of these moves received too late. */
-export type KeepLateEdits = (moves: readonly (NoteMove & Stamp)[]) => Promise<void>;
+/** Saves what these notes received too late for their move or deletion. */
+export type KeepLateEdits = (notes: readonly DocumentId[]) => Promise<void>;
 
 interface Options extends EraseOptions {
   readonly core: SpaceCore;
@@ -24,10 +23,9 @@ export async function eraseNotesAndFiles(options: Options): Promise<boolean> {
   const isErased = await eraseNotes({
     ...options,
     async prepareFiles(documents) {
-      const moves = core.rules.deletions.moves
-        .get()
-        .filter(({ step, original }) => step !== "withdraw" && documents.includes(original));
-      if (moves.length > 0) await options.keepLateEdits(moves);
+      const deleted = core.rules.deletions.byNote.get();
+      const notes = documents.filter((each) => deleted.has(each) && !core.isCatalog(each));
+      if (notes.length > 0) await options.keepLateEdits(notes);
       if (documents.includes(core.documents.firstCatalog)) await saveFirstCatalog(core);
       const placed = await filesOf(core, documents);
       await keepSharedFiles(core, placed);

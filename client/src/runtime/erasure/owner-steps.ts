@@ -4,12 +4,14 @@
  */
 import { stores } from "@skein/shared/device/stores.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { encodeDeletedEdits } from "@skein/shared/catalog/deleted-edits.ts";
 import { type DeletionStep, encodeNoteDeletion } from "@skein/shared/catalog/note-deletion.ts";
 import { roomServer } from "../../transport/address.ts";
 import type { Publishing } from "../api/notes.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { confirmMoves } from "./confirm-moves.ts";
+import { writersPositions } from "./note-writers.ts";
 import { relistNotes } from "./relist-notes.ts";
 import { filesOf, keepSharedFiles } from "./shared-files.ts";
 import { readStoredCatalog } from "./stored-catalog.ts";
@@ -27,6 +29,14 @@ export async function appendStep(
     await core.append(core.documents.settings, () => [operation], { after });
   await core.untilApplied(core.head.get(), appliedMsMax);
   await core.rules.readSettings();
+}
+
+/** Records first what the notes contain, so that the authors of later edits can keep those. */
+async function appendRequest(core: SpaceCore, notes: readonly DocumentId[]): Promise<void> {
+  if (notes.length === 0) return;
+  for (const operation of encodeDeletedEdits({ notes, seen: await writersPositions(core, notes) }))
+    await core.append(core.documents.settings, () => [operation]);
+  await appendStep(core, "request", notes);
 }
 
 export async function requestDeletion(
@@ -50,9 +60,8 @@ export async function requestDeletion(
   }
   // Deepest first. If this takes several entries, a note whose folder was deleted first would no
   // longer be in the trash.
-  await appendStep(
+  await appendRequest(
     core,
-    "request",
     [...notes].sort((a, b) => tree.depthOf(b) - tree.depthOf(a)),
   );
 }
@@ -68,7 +77,7 @@ export async function completeDeletions(
 ): Promise<boolean> {
   const { deletions } = core.rules;
   if (!deletions.mayDelete) return true;
-  await appendStep(core, "request", await confirmMoves(core, catalog));
+  await appendRequest(core, await confirmMoves(core, catalog));
   const requested = deletions.notesAt("request");
   await catalog.untilCurrent();
   if (requested.length > 0) {
