@@ -269,6 +269,35 @@ it("a device with an unsent message keeps a conversation that the user left on a
   ]);
 }, 120_000);
 
+it.each([
+  ["text", true],
+  ["a file", true],
+  ["only spaces", false],
+])(
+  "a device whose draft has %s keeps a space that the user left elsewhere: %s",
+  async (what, isKept) => {
+    const { phone, leaveAndReconnect } = await withPhone();
+    const { channel, space } = phone;
+    const files = await space.files();
+    if (what === "a file") {
+      const object = await files.keep(
+        new Blob(["Quinces"]),
+        () => {},
+        new AbortController().signal,
+      );
+      await files.intoDraft(channel.id, { name: "a.txt", object, preview: undefined }, 0);
+    } else channel.changeDraft({ text: what === "text" ? "Quinces" : "  " });
+    await leaveAndReconnect();
+    expect(names(phone.tab)).toEqual(isKept ? ["Garden", kept] : [kept]);
+    if (!isKept) return;
+    expect(space.isLeftElsewhere.get()).toBe(true);
+    await phone.tab.app.leave(space.tag);
+    await settle();
+    expect(names(phone.tab)).toEqual([kept]);
+  },
+  120_000,
+);
+
 it("leaves a space without confirmation once all changes are sent", async () => {
   const { ana, phone, leaveAndReconnect } = await withPhone();
   // No owner changes the keys.

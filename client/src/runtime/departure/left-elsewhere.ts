@@ -2,10 +2,14 @@
  * Decides whether this device may delete a space that another of the user's devices has left. If
  * that would lose changes, the space stays until they are sent or the user deletes it here too.
  */
+import { beginningWith } from "@skein/shared/device/key.ts";
 import { outgoingFiles } from "@skein/shared/device/outgoing-files.ts";
 import { openHeld } from "@skein/shared/device/open-held.ts";
+import { stores } from "@skein/shared/device/stores.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { clockKind, type Plain } from "@skein/shared/log/plain.ts";
+import { DraftFiles } from "@skein/shared/read-models/draft-files.ts";
+import { decodeParts } from "../chat/draft-form.ts";
 import type { EngineCore } from "../core/engine-core.ts";
 import { schedulerOf } from "../core/engine-device.ts";
 import { kindOf } from "../core/space-kind.ts";
@@ -54,13 +58,20 @@ async function markKept(spaces: Spaces, core: EngineCore): Promise<void> {
 
 async function wouldLoseChanges(spaces: Spaces, core: EngineCore): Promise<boolean> {
   const { device, tag, keyring, log } = core;
-  if ((await outgoingFiles(device.kv, tag)).length > 0) return true;
+  if ((await outgoingFiles(device.kv, tag)).length > 0 || (await hasDrafts(core))) return true;
   for (let seq = accountedTo(spaces, core) + 1; seq <= core.head.get();) {
     const entries = await openHeld({ keyring, store: device.store }, log, seq, readBytesMax);
     if (entries.length === 0 || entries.some(({ plain }) => isContent(core, plain))) return true;
     seq += entries.length;
   }
   return core.pending > 0;
+}
+
+/** Drafts do not sync, so the user could not see this device's when they left. */
+async function hasDrafts({ device: { kv }, tag }: EngineCore): Promise<boolean> {
+  if ((await new DraftFiles(kv, tag).names()).size > 0) return true;
+  const rows = await kv.read([stores.drafts], (tx) => tx.range(stores.drafts, beginningWith(tag)));
+  return rows.some(({ value }) => decodeParts(value as string).some(({ text }) => text?.trim()));
 }
 
 /** The last entry of this device that other members get, or that the user chose to delete. */
