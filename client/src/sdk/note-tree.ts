@@ -34,13 +34,15 @@ export async function noteRows(
 export function noteTreeFacade(space: LiveSpace, life: Lifetime): Tree {
   const edit = (
     note: string,
-    task: (id: DocumentId) => Promise<void>,
+    task: (id: DocumentId) => Promise<unknown>,
     inTrash = false,
   ): Promise<void> =>
     life.write(() =>
-      change(space, life, async () =>
-        task(pick(inTrash ? "trashed note" : "note", await noteRows(space, inTrash), note).id),
-      ),
+      change(space, life, async () => {
+        await task(
+          pick(inTrash ? "trashed note" : "note", await noteRows(space, inTrash), note).id,
+        );
+      }),
     );
 
   async function move(note: DocumentId, path: readonly string[]): Promise<void> {
@@ -65,7 +67,7 @@ export function noteTreeFacade(space: LiveSpace, life: Lifetime): Tree {
       ),
     renameNote: (note, title) => edit(note, (id) => space.renameNote(id, title)),
     moveNote: (note, folder) => edit(note, (id) => move(id, folder)),
-    trashNote: (note) => edit(note, (id) => space.trashNote(id, true)),
-    restoreNote: (note) => edit(note, (id) => space.trashNote(id, false), true),
+    trashNote: (note) => edit(note, (id) => space.trashAndAnnounce(id, true)),
+    restoreNote: (note) => edit(note, (id) => space.trashAndAnnounce(id, false), true),
   };
 }

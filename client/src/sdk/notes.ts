@@ -12,6 +12,7 @@ import { withPlainTasks } from "../model/import/markdown-spaces.ts";
 import { bindAssignees, bindNewAssignees } from "../model/tasks/bind-assignees.ts";
 import { rosterOf } from "../runtime/api/roster.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";
+import { announceEdit } from "../runtime/events/announce-edits.ts";
 import { postConflicts } from "../runtime/notes/conflict-comments.ts";
 import { checkWritable } from "./channels.ts";
 import { SkeinError } from "./errors.ts";
@@ -128,8 +129,10 @@ export function notesFacade(space: LiveSpace, life: Lifetime): Notes {
           // The comments are queued first, and nothing may arrive before the edit is made.
           const posting = postConflicts(core, id, conflicts);
           live.put(next, undefined, textEdit);
-          const result = (from ?? current) === current ? live.content : given;
+          const edited = live.content;
+          const result = (from ?? current) === current ? edited : given;
           await posting;
+          await announceEdit(space, id, [content, edited]);
           // A text that the program read earlier still lacks what others have written since.
           if (!isText && !isRead) return undefined;
           return result === content ? current : markdownOf(result);

@@ -283,3 +283,35 @@ it("uploads photos and videos without their location, and neither rewrites nor u
   await other.sync();
   expect(other.paths().filter((path) => path.endsWith(".avi"))).toHaveLength(1);
 });
+
+it("tells those who are going when a file or a program moves, trashes or restores their event", async () => {
+  const { space, joined, sync, at, read, writeLater } = await withFiles({ "Plan.md": "Dig" });
+  const start = new Date("2127-03-04T19:00Z");
+  const event = { title: "Choir", start, zone: "UTC", repeat: "FREQ=WEEKLY", channel: "general" };
+  const { id, card } = await space.createEvent(event);
+  await space.react(card!, "1️⃣");
+  await sync();
+  await joined.updateNote(id, (text) => `${text}\nBring music\n`);
+  await joined.updateNote(id, (text) => text.replace("T19", "T20"));
+  await joined.trashNote(id);
+  await joined.restoreNote(id);
+  await sync();
+  const path = "Events/Choir.md";
+  const text = read(path);
+  fs.rmSync(at(path));
+  await sync();
+  writeLater(path, text);
+  await sync();
+  writeLater(path, read(path).replace("03-04T20", "03-05T20"));
+  await sync();
+  const [, ...notices] = await space.messages("general");
+  const told = /^\*Event (\w+).*? 2127-(\S+ \S+).*\n@/u;
+  expect(notices.map((notice) => told.exec(notice.text)?.slice(1).join(" "))).toEqual([
+    "moved 03-04 20:00",
+    "cancelled 03-04 20:00",
+    "restored 03-04 20:00",
+    "cancelled 03-04 20:00",
+    "restored 03-04 20:00",
+    "moved 03-05 20:00",
+  ]);
+});

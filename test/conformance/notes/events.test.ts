@@ -266,24 +266,27 @@ it("labels events in search results, also private and archived ones", async () =
   ]);
 });
 
-it("tells those who are going when the note is trashed and restored", async () => {
-  const {
-    people: [ana, ben],
-    note,
-    synced,
-  } = await invited(["Ana", "Ben"]);
-  await answer(ben, "1️⃣");
-  await synced();
-  for (const isTrashed of [true, false]) {
-    await ana.space.trashNote(note, isTrashed);
-    await (await ana.space.events()).announceTrash(note, isTrashed);
-  }
-  await synced();
-  expect(textsIn(ben.channel).slice(1)).toEqual([
-    expect.stringMatching(/^\*Event cancelled.*\n@Ben$/),
-    expect.stringMatching(/^\*Event restored.*\n@Ben$/),
-  ]);
-});
+it.each(["note", "folder"])(
+  "tells those who are going when the %s is trashed and restored",
+  async (what) => {
+    const {
+      people: [ana, ben],
+      note,
+      synced,
+    } = await invited(["Ana", "Ben"]);
+    await answer(ben, "1️⃣");
+    await synced();
+    const id = what === "note" ? note : ana.space.tree.get().parentOf(note)!;
+    // Repeating a step changes nothing, and tells nobody.
+    for (const isTrashed of [true, true, false, false])
+      expect(await ana.space.trashAndAnnounce(id, isTrashed)).toBe(true);
+    await synced();
+    expect(textsIn(ben.channel).slice(1)).toEqual([
+      expect.stringMatching(/^\*Event cancelled.*\n@Ben$/),
+      expect.stringMatching(/^\*Event restored.*\n@Ben$/),
+    ]);
+  },
+);
 
 it("restores a version's text without moving the event", async () => {
   const {

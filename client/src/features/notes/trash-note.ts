@@ -6,18 +6,12 @@ import { attempt } from "../../ui/attempt.ts";
 import { showNotice } from "../../ui/notices.tsx";
 import { trashedMessage } from "./trashed-message.ts";
 
-/** If the note is an event, those who are going are told. */
 export async function trashAndAnnounce(
   space: Space,
   id: DocumentId,
   isTrashed: boolean,
 ): Promise<void> {
-  await space.trashNote(id, isTrashed);
-  // The note has moved even if the code for events cannot be loaded.
-  const [told] = await Promise.allSettled([
-    space.events().then((events) => events.announceTrash(id, isTrashed)),
-  ]);
-  if (told.status === "fulfilled" && told.value === false)
+  if (!(await space.trashAndAnnounce(id, isTrashed)))
     showNotice(t("The change is saved, but those who are going could not be told."));
 }
 

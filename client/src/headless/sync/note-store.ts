@@ -17,6 +17,7 @@ import { mergeWithMoves } from "../../model/content/merge-moves.ts";
 import { bindNewAssignees } from "../../model/tasks/bind-assignees.ts";
 import { rosterOf } from "../../runtime/api/roster.ts";
 import type { LiveSpace } from "../../runtime/compose/space.ts";
+import { announceEdit } from "../../runtime/events/announce-edits.ts";
 import { noteEntries } from "../../runtime/core/note-entries.ts";
 import type { NotePeer } from "../../runtime/core/note-peers.ts";
 import { SkeinError } from "../../sdk/errors.ts";
@@ -66,8 +67,9 @@ export function draftEdit(
     const isNew = session.doc.store.clients.size === 0;
     const snapshot = session.snapshot();
     const live = new LiveContent(noteContent(session.doc));
-    const edited = change(live.content, session.doc);
-    live.put(bindNewAssignees(live.content, edited, rosterOf(space)), undefined, textEdit);
+    const before = live.content;
+    const edited = change(before, session.doc);
+    live.put(bindNewAssignees(before, edited, rosterOf(space)), undefined, textEdit);
     live.close();
     session.doc.transact(() => {
       const isFirstText = isNew && session.doc.store.clients.size > 0;
@@ -91,6 +93,7 @@ export function draftEdit(
           noteEntries(operations).map((build) => core.append(id, build, { shares: true })),
         );
         notePeers.giveBack(id, end.peer, end.clock, core.head.get());
+        await announceEdit(space, id, [before, edited]);
       },
     };
   });

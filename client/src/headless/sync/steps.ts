@@ -195,7 +195,7 @@ export class StepRunner {
       await write(() => space.catalog.moveNote(id, folder.id, "last"));
       records.update(id, { place: { ...place, folders: folder.titles } });
     }
-    await write(() => space.catalog.trashNote(id, false));
+    await write(() => space.trashAndAnnounce(id, false));
   }
 
   /** Applies only what changed, so that a rename here and a move in the space both take effect. */
@@ -248,7 +248,7 @@ export class StepRunner {
     }
     records.update(id, { gone: "deleting" });
     await commit(this.#context);
-    await write(() => space.catalog.trashNote(id, true));
+    await write(() => space.trashAndAnnounce(id, true));
     records.update(id, { gone: "deleted" });
     this.#left.add(folderOf(path));
     return true;

@@ -63,8 +63,6 @@ export interface SpaceEvents {
   invite(note: DocumentId, key: string, channel: DocumentId): Promise<boolean>;
   /** Also replies to the cards of the changed occurrences, mentioning those who are going. */
   change(note: DocumentId, change: EventChange): Promise<EventResult>;
-  /** Tells the chat that an event's note was just trashed or restored. False if that was refused. */
-  announceTrash(note: DocumentId, isTrashed: boolean): Promise<boolean>;
   /** Replies to the cards of changed events. Rejects with a `CalendarError` if the text is refused. */
   importCalendar(text: string, options: CalendarImportOptions): Promise<CalendarImport>;
 }

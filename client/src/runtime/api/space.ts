@@ -179,6 +179,11 @@ export interface Space {
    */
   trashNote(note: DocumentId, trashed: boolean): Promise<void>;
   /**
+   * Like `trashNote`, and tells those who are going to the events that this cancels or restores.
+   * Resolves with false if some could not be told.
+   */
+  trashAndAnnounce(note: DocumentId, trashed: boolean): Promise<boolean>;
+  /**
    * Permanently deletes notes and folders, with everything in them. They are hidden when this resolves, and erased once
    * an owner's device is in sync, unless restored by then. Rejects unless all are in the trash and `mayDeleteNotes`.
    * With `recursive: false`, contents that are not listed move to the top level instead.

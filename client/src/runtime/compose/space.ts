@@ -262,6 +262,21 @@ export class LiveSpace extends BaseSpace<SpaceCore> implements Space {
     return this.catalog.trashNote(note, trashed);
   }
 
+  async trashAndAnnounce(note: DocumentId, trashed: boolean): Promise<boolean> {
+    const before = this.tree.get();
+    await this.trashNote(note, trashed);
+    const after = this.tree.get();
+    const changed = after.notes
+      .map(({ id }) => id)
+      .filter(
+        (id) => before.is("trashed", id) !== after.is("trashed", id) && after.isWithin(id, note),
+      );
+    // The note has moved even if the code for events cannot be loaded.
+    return import("../events/announce-edits.ts")
+      .then(({ announceTrash }) => announceTrash(this, changed, trashed))
+      .catch(() => false);
+  }
+
   deleteNotes(
     notes: readonly DocumentId[],
     options?: { readonly recursive?: boolean },

@@ -13,7 +13,6 @@ import { answers } from "../../model/events/answers.ts";
 import { type Announcement, cardText, newsOf, newsText } from "../../model/events/invitation.ts";
 import {
   comingOccurrences,
-  firstKey,
   invitedOccurrence,
   isSeries,
   nextOccurrence,
@@ -62,17 +61,6 @@ export async function announceChange(
   for (const notice of noticesOf(change, before, after, nowMs))
     isTold = (await reply(space, note, notice)) && isTold;
   return isTold;
-}
-
-export function announceTrash(
-  space: OpenSpace,
-  note: DocumentId,
-  event: CalendarEvent,
-  isTrashed: boolean,
-): Promise<boolean> {
-  const trashed = { ...event, isCancelled: true };
-  const change = { kind: "cancel", scope: "all", key: firstKey(event) } as const;
-  return announceChange(space, note, change, isTrashed ? [event, trashed] : [trashed, event]);
 }
 
 function noticesOf(

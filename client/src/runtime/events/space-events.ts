@@ -16,12 +16,6 @@ export function spaceEvents(space: ImportSpace, index: TaskIndex): SpaceEvents {
       index.write(async () => (await edits()).invite(space, note, key, channel)),
     change: (note, change) =>
       index.write(async () => (await edits()).applyChange(space, note, change)),
-    announceTrash: (note, isTrashed) =>
-      index.write(async () => {
-        const event = (await index.readEvents()).get(note);
-        if (event?.invitations === undefined) return true;
-        return (await import("./announce.ts")).announceTrash(space, note, event, isTrashed);
-      }),
     importCalendar: (text, options) =>
       index.write(async () => {
         const { importCalendar } = await import("./import-calendar.ts");
