@@ -13,7 +13,6 @@ import { relayOrigin } from "../transport/address.ts";
 import { counted } from "../model/text/formatting.ts";
 import { createFileDownloader } from "../runtime/api/file-downloader.ts";
 import { type ExportedWithPrivate, exportWithPrivate } from "../runtime/api/export-private.ts";
-import { exportSpace } from "../runtime/export/export-space.ts";
 import { fileNames } from "../model/export/file-names.ts";
 import { hasConversations, readExports, writeExport } from "./export-folder.ts";
 import { importSpace } from "./import-space.ts";
@@ -147,9 +146,7 @@ async function exportAll(
       if (isReader) space.catalog.lead(async () => true);
       const fetching = isReader ? {} : { bring: createFileDownloader() };
       const done = await writeExport<ExportedWithPrivate>(target, nameFor(name), (to) =>
-        withPrivate
-          ? exportWithPrivate(app, space, to, fetching)
-          : exportSpace(space, to, fetching),
+        withPrivate ? exportWithPrivate(app, space, to, fetching) : space.exportTo(to, fetching),
       ).catch((error: unknown) => {
         if (!(error instanceof ExportRefused)) throw error;
         refusals.push(error.message);

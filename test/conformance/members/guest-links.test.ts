@@ -323,6 +323,23 @@ async function comment(
   return { comments, thread };
 }
 
+it("a host's export has the guests' comments once, while the link is open and after it has closed", async () => {
+  const { ana, ben, gus, plan } = await hosting();
+  await comment(ana, plan, ["When?"]);
+  await comment(gus, gus.copy, ["Why?", "And where?"]);
+  await idle(ana, ben, gus);
+  const exported = async () => {
+    const files = new Map<string, unknown>();
+    await ben.space.exportTo({ write: async (path, bytes) => void files.set(path, bytes) }, {});
+    return String(files.get("comments/Plan.md")).match(/Gus|via guest link|[\w ]+\?/gu);
+  };
+  const asGuest = ["Why?", "And where?"].flatMap((text) => ["Gus", "via guest link", text]);
+  expect(await exported()).toEqual(["When?", ...asGuest]);
+  await (await sharingOf(ben, plan)).revokeLink(gus.space.tag);
+  await expect.poll(() => ben.tab.app.space(gus.space.tag), eventually).toBeUndefined();
+  expect(await exported()).toEqual(["When?", ...asGuest]);
+});
+
 async function threadsAt({ tab }: Person, { space, note }: NotePlace): Promise<string[][]> {
   const threads = await readComments(spaceOf(tab, space).core, note, new Map());
   return threads.map(({ messages }) => messages.map(({ text }) => text));

@@ -106,11 +106,6 @@ export function ExportDialog({ conversation, afterwards, onClose }: ExportDialog
         {state.kind === "asking" && withPrivate && inner.some(({ isBlocked }) => isBlocked) && (
           <p className="field-hint">{t("Conversations hidden by blocking are included.")}</p>
         )}
-        {state.kind === "asking" && inner.some((one) => one.kind === "guest copy") && (
-          <p className="field-hint">
-            {t("Guests’ comments are not included until their link ends.")}
-          </p>
-        )}
         {state.kind === "writing" && (
           <output className="field-hint">
             {rich("Exporting {file}", { file: <bdi>{state.what}</bdi> })}

@@ -22,7 +22,19 @@ export class AppServices extends EngineTab<HeldSpaces, LeaderLink> {
         ...options,
         device,
         newSpace: (core, listed) =>
-          new LiveSpace(core, tab.link, tab.attention, app, settings, listed, held.personal),
+          new LiveSpace(
+            core,
+            tab.link,
+            tab.attention,
+            app,
+            settings,
+            listed,
+            held.personal,
+            async (tag) => {
+              await held.whole;
+              return held.space(tag);
+            },
+          ),
       });
       const settings = nested(held.personal, (personal) => personal?.all);
       return held;

@@ -70,6 +70,7 @@ import type { Crossings } from "../notes/crossings.ts";
 import type { OpenNotes } from "../notes/open-notes.ts";
 import { audiencesOf, guestNoteOf } from "../conversations/note-audiences.ts";
 import type { NoteGuestLink } from "../api/note-sharing.ts";
+import type { FindSpace } from "../export/guest-comments.ts";
 import { SpaceGuestLinks } from "../audiences/space-guest-links.ts";
 import { renamesOf } from "../profiles/renames.ts";
 import { BaseSpace } from "../spaces/base-space.ts";
@@ -120,6 +121,7 @@ export class LiveSpace extends BaseSpace<SpaceCore> implements Space {
   readonly catalog: SpaceCatalog;
   readonly publishing: PublishedNotes;
   readonly #services: SpaceServices;
+  readonly #findSpace: FindSpace | undefined;
 
   /**
    * @param settingsByKey the same settings as one map.
@@ -134,8 +136,10 @@ export class LiveSpace extends BaseSpace<SpaceCore> implements Space {
     settingsByKey: Observable<ReadonlyMap<string, string> | undefined>,
     listed?: ListedConversation,
     personal?: Observable<PersonalSettings | undefined>,
+    findSpace?: FindSpace,
   ) {
     super(core, link, settingsByKey, personal);
+    this.#findSpace = findSpace;
     const { tag, device } = core;
     this.kind = derived([core.record, core.membership], () => kindOf(core));
     const services = new SpaceServices({
@@ -463,7 +467,7 @@ export class LiveSpace extends BaseSpace<SpaceCore> implements Space {
 
   async exportTo(target: ExportTarget, options: ExportOptions): Promise<Exported> {
     const { exportSpace } = await import("../export/export-space.ts");
-    return exportSpace(this, target, options);
+    return exportSpace(this, target, options, this.#findSpace);
   }
 
   get link(): LeaderLink {

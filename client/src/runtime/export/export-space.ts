@@ -21,6 +21,8 @@ import { shownMs } from "../core/shown-ms.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import type { OpenSpace } from "../app-core/open-space.ts";
 import { commentsMarkdown, readComments } from "./comments.ts";
+import { asGuestComments, type FindSpace, guestCopiesOf } from "./guest-comments.ts";
+import { guestNoteId } from "../../model/note/derived-ids.ts";
 import { fileNames, splitName } from "../../model/export/file-names.ts";
 import { addressIn, channelMarkdown } from "../../model/export/message-markdown.ts";
 import { noteFileText } from "../../model/export/note-head.ts";
@@ -58,14 +60,16 @@ export async function exportSpace(
   space: OpenSpace,
   target: ExportTarget,
   options: ExportOptions = {},
+  findSpace?: FindSpace,
 ): Promise<Exported> {
-  return steadyRead(space.core, () => exportNow(space, target, options));
+  return steadyRead(space.core, () => exportNow(space, target, options, findSpace));
 }
 
 async function exportNow(
   space: OpenSpace,
   target: ExportTarget,
   options: ExportOptions,
+  findSpace: FindSpace | undefined,
 ): Promise<Exported> {
   const { core, catalog } = space;
   await core.ready;
@@ -82,7 +86,7 @@ async function exportNow(
   }
   const isBehind = lacksOwn || space.sync.get().missing + space.sync.get().coming > 0;
   const files = new FileWriter(await space.files(), target, options);
-  const noted = await exportNotes(space, target, files);
+  const noted = await exportNotes(space, target, files, await guestCopiesOf(space, findSpace));
   const channels = await exportChannels(space, target, files);
   const documents = await exportDocuments(space, target);
   const { members } = core.membership.get();
@@ -109,6 +113,7 @@ async function exportNotes(
   space: OpenSpace,
   target: ExportTarget,
   writer: FileWriter,
+  guestCopies: ReadonlyMap<DocumentId, readonly SpaceCore[]>,
 ): Promise<Pick<SpaceFile, "notes" | "folders">> {
   const notes: SpaceFile["notes"][number][] = [];
   const tree = space.tree.get();
@@ -131,7 +136,12 @@ async function exportNotes(
         (member) => roster.get(member)?.label,
       ),
     );
-    const comments = await readComments(space.core, id, read.marks);
+    const comments = [...(await readComments(space.core, id, read.marks))];
+    for (const guests of guestCopies.get(id) ?? []) {
+      const copy = guestNoteId(guests.tag);
+      const { marks } = await readNote(guests, copy);
+      comments.push(...asGuestComments(await readComments(guests, copy, marks), comments));
+    }
     const files = await exportNoteFiles(space, id, content, writer);
     notes.push({
       id,

@@ -1,0 +1,43 @@
+/** Lets an export include the comments on guest copies, which reach the note only when a link closes. */
+import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
+import type { SavedComment } from "../../model/export/space-file.ts";
+import type { OpenSpace } from "../app-core/open-space.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
+
+/** Finds another space on this device. */
+export type FindSpace = (tag: SpaceTag) => Promise<OpenSpace | undefined>;
+
+/** The spaces of each note's guest copies. Only a link's host has them. */
+export async function guestCopiesOf(
+  space: OpenSpace,
+  findSpace: FindSpace | undefined,
+): Promise<Map<DocumentId, SpaceCore[]>> {
+  const copies = new Map<DocumentId, SpaceCore[]>();
+  for (const link of await space.readGuestLinks()) {
+    const guests = link.state === "ended" ? undefined : await findSpace?.(link.space);
+    if (guests) copies.set(link.note, [...(copies.get(link.note) ?? []), guests.core]);
+  }
+  return copies;
+}
+
+/** Marks the authors as guests, and omits the threads that a closing link has added to the note. */
+export function asGuestComments(
+  threads: readonly SavedComment[],
+  ofNote: readonly SavedComment[],
+): SavedComment[] {
+  const known = ofNote.flatMap(({ messages }) => messages);
+  return threads
+    .filter(({ messages }) =>
+      messages.some(
+        ({ at, text }) => !known.some((one) => one.at === at && one.text.endsWith(text)),
+      ),
+    )
+    .map((thread) => ({
+      ...thread,
+      // Untranslated: exports are the same in every language.
+      messages: thread.messages.map((one) => ({
+        ...one,
+        author: `${one.author} (via guest link)`,
+      })),
+    }));
+}
