@@ -138,14 +138,10 @@ test("a video plays, one with an unknown codec can be downloaded, and a photo ke
   await page.getByRole("button", { name: "Play clip.mp3" }).click();
   await expect(page.locator("video")).toHaveJSProperty("videoWidth", 320);
   const odd = Buffer.from("\0\0\0\u0010ftypisom\0\0\0\0");
-  await page
-    .getByLabel("Files to send")
-    .setInputFiles({ name: "odd.mp4", mimeType: "", buffer: odd });
-  await expect(page.getByText(/^Attached unchanged, with any location.*odd\.mp4/)).toBeVisible();
-  await page.getByRole("button", { name: "Send", exact: true }).click();
-  await page.getByRole("button", { name: "Play odd.mp4" }).click();
-  await expect(page.getByText("This browser cannot play this file")).toBeVisible();
-  await expect(page.getByRole("button", { name: "Save odd.mp4" })).toBeVisible();
+  const chooseOdd = () =>
+    page.getByLabel("Files to send").setInputFiles({ name: "odd.mp4", mimeType: "", buffer: odd });
+  await chooseOdd();
+  await expect(page.getByText(/odd\.mp4.* was not added, because its location/)).toBeVisible();
 
   const pixels = await page.screenshot({
     type: "jpeg",
@@ -176,6 +172,12 @@ test("a video plays, one with an unknown codec can be downloaded, and a photo ke
   await expect(page.getByRole("switch", { name: "Remove location from photos" })).not.toBeChecked();
   await page.keyboard.press("Escape");
   expect(await saved("second.jpg")).toEqual(located);
+  await chooseOdd();
+  await expect(page.getByText(/^Attached unchanged, with any location.*odd\.mp4/)).toBeVisible();
+  await page.getByRole("button", { name: "Send", exact: true }).click();
+  await page.getByRole("button", { name: "Play odd.mp4" }).click();
+  await expect(page.getByText("This browser cannot play this file")).toBeVisible();
+  await expect(page.getByRole("button", { name: "Save odd.mp4" })).toBeVisible();
 });
 
 /** 128 by 64 pixels, made with `heif-enc`. */

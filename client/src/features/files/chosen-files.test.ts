@@ -95,12 +95,16 @@ it("keeps the remaining files in the draft if a later message fails", async () =
   expect(chosen.problem.get()).toContain("These files were not sent");
 });
 
-it("does not send a location that could not be removed until the sender has seen the warning", async () => {
+it("does not send a location that could not be removed, unless the user keeps locations", async () => {
   const { said, chosen } = chosenFiles();
-  chosen.add([new File(["RIFF\0\0\0\0AVI "], "walk.avi")], million);
+  const video = new File(["RIFF\0\0\0\0AVI "], "walk.avi");
+  chosen.add([video], million);
   expect(await chosen.say()).toBeUndefined();
-  expect(chosen.problem.get()).toContain("a location could not be removed");
+  expect(chosen.problem.get()).toContain("its location could not be removed");
+  expect(await chosen.say()).toEqual([]);
   expect(said).toEqual([]);
+  chosen.keepsLocation = true;
+  chosen.add([video], million);
   expect(await chosen.say()).toHaveLength(1);
 });
 

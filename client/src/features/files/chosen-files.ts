@@ -12,7 +12,7 @@ import { formatBytes, formatBytesOverLimit, formatNames } from "../../model/text
 import { plainName } from "../../model/files/file-label.ts";
 import { previewPixelsMax } from "../../model/files/picture-kind.ts";
 import { readMarks } from "../../model/files/preview-marks.ts";
-import type { FileWarning } from "../../model/files/warning-text.ts";
+import { type FileWarning, leftOutText } from "../../model/files/warning-text.ts";
 import { largestChoices } from "./sizes.ts";
 import { pictureAt } from "./use-picture.ts";
 import type { SpaceFiles } from "../../runtime/api/files.ts";
@@ -55,10 +55,10 @@ const nameOf = ({ object }: AttachedFile) => nameOfObject(object);
 const readyIn = (chosen: readonly ChosenFile[]): readonly AttachedFile[] =>
   chosen.flatMap(({ state }) => (state.kind === "ready" ? state.file : []));
 
-const withLocation = (chosen: readonly ChosenFile[]): readonly number[] =>
-  chosen.flatMap(({ id, warnings }) => (warnings?.includes("location stays") ? id : []));
-
 const greatest = Math.max(...largestChoices) * 1e6;
+
+/** The file would share a location against the user's setting. */
+class LocationStays extends Error {}
 
 export class ChosenFiles {
   readonly all = new Cell<readonly ChosenFile[]>([]);
@@ -172,27 +172,16 @@ export class ChosenFiles {
 
   /**
    * Waits until all files are stored, releases them for upload, and returns them. Returns undefined
-   * if one failed, or turned out to keep its location: `problem` then gives the reason, and the
-   * message must not be sent.
+   * if one failed: `problem` then gives the reason, and the message must not be sent.
    */
   async say(): Promise<readonly AttachedFile[] | undefined> {
     // Ignore files that another tab adds while waiting. They belong to a later message.
     const meant = new Set(this.all.get().map(({ id }) => id));
-    const warned = new Set(withLocation(this.all.get()));
     const running = (): Promise<boolean>[] =>
       [...meant].flatMap((id) => this.#work.get(id)?.isKept ?? []);
     // `setSendsOriginals` can start a file again.
     while (running().length > 0) {
       if ((await Promise.all(running())).includes(false)) return undefined;
-    }
-    if (
-      !this.keepsLocation &&
-      withLocation(this.all.get()).some((id) => meant.has(id) && !warned.has(id))
-    ) {
-      this.problem.set(
-        t("Not sent, because a location could not be removed. Send again to share it."),
-      );
-      return undefined;
     }
     const files = readyIn(this.all.get().filter(({ id }) => meant.has(id)));
     if (files.length === 0) return files;
@@ -277,12 +266,14 @@ export class ChosenFiles {
       this.#forget(id);
       const isFull = error instanceof Error && "kind" in error && error.kind === "quota";
       onFailed(
-        isFull
-          ? t("There is not enough storage for “{name}” on this device.", { name })
-          : t(
-              "“{name}” could not be read. Folders cannot be sent, and a file that has changed must be chosen again.",
-              { name },
-            ),
+        error instanceof LocationStays
+          ? leftOutText(name)
+          : isFull
+            ? t("There is not enough storage for “{name}” on this device.", { name })
+            : t(
+                "“{name}” could not be read. Folders cannot be sent, and a file that has changed must be chosen again.",
+                { name },
+              ),
       );
       return false;
     };
@@ -296,12 +287,14 @@ export class ChosenFiles {
 
   async #store(id: number, source: Source, signal: AbortSignal): Promise<void> {
     signal.throwIfAborted();
+    const { keepsLocation } = this;
     const prepared = await prepareFile(source.file, {
-      keepsLocation: this.keepsLocation,
+      keepsLocation,
       photoSize: this.sendsOriginals.get() ? "original" : "smaller",
       hasStill: true,
     });
     const { name, content, preview: drawn, warnings } = prepared;
+    if (!keepsLocation && warnings.includes("location stays")) throw new LocationStays();
     const image =
       drawn && !(source.file instanceof Recording) && (await readMarks(drawn.bytes)).image;
     signal.throwIfAborted();
