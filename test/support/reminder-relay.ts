@@ -44,6 +44,8 @@ export class ReminderRelay {
   /** Undefined turns push off. */
   offer: ScheduledPushRoutes["offer"] | undefined;
   readonly #store = memoryPushStore();
+  /** Each repeats a request that a device has made. */
+  readonly #lists: (() => Promise<unknown>)[] = [];
 
   constructor(world: AppWorld, relay: RelayHost) {
     const suite = relaySuite();
@@ -68,7 +70,9 @@ export class ReminderRelay {
       const body = JSON.parse(init.body as string) as { secret: string; scheduleSecret: string };
       if (scheduled !== undefined) {
         this.requests++;
-        const [status, reply] = await routes.answer(init.method ?? "", tag as SpaceTag, body);
+        const answer = () => routes.answer(init.method ?? "", tag as SpaceTag, body);
+        this.#lists.push(answer);
+        const [status, reply] = await answer();
         return Response.json(reply, { status });
       }
       if (init.method === "PUT") {
@@ -81,6 +85,14 @@ export class ReminderRelay {
         );
       }
       return new Response("");
+    };
+  }
+
+  /** The result puts the stored pushes back as they are now, as restoring a backup does. */
+  backUp(): () => Promise<void> {
+    const lists = [...this.#lists];
+    return async () => {
+      for (const repeat of lists) await repeat();
     };
   }
 

@@ -26,7 +26,7 @@ import {
   type Talker,
   talking,
 } from "../../support/app-people.ts";
-import { AppWorld } from "../../support/app-world.ts";
+import { AppWorld, type RelayHost } from "../../support/app-world.ts";
 import { type Decrypt, enablePush, ReminderRelay } from "../../support/reminder-relay.ts";
 import { revoke } from "../../support/revoking.ts";
 import { alsoOn } from "../../support/second-device.ts";
@@ -34,6 +34,7 @@ import { alsoOn } from "../../support/second-device.ts";
 vi.setConfig({ testTimeout: 600_000 });
 
 let world: AppWorld;
+let host: RelayHost;
 let relay: ReminderRelay;
 let ana: Talker;
 let ben: Talker;
@@ -41,7 +42,8 @@ let phone: Decrypt;
 
 beforeEach(async () => {
   world = new AppWorld();
-  relay = new ReminderRelay(world, world.relay());
+  host = world.relay();
+  relay = new ReminderRelay(world, host);
   [ana, ben] = await talking(world, "Ana", "Ben");
   phone = await enablePush(ben);
 });
@@ -145,6 +147,21 @@ it("cancels a message's reminder on request, on deletion, on expiry and on block
   await expectBodies().toEqual(["Ana"]);
   await (await ben.space.moderation()).setBlocked(ana.space.core.me, true);
   await expectBodies().toEqual([]);
+});
+
+it("cancels a reminder again when a restored relay has it back", async () => {
+  const { place } = await remindOf("One");
+  await remindOf("Two", 2 * dayMs);
+  await expectBodies().toEqual(["Ana: One", "Ana: Two"]);
+  const restore = relay.backUp();
+  await ben.tab.app.setSetting(messageReminderKey(place), "");
+  await expectBodies().toEqual(["Ana: Two"]);
+  await settle();
+  host.stop();
+  await restore();
+  await expectBodies().toEqual(["Ana: One", "Ana: Two"]);
+  host.start();
+  await expectBodies().toEqual(["Ana: Two"]);
 });
 
 it("sends no text to a device that hides previews or has a passphrase", async () => {
