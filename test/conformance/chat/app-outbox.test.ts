@@ -495,6 +495,33 @@ it("a message's deletion is completed at the next start if its tab closes during
   expect(noted()).toEqual([]);
 });
 
+it("a crash during the undo period loses no deletion, and another tab ends no undo period", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  for (const text of ["regretted", "wanted"]) await ana.channel.post(text);
+  await shows(ben, ["regretted", "wanted"]);
+  await waitsFor(ana, []);
+  const [, undo] = ana.channel.messages.get().map(({ key }) => ana.channel.remove(key));
+  const second = await another(ana);
+  await second.channel.post("later");
+  await shows(ben, ["regretted", "wanted", "later"]);
+  second.tab.close();
+  expect(undo?.()).toBe(true);
+  await new Promise((done) => setTimeout(done, 10));
+  // Unlike a crash, `die` still ends the undo period.
+  const { marks } = ana.browser;
+  const atCrash = new Map(marks);
+  ana.tab.die();
+  await new Promise((done) => setTimeout(done, 2_000));
+  marks.clear();
+  for (const [key, value] of atCrash) marks.set(key, value);
+  await shows(ben, ["regretted", "wanted", "later"]);
+  await another(ana);
+  await expect
+    .poll(() => ben.channel.messages.get(), eventually)
+    .toMatchObject([{ isDeleted: true }, { text: "wanted" }, { text: "later" }]);
+  expect([...marks.keys()].filter((key) => key.includes("delet"))).toEqual([]);
+});
+
 it("another open tab completes a message's deletion if its tab closes during the undo period", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await another(ana);

@@ -19,7 +19,7 @@ import { type Draft, type PostResult, stampOfName } from "../api/chat.ts";
 import { authorsIn, type ChannelAmendments } from "../messages/channel-amendments.ts";
 import type { ChannelWindow } from "./channel-window.ts";
 import type { StoredDraft } from "./draft.ts";
-import { forgetRemoval, noteRemoval } from "./left-removals.ts";
+import { forgetRemoval, noteRemoval, noteUndoable } from "./left-removals.ts";
 import { type MessageViews, nameOfStamp } from "../messages/message-views.ts";
 import { unsentWarning, warnIfInterrupted } from "../core/interrupted-write.ts";
 import { copiedPosts, watchMoves } from "../core/rebased.ts";
@@ -183,8 +183,9 @@ export class ChannelWriter {
     const stamp = this.#amendments.stampOf(stored);
     const movesSince = watchMoves(core);
     const removal = { channel: this.#options.channel, message: name };
-    const holds = this.#isUnsent(stored) && !removals.hidden.get().has(name);
-    const release = holds ? holdSending(core) : undefined;
+    const isFirst = !removals.hidden.get().has(name);
+    const holds = isFirst && this.#isUnsent(stored);
+    const release = holds ? holdSending(core) : isFirst ? noteUndoable(core, removal) : undefined;
     // Note the deletion in web storage now, or the message would be sent after a crash.
     if (holds) noteRemoval(core, removal);
     const finish = (): Promise<void> => {

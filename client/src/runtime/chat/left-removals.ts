@@ -22,6 +22,9 @@ export interface LeftRemoval {
   readonly message: string;
 }
 
+/** The name prefix of deletions during their undo period. They do not delay sending. */
+const undoableMark = "deleting ";
+
 const nameOf = ({ channel, message }: LeftRemoval): string => `${mark}${channel} ${message}`;
 
 export function noteRemoval(core: SpaceCore, removal: LeftRemoval): void {
@@ -33,8 +36,24 @@ export function forgetRemoval(core: SpaceCore, removal: LeftRemoval): void {
   forgetBeside(core, nameOf(removal));
 }
 
+/** Records a deletion that this tab can still undo, until the result is called. */
+export function noteUndoable(core: SpaceCore, { channel, message }: LeftRemoval): () => void {
+  const name = `${undoableMark}${channel} ${message}`;
+  const { promise, resolve } = Promise.withResolvers<void>();
+  withLock(core, name, async () => {
+    besideDatabase(core, name, (marks, key) => marks.setItem(key, ""));
+    await promise;
+    forgetBeside(core, name);
+  });
+  return resolve;
+}
+
+function withLock({ device, tag }: SpaceCore, name: string, task: () => unknown): void {
+  device.platform.locks.request(`${device.name}/${tag}/${name}`, task).catch(() => {});
+}
+
 export const hasLeftRemovals = (owner: Pick<SpaceCore, "device" | "tag">): boolean =>
-  namesBeside(owner, mark).length > 0;
+  [mark, undoableMark].some((each) => namesBeside(owner, each).length > 0);
 
 /**
  * Finds unfinished deletions, now and whenever another tab records one, and hides their messages
@@ -56,6 +75,15 @@ export function watchLeftRemovals(
     }
   };
   check();
+  for (const name of namesBeside(core, undoableMark)) {
+    // A record that outlives its lock was left by a crash.
+    withLock(core, undoableMark + name, () => {
+      if (!namesBeside(core, undoableMark).includes(name)) return;
+      besideDatabase(core, mark + name, (marks, key) => marks.setItem(key, ""));
+      forgetBeside(core, undoableMark + name);
+      check();
+    });
+  }
   const timer = schedulerOf(core.device).timer();
   const stop = core.device.tabs.on("removing", ({ space }) => {
     if (space === core.tag) timer.start(doneWithinMs, check);
