@@ -154,7 +154,7 @@ export function LeaveDialog({
         ) : (
           <p>
             {t(
-              "You will stop receiving its messages, and it will be deleted from all your devices once your departure has synced. Others keep what you wrote. Unsent messages on your other devices will be lost. A remaining member can add you again.",
+              "You will stop receiving its messages, and it will be deleted from all your devices once your departure has synced. Others keep what you wrote. Another device with unsent changes asks you first. A remaining member can add you again.",
             )}
           </p>
         )}
