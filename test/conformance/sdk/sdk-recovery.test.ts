@@ -62,6 +62,17 @@ describe.each(runtimes)("%s", (runtime) => {
     },
   );
 
+  it("removeMember() ends an earlier link that the member did not use", async () => {
+    const { space } = await person();
+    const earlier = await space.invite();
+    await (await sdk.open({ name: "Ben" })).join(await space.invite());
+    await sleep(2_000);
+    await space.removeMember("Ben");
+    await expect((await sdk.open()).join(earlier)).rejects.toMatchObject({
+      code: "invite-refused",
+    });
+  });
+
   it("recovers from a private relay without its token", async () => {
     relay.stop();
     relay.token = "secret";
