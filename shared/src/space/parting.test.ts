@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
-import { after, isDeletedLocally, type Listed, nextStep, type Stay } from "./parting.ts";
+import { after, isDeletedLocally, type Listed, type Stay } from "./parting.ts";
+import { nextStep } from "./parting-steps.ts";
 
 /** One device's copy of the list. The later time wins, then the greater writer. */
 interface Written {

@@ -17,7 +17,7 @@ import { OwnerTerms } from "@skein/shared/space/owner-terms.ts";
 import { understandSetting } from "@skein/shared/space/setting.ts";
 import { Cell, sameValue } from "../../platform/observable.ts";
 import { NoteDeletions } from "./note-deletions.ts";
-import { deletionKeyPrefix } from "../core/deleted-documents.ts";
+import { deletionKeyPrefix } from "../core/deletion-key.ts";
 import type { EngineCore, SpaceRules } from "../core/engine-core.ts";
 
 type Operations = readonly (Stamp & RawOperation)[];

@@ -28,34 +28,6 @@ import type { SpaceCore } from "../app-core/space-core.ts";
 import type { Timer } from "../../platform/scheduler.ts";
 import { schedulerOf } from "../core/engine-device.ts";
 
-/** Discards drafted edits of these entries. Call it before erasing them: a draft has their text. */
-export async function forgetEdits(core: SpaceCore, entries: readonly OpenedEntry[]): Promise<void> {
-  for (const [channel, erasing] of Map.groupBy(entries, ({ plain }) => plain?.document)) {
-    if (channel !== undefined) await forgetEditsIn(core, channel, erasing);
-  }
-}
-
-export async function forgetEditsIn(
-  core: SpaceCore,
-  channel: DocumentId,
-  erasing: readonly Pick<OpenedEntry, "replica" | "seq">[],
-): Promise<void> {
-  const { device, tag } = core;
-  const isOver = ({ field, about }: DraftChange): boolean =>
-    field === "edit" && erasing.some((entry) => isNameIn(core, about ?? "", entry));
-  const without = (stored: string, decode: (stored: string) => DraftChange[]): string => {
-    const parts = decode(stored);
-    return parts.some(isOver) ? encodeParts(parts.filter((part) => !isOver(part))) : stored;
-  };
-  besideDatabase(core, channel, (marks, key) => {
-    const left = marks.getItem(key);
-    const rest = left === null ? left : without(left, decodeChanges);
-    if (rest === "" && left !== "") marks.removeItem(key);
-    else if (rest !== null) marks.setItem(key, rest);
-  });
-  await device.models.changeDraft(tag, channel, (stored) => without(stored, decodeParts));
-}
-
 /** Whether the draft edits a message of that entry. */
 export const isEditOf = (
   core: SpaceCore,
@@ -63,7 +35,7 @@ export const isEditOf = (
   entry: Pick<OpenedEntry, "replica" | "seq">,
 ): boolean => isNameIn(core, edit?.message ?? "", entry);
 
-function isNameIn(
+export function isNameIn(
   core: SpaceCore,
   message: string,
   { replica, seq }: Pick<OpenedEntry, "replica" | "seq">,

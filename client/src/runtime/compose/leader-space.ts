@@ -6,7 +6,7 @@ import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { shareCallSignal } from "../calls/tab-calls.ts";
-import { forgetEdits, forgetEditsIn } from "../chat/draft.ts";
+import { forgetEdits, forgetEditsIn } from "../chat/forget-edits.ts";
 import { indexEarlierAnswers } from "../chat/earlier-answers.ts";
 import { LeaderExpiry } from "../chat/leader-expiry.ts";
 import { type StateComparison, stateComparisonOf } from "../comparison/state-comparison.ts";

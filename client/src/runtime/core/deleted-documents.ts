@@ -5,8 +5,7 @@
 import { understandSetting } from "@skein/shared/space/setting.ts";
 import { bytesOfId, documentId, type DocumentId, idBytes } from "@skein/shared/id/id.ts";
 import type { EngineCore } from "./engine-core.ts";
-
-export const deletionKeyPrefix = "deleted/";
+import { deletionKeyPrefix } from "./deletion-key.ts";
 
 /** Each deleted document, with the value of its first deletion. */
 export type DeletedDocuments = ReadonlyMap<DocumentId, Uint8Array>;

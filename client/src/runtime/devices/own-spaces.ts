@@ -17,7 +17,8 @@ import {
   ownSpaceKey,
   tagOfOwnSpace,
 } from "@skein/shared/space/own-space.ts";
-import { isDeletedLocally, nextStep } from "@skein/shared/space/parting.ts";
+import { isDeletedLocally } from "@skein/shared/space/parting.ts";
+import { nextStep } from "@skein/shared/space/parting-steps.ts";
 import { type EngineDevice, schedulerOf } from "../core/engine-device.ts";
 import type { OwnIdentity } from "../core/identity.ts";
 import { copySeeds, fits } from "../invites/invites.ts";

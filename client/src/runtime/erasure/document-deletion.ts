@@ -18,9 +18,9 @@ import type { RuledCore } from "../app-core/space-core.ts";
 import {
   type DeletedDocuments,
   deletedDocuments,
-  deletionKeyPrefix,
   nextDocument,
 } from "../core/deleted-documents.ts";
+import { deletionKeyPrefix } from "../core/deletion-key.ts";
 import type { EngineCore } from "../core/engine-core.ts";
 import { carrierOf } from "../core/read-carrier.ts";
 import { documentNamed } from "../core/stored-document.ts";

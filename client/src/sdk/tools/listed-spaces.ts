@@ -1,7 +1,7 @@
 /** Opens all of a person's spaces, so that a revocation reaches each of them. */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { tagOfOwnSpace } from "@skein/shared/space/own-space.ts";
-import { nextStep } from "@skein/shared/space/parting.ts";
+import { nextStep } from "@skein/shared/space/parting-steps.ts";
 import type { PersonalSettings } from "../../runtime/core/settings.ts";
 import { opensSpace } from "../../runtime/devices/own-spaces.ts";
 import { listedIn, recordOf } from "../../runtime/devices/space-list.ts";
