@@ -86,6 +86,17 @@ describe("a direct call", () => {
     expect([ana, ...bens].filter(({ hardware }) => hardware.isCapturing)).toEqual([]);
   });
 
+  it("is offered to the caller's other device only once it is answered", async () => {
+    const people = await together(world, "Ana", "Ben");
+    const [ana, ben, laptop] = await direct(...people, await alsoOn(world, people[0]));
+    ana.start();
+    await expectSoon(ben.caller).toBe("Ana");
+    await sleep(5_000);
+    expect(laptop.listed()).toEqual([]);
+    ben.answer();
+    await expectSoon(() => laptop.listed().toSorted()).toEqual(["Ana", "Ben"]);
+  });
+
   it("stops ringing everywhere when one device declines", async () => {
     const people = await together(world, "Ana", "Ben");
     const [ana, ben, laptop] = await direct(...people, await alsoOn(world, people[1]));

@@ -122,7 +122,11 @@ export class ChannelCall {
     const participants = this.room.participants.all.filter(
       ({ member }) => !this.policy.isBlocked(member),
     );
-    if (participants.length === 0 || this.#tab.network.offline.get()) return undefined;
+    // In a direct conversation, the user's own devices are no call to join.
+    const isJoinable = participants.some(
+      ({ member }) => !this.policy.isDirect || member !== this.policy.me,
+    );
+    if (!isJoinable || this.#tab.network.offline.get()) return undefined;
     const caller = this.room.caller(nowMs);
     const members = new Set(participants.map(({ member }) => member));
     return {

@@ -34,7 +34,9 @@ async function call(turn: Turn): Promise<void> {
   await join(caller);
   turn.did(`starts a call in ${channel.audience.name}`);
   for (const device of others) {
-    const verdict = blocks(device, caller) ? "no" : reads(model, channel.audience, device.person);
+    const isOwnRinging = channel.audience.kind === "direct" && device.person === caller.person;
+    const isHidden = isOwnRinging || blocks(device, caller);
+    const verdict = isHidden ? "no" : reads(model, channel.audience, device.person);
     if (verdict === "no" && lists(device)) sim.fail("an outsider sees a call", device.name);
     if (verdict === "yes" && !lists(device)) sim.fail("a member misses a call", device.name);
     if (device.browser.calls.isCapturing) sim.fail("a device captures unasked", device.name);
