@@ -1,11 +1,11 @@
 /** Moving and cancelling events, also on two devices at once, and choosing between the results. */
 import type { EventChange, Scope } from "@skein/client/model/events/event.ts";
-import { timeText } from "@skein/client/model/events/event-time.ts";
+import { onDay, timeText } from "@skein/client/model/events/event-time.ts";
 import { checkTold } from "../checks/events.ts";
 import { type PlannedEvent, seriesDays } from "../model/events.ts";
 import type { Act } from "../model/history.ts";
 import { counts } from "../model/rules.ts";
-import { all, surelyIf, type Verdict } from "../model/verdict.ts";
+import type { Verdict } from "../model/verdict.ts";
 import { type Feature, members, Refused, skipUnless, Turn } from "../turn.ts";
 import { eventsOf, newTime, pickEvent, shownEvent } from "./events.ts";
 import { listedNotes, mayChange } from "./notes.ts";
@@ -31,19 +31,19 @@ async function apply(
 
 /** Returns the new time. */
 async function move(turn: Turn, event: PlannedEvent, scope: Scope): Promise<string> {
-  const { place } = await shownEvent(turn, event);
+  const { place, following } = await shownEvent(turn, event);
   const { repeat, times, written } = event;
   const key = seriesDays[scope];
   // A series keeps its weekday, so that the model can name its occurrences.
   const when = newTime(turn, repeat && scope !== "one" ? key : turn.pick([key, "2027-04-01"]));
   written.add(timeText(when));
+  // A later schedule gets the new hours and keeps its days. A cancellation stays.
+  const hasLater = scope === "all" && typeof following?.[seriesDays.following] === "object";
+  const later = hasLater ? timeText(onDay(when, seriesDays.following)) : undefined;
+  if (later !== undefined) written.add(later);
   const [act, isKept] = await apply(turn, event, { kind: "move", key, scope, when, repeat, place });
   times[scope].write(act, timeText(when), isKept);
-  if (scope === "all") {
-    // It replaces a later schedule, and keeps a cancellation.
-    const replaces = surelyIf(!times.following.ever.includes("cancelled"));
-    times.following.write(act, undefined, () => all(isKept(), replaces));
-  }
+  if (later !== undefined) times.following.write(act, later, isKept);
   return timeText(when);
 }
 
