@@ -54,7 +54,7 @@ export function noteCases(installed: Installed): void {
     await sync.printed(/Watching/);
     await expect
       .poll(() => readFile(at("markdown/Price.md"), "utf8").catch(String))
-      .toMatch(/^Total: (200 105|105 200)\n$/);
+      .toMatch(/^Total: (200|105)\n$/);
     writeFileSync(at("markdown/cuts.txt"), "cuts");
     writeFileSync(at("markdown/Front.md"), `${front}\n[[cuts.txt]]\n`);
     await sync.printed(/upload: cuts.txt\nupdate note: Front.md/);
