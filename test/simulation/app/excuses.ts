@@ -18,6 +18,7 @@ export const excuseLimits = {
   "an awaited member lacks a conversation's keys": 0,
   "an edit, pin, setting or the trash depends on a race": 7,
   "an export is refused while the device is not in sync": 0,
+  "an upload was concurrent with its author's demotion": 0,
   "no owner is left to invite a final reader": 0,
 } as const;
 

@@ -15,6 +15,12 @@ export function checkConvergence(sim: Simulation, survey: Survey): void {
     const sync = device.app.space(audience.tag)?.sync.get();
     // No relay takes a reader's entries, and the app says so.
     if (sync?.mayOnlyRead === true && sync.missing === 0 && isReadOnly(sim, view)) continue;
+    // Nor a reader's files. The one waiting change is the upload.
+    const lacksOnlyFile = sync?.filesStand === "read only" && sync.waiting + sync.missing === 1;
+    if (lacksOnlyFile && isReadOnly(sim, view)) {
+      sim.excuse("an upload was concurrent with its author's demotion");
+      continue;
+    }
     if (sync?.equal !== true || sync.waiting + sync.missing > 0) {
       sim.fail(
         "a device is not in sync",
