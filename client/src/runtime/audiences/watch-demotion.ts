@@ -52,7 +52,7 @@ export function watchDemotion(held: NoteSpaces, core: SpaceCore): () => void {
   const show = (): void => {
     if (core.undoesOwnEntries && !core.mayWrite) showing.request();
   };
-  const sources = [core.record, core.membership, core.catchUp.isInSync, held.all];
+  const sources = [core.record, core.membership, core.head, core.catchUp.isInSync, held.all];
   const stops = [...sources.map((each) => each.subscribe(schedule)), core.onMissed.on(show)];
   stops.push(core.record.subscribe(() => forgetOutdatedWarning(core)));
   stops.push(addUpkeep(core, finish));
