@@ -7,6 +7,7 @@ import { taskTargets } from "@skein/client/features/tasks/message-task.ts";
 import { translateMarkers } from "@skein/client/model/chat/markers.ts";
 import type { EventChange } from "@skein/client/model/events/event.ts";
 import { plainLine } from "@skein/client/model/events/event-content.ts";
+import { eventYaml } from "@skein/client/model/events/event-properties.ts";
 import { loadTasks } from "@skein/client/runtime/tasks/stored-tasks.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import {
@@ -287,6 +288,28 @@ it.each(["note", "folder"])(
     ]);
   },
 );
+
+it("tells those who are going when edited properties move, break or restore the event", async () => {
+  const {
+    people: [ana, ben],
+    note,
+    synced,
+  } = await invited(["Ana", "Ben"]);
+  await answer(ben, "1️⃣");
+  await synced();
+  const events = await ana.space.events();
+  const first = eventYaml((await eventOf(ana, note))!);
+  const moved = first.replace("T19:00", "T20:00");
+  const steps = [first, `${first}\nroom: 2`, moved, moved.replace("T20:00", "T2"), moved];
+  for (const [at, after] of steps.slice(1).entries())
+    expect(await events.announceProperties(note, steps[at], after)).toBe(true);
+  await synced();
+  expect(textsIn(ben.channel).slice(1)).toEqual(
+    ["moved", "cancelled", "restored"].map((news): unknown =>
+      expect.stringMatching(`^\\*Event ${news}.*07-01 20:00.*\n@Ben$`),
+    ),
+  );
+});
 
 it("restores a version's text without moving the event", async () => {
   const {

@@ -63,6 +63,8 @@ export interface SpaceEvents {
   invite(note: DocumentId, key: string, channel: DocumentId): Promise<boolean>;
   /** Also replies to the cards of the changed occurrences, mentioning those who are going. */
   change(note: DocumentId, change: EventChange): Promise<EventResult>;
+  /** Tells the chat what an edit of a note's properties did to its event. False if that was refused. */
+  announceProperties(note: DocumentId, before: string, after: string): Promise<boolean>;
   /** Replies to the cards of changed events. Rejects with a `CalendarError` if the text is refused. */
   importCalendar(text: string, options: CalendarImportOptions): Promise<CalendarImport>;
 }

@@ -40,22 +40,36 @@ export async function announceTrash(
   return isTold;
 }
 
-const eventOf = (content: Content): CalendarEvent | undefined =>
-  content.filter(isProperties).flatMap((block) => readEvent(plainText([block])) ?? [])[0];
-
-/** Call after a program has changed a note's text, which may hold an event's properties. */
-export async function announceEdit(
+/** Call after an edit of a note's properties, which may hold an event. False if a reply was refused. */
+export async function announceProperties(
   space: OpenSpace,
   note: DocumentId,
-  contents: readonly [before: Content, after: Content],
-): Promise<void> {
-  const before = eventOf(contents[0]);
-  if (before?.invitations === undefined) return;
-  const after = eventOf(contents[1]) ?? cancelled(before);
-  // Unlike the form, a program does not move the cards along with a series.
+  [oldYaml, newYaml]: readonly [before: string, after: string],
+): Promise<boolean> {
+  if (oldYaml === newYaml) return true;
+  const [was, is] = [readEvent(oldYaml), readEvent(newYaml)];
+  // Missing or unreadable properties take an event off the agenda, until they are corrected.
+  const before = was ?? (is && cancelled(is));
+  if (before?.invitations === undefined) return true;
+  const after = is ?? cancelled(before);
+  // Unlike the form, such an edit does not move the cards along with a series.
   const invitations = before.invitations.map((card) => ({
     ...card,
     keys: card.keys.map((key) => successorOf(after, key, before, dayOf(after.when.start))),
   }));
-  await announce(space, note, before, { ...after, invitations });
+  return announce(space, note, before, { ...after, invitations });
+}
+
+const propertiesIn = (content: Content): string =>
+  plainText(content.filter(isProperties).slice(0, 1));
+
+/** Call after a program has changed a note's text. */
+export async function announceEdit(
+  space: OpenSpace,
+  note: DocumentId,
+  [before, after]: readonly [before: Content, after: Content],
+): Promise<void> {
+  // A new note may be a copy of an event's file.
+  if (before.length > 0)
+    await announceProperties(space, note, [propertiesIn(before), propertiesIn(after)]);
 }

@@ -16,6 +16,8 @@ export function spaceEvents(space: ImportSpace, index: TaskIndex): SpaceEvents {
       index.write(async () => (await edits()).invite(space, note, key, channel)),
     change: (note, change) =>
       index.write(async () => (await edits()).applyChange(space, note, change)),
+    announceProperties: async (note, ...yaml) =>
+      (await import("./announce-edits.ts")).announceProperties(space, note, yaml),
     importCalendar: (text, options) =>
       index.write(async () => {
         const { importCalendar } = await import("./import-calendar.ts");

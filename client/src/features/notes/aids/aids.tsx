@@ -31,6 +31,7 @@ import { repeatTasks } from "./repeat-tasks.ts";
 import { SelectionTools } from "./selection-tools.tsx";
 import { syncTypedTags, showTags } from "./tags-in-text.ts";
 import { watchAssignments } from "./typed-assignments.ts";
+import { announceTypedEvent, watchTypedEvent } from "./typed-events.ts";
 import { announceTask, notAnnounced } from "../../../runtime/api/announce-task.ts";
 import { addWritingKeys } from "./writing-keys.ts";
 import { useSource } from "../source/use-source.ts";
@@ -80,6 +81,10 @@ export function Aids({ editor, note, readOnly, onLink, onUp, isFinding, onFindin
         attempt(announceTask(space, note.id, text, assignees), notAnnounced),
       ),
     [editor, roster, space, note.id],
+  );
+  useEffect(
+    () => watchTypedEvent(editor, (...yaml) => void announceTypedEvent(space, note.id, yaml)),
+    [editor, space, note.id],
   );
   const showsAuthors = useObservable(authorsShownIn) === note.id;
   const hasMouse = matchMedia("(pointer: fine)").matches;

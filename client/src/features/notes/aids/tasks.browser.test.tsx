@@ -10,6 +10,8 @@ import { noteEditor } from "../editor/note-editor.ts";
 import { DueAtCaret } from "./due-at-caret.tsx";
 import { repeatTasks } from "./repeat-tasks.ts";
 import { watchAssignments } from "./typed-assignments.ts";
+import { watchTypedEvent } from "./typed-events.ts";
+import { propertiesLanguage } from "../../../model/note/source-syntax.ts";
 import type { MemberId } from "@skein/shared/id/id.ts";
 import { Roster } from "../../../model/chat/roster.ts";
 import { setRoster } from "../editor/member-mentions.ts";
@@ -157,4 +159,28 @@ it("shows a task's dates in readable form except at the caret, without changing 
   expect(editor.view.dom.querySelector("li p")?.textContent).toBe(text);
   editor.commands.setTextSelection(12);
   expect(dates()).toEqual(["scheduled Dec 24, 2026"]);
+});
+
+it("reports a typed change of an event once the caret leaves its properties, and no one else's change", async () => {
+  const { editor, doc } = withTask("Sow");
+  const yaml = (hours: string) => `room: 1\nwhen: 2027-03-05T19:00/PT${hours}`;
+  const content = [{ type: "text", text: yaml("") }];
+  editor.commands.insertContentAt(0, {
+    type: "codeBlock",
+    attrs: { language: propertiesLanguage },
+    content,
+  });
+  const reported: string[][] = [];
+  const stop = watchTypedEvent(editor, (...both) => reported.push(both));
+  editor.commands.setTextSelection(editor.state.doc.firstChild!.nodeSize - 1);
+  for (const key of "2H") editor.commands.insertContent({ type: "text", text: key });
+  expect(reported).toEqual([]);
+  editor.commands.focus("end");
+  expect(reported).toEqual([[yaml(""), yaml("2H")]]);
+
+  const text = (noteContent(doc).get(0) as Y.XmlElement).get(0) as Y.XmlText;
+  doc.transact(() => text.insert(text.length, "30M"), "another member");
+  await expect.poll(() => editor.state.doc.firstChild?.textContent).toBe(yaml("2H30M"));
+  stop();
+  expect(reported).toHaveLength(1);
 });
