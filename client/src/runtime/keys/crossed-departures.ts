@@ -1,7 +1,7 @@
 /**
  * Makes sure that a workspace without a primary owner has an owner with the owner keys when several
  * members leave at once. Of two departures that cross, the device whose departure is stored second
- * receives the other one. Loaded on demand.
+ * receives the other one.
  */
 import { type Observable, until } from "../../platform/observable.ts";
 import type { EngineCore } from "../core/engine-core.ts";

@@ -9,6 +9,7 @@ import { codes } from "@skein/shared/protocol/codes.ts";
 import { isListed } from "../devices/space-list.ts";
 import { leave } from "../keys/key-change.ts";
 import { appointHeir, untilOwnersKnown } from "../keys/appoint-heir.ts";
+import { settleCrossedDepartures } from "../keys/crossed-departures.ts";
 import { derived, nested, type Observable, until } from "../../platform/observable.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import type { EngineCore } from "../core/engine-core.ts";
@@ -115,10 +116,8 @@ async function sendRemaining(core: EngineCore, context: LeavingContext): Promise
   if (isLeaving && core.mayWrite && kindOf(core) !== "private notes") {
     if (hasEqualOwners) await appointHeir(core);
     await leave(core);
-    if (hasEqualOwners && !(await Promise.race([core.untilSent(core.head.get()), shutOut]))) {
-      const { settleCrossedDepartures } = await import("../keys/crossed-departures.ts");
+    if (hasEqualOwners && !(await Promise.race([core.untilSent(core.head.get()), shutOut])))
       await settleCrossedDepartures(core, status, shutOut);
-    }
   }
   // The user may keep writing in another tab meanwhile.
   for (let isOver = false; !isOver && !context.isClosed();) {
