@@ -111,8 +111,12 @@ export function codeMirrorCases(install: InstallExample): void {
     await site.serve("build");
     expect(existsSync(join(project, "node_modules/@automerge"))).toBe(false);
     // A copy of Automerge would add megabytes.
-    const scripts = globSync(join(project, "dist/assets/*")).map((file) => readFileSync(file));
-    expect(Buffer.concat(scripts).length).toBeLessThan(1_500_000);
+    const sizeOf = (pattern: string): number =>
+      Buffer.concat(globSync(join(project, pattern)).map((file) => readFileSync(file))).length;
+    // This code loads only when a video is attached.
+    const video = sizeOf("dist/assets/video-*");
+    expect(video).toBeLessThan(450_000);
+    expect(sizeOf("dist/assets/*") - video).toBeLessThan(1_500_000);
     const firstTab = await site.visit(browser, "Ana");
     const ben = await site.visit(browser, "Ben", await site.invite(firstTab));
     const requests: string[] = [];
