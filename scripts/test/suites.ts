@@ -83,8 +83,9 @@ export const suites: readonly Suite[] = [
     // Without it the reftable tests fail, and the others still run.
     prefers: ["reftableGit"],
     limitMinutes: 36,
-    // These tests often wait for timers, disks and other processes.
-    run: vitest(["conformance", "conformance-vite"], 2 * cores),
+    // These tests mostly wait for timers, disks and other processes. With fewer workers, the
+    // simulation finishes in their idle time and leaves that of the later suites unused.
+    run: vitest(["conformance", "conformance-vite"], 3 * cores),
   },
   {
     name: "conformance-virtual",
