@@ -18,12 +18,22 @@ const page = "index.html";
 const exportsOf = (address: string): string =>
   `skeinChunks[${JSON.stringify(posix.basename(address))}]`;
 
+/**
+ * Rolldown stops merging small chunks if any module has a top-level `await`, to preserve the order of
+ * execution. Ours ends up in a script that finishes before any module loads, so Rolldown sees a call instead.
+ */
+const hiddenAwait = "skeinAwait(";
+
 export function classicFirstLoad(): Plugin {
   return {
     name: "classic-first-load",
     apply: "build",
     // Browsers cache files forever by name, and names are assigned before this plugin runs.
     augmentChunkHash: () => readFileSync(import.meta.filename, "utf8"),
+    transform: {
+      filter: { id: /\/language\/page-catalog\.ts$/ },
+      handler: (code) => ({ code: code.replace(/\bawait (.*);/, `${hiddenAwait}$1);`), map: null }),
+    },
     generateBundle: {
       // Run after Vite has written the page and the preload list of each `import()`.
       order: "post",
@@ -38,7 +48,8 @@ export function classicFirstLoad(): Plugin {
         const scripts = inOrder(entry, chunks).map((chunk) => {
           // The shell waits for the user's language, and only the entry runs after it.
           const allowsAwait = chunk.isEntry || chunk.name === "shell";
-          const { script, module } = splitModule(chunk.fileName, chunk.code, allowsAwait);
+          const code = chunk.code.replace(hiddenAwait, "await(");
+          const { script, module } = splitModule(chunk.fileName, code, allowsAwait);
           chunk.code = chunk.isEntry ? script : module;
           if (chunk.isEntry) return chunk.fileName;
           const name = `${chunk.name}.js`;

@@ -72,6 +72,8 @@ export default defineConfig({
     // The engines and the encoding detector are larger than Vite's default and are loaded lazily.
     chunkSizeWarningLimit: 1_500,
     rolldownOptions: {
+      // Otherwise the editor would import its parent view, and all dialogs, for the code they share.
+      experimental: { chunkOptimization: { avoidRedundantChunkLoads: false } },
       output: {
         codeSplitting: {
           groups: [

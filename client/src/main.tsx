@@ -51,7 +51,7 @@ const root = createRoot(element);
 let isRestarting = false;
 
 const obstacle = obstacleIn(globalThis);
-if (obstacle === undefined) await start();
+if (obstacle === undefined) void start();
 else root.render(<Gate obstacle={obstacle} />);
 
 async function start(): Promise<void> {

@@ -177,14 +177,16 @@ test("the app waits for lazily loaded code, and offers a retry if loading fails"
   await expect(ana.editor).toBeFocused();
 
   // Going offline this early leaves chunks missing. The app reports that, and a retry loads them.
-  const dialogs = /\/dialogs-[^/]*\.(?:js|css)$/;
-  await context.route(dialogs, (route) => route.abort());
-  await ana.page.getByRole("button", { name: "New channel" }).first().click();
+  const dialog = /\/import-dialog-[^/]*\.(?:js|css)$/;
+  await context.route(dialog, (route) => route.abort());
+  await ana.page.keyboard.press("Control+k");
+  await ana.page.getByRole("combobox").fill("import notes");
+  await ana.page.getByRole("option", { name: "Import notes" }).click();
   const alert = ana.page.getByRole("alert").filter({ hasText: "This dialog could not be shown" });
   await expect(alert).toBeInViewport();
-  await context.unroute(dialogs);
+  await context.unroute(dialog);
   await alert.getByRole("button", { name: "Try again" }).click();
-  await expect(ana.page.getByRole("dialog", { name: "New channel" })).toBeVisible();
+  await expect(ana.page.getByRole("dialog", { name: "Import notes" })).toBeVisible();
 });
 
 test("text typed while the Find dialog loads becomes the query and is not sent as a message", async ({

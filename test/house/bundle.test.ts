@@ -25,7 +25,10 @@ beforeAll(() => {
 
 const page = "index.html";
 const editor = "src/features/notes/editor/editor-view.tsx";
-const dialogs = "src/app/dialogs.tsx";
+
+/** The manifest lists a chunk of a group in vite.config.ts by its file name. */
+const groupNamed = (name: string): string =>
+  Object.keys(manifest).find((key) => manifest[key]?.name === name) ?? name;
 
 const gzipBytes = (files: Iterable<string>): number =>
   [...files].reduce(
@@ -133,6 +136,10 @@ describe("in the whole build", () => {
     for (const text of texts) expect(text).not.toMatch(/(?:src|href|url\()\s*=?\s*["']?https?:/);
   });
 
+  it("a lazily loaded module in a group has no file of its own, which a top-level await would cause", () => {
+    expect(Object.keys(manifest)).not.toContain("src/app/dialogs.tsx");
+  });
+
   it("the service worker caches the page, the shell and the editor", () => {
     const worker = readFileSync(join(dist, "service-worker.js"), "utf8");
     const kept = [...worker.matchAll(/"url":"([^"]+)"/g)].map((match) => match[1]);
@@ -140,7 +147,7 @@ describe("in the whole build", () => {
       "index.html",
       "theme.js",
       ...firstLoad(),
-      ...[editor, dialogs].flatMap((name) => [...staticGraph(manifest, name)]),
+      ...[editor, groupNamed("dialogs")].flatMap((name) => [...staticGraph(manifest, name)]),
     ];
     expect(needed.filter((file) => !kept.includes(file))).toEqual([]);
   });

@@ -4,6 +4,7 @@ export type Manifest = Readonly<Record<string, Chunk>>;
 
 interface Chunk {
   readonly file: string;
+  readonly name?: string;
   /** Statically imported chunks. */
   readonly imports?: readonly string[];
   readonly css?: readonly string[];
