@@ -6,11 +6,26 @@ import { faultKinds } from "./options.ts";
 import { run } from "./run.ts";
 import { promiseOf, shrink } from "./shrink.ts";
 
+/** The seeds that last found the bugs with the longest searches. They are tried first, to save time. */
+const likelySeeds: Readonly<Record<string, number>> = {
+  "a clock counts for both branches": 8,
+  "acknowledge what was dropped": 27,
+  "proofs of access not verified": 25,
+  "only the first dependency named": 13,
+  "peer id used again": 4,
+  "lost entries are not reported": 27,
+  "branch without its proof": 18,
+  "receipts cover snapshot parts that have not arrived": 14,
+  "pins follow arrival order": 18,
+};
+
 describe("planted bugs", () => {
   it.each(mutants.map((mutant) => [mutant.name, mutant] as const))(
     "finds the bug: %s",
-    async (_name, mutant) => {
-      const found = await hunt(mutant, 1, 60);
+    async (name, mutant) => {
+      const likely = likelySeeds[name];
+      const atOnce = likely === undefined ? undefined : await hunt(mutant, likely, 1);
+      const found = atOnce ?? (await hunt(mutant, 1, 60));
       expect(found, `60 seeds found no violation of: ${mutant.breaks}`).toBeDefined();
     },
     timeLimit(360_000),
