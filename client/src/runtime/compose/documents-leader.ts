@@ -19,6 +19,7 @@ import { schedulerOf } from "../core/engine-device.ts";
 import { hasOnlyDocuments } from "../core/only-documents.ts";
 import { usesRecovery } from "../devices/recovery-use.ts";
 import type { EngineTab } from "../leader/engine-tab.ts";
+import { keepLateDocuments } from "./before-installing.ts";
 import type { DocumentsErasure } from "./documents-erasure.ts";
 
 /** Tabs repeat a command that had no effect. */
@@ -49,6 +50,7 @@ class LedDocuments extends EngineSpace {
       (options) =>
         new EngineSnapshots(options, {
           ...documentSnapshots(core),
+          beforeInstalling: (_, installation) => keepLateDocuments(core, installation),
           erasures: async () => space.#erasure?.erasures() ?? [],
           erasedDocuments: () => space.#erasure?.erasedDocuments ?? new Map(),
         }),

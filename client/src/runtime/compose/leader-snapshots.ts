@@ -17,6 +17,7 @@ import { authorsIn } from "../messages/channel-amendments.ts";
 import { hasCarriers } from "../notes/has-carriers.ts";
 import { compressMembership, decompressMembership } from "../spaces/compressed-membership.ts";
 import { EngineSnapshots, type EngineSnapshotsOptions } from "../spaces/engine-snapshots.ts";
+import { keepLateDocuments } from "./before-installing.ts";
 
 export interface LeaderSnapshotsOptions extends EngineSnapshotsOptions {
   readonly core: SpaceCore;
@@ -70,11 +71,12 @@ export class LeaderSnapshots extends EngineSnapshots {
       },
       isPaused: () => this.#isRestoring(),
       isPending: () => this.backfill.isPending,
-      beforeInstalling: async (vector) => {
+      beforeInstalling: async (vector, installation) => {
         // Once only, because a rebase starts again whenever the own log has grown.
         if (!isFirstCatalogSaved) await saveFirstCatalog(core, vector);
         isFirstCatalogSaved = true;
         await storeHistories(core);
+        await keepLateDocuments(core, installation);
         afterInstalling = await options.beforeInstalling(vector);
       },
       onArrived: () => {

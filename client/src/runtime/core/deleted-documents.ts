@@ -2,6 +2,7 @@
  * The deletions of programs' documents (docs/protocol/documents.md). A deleted document's id is
  * erased for good, so its name continues under the next id.
  */
+import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
 import { understandSetting } from "@skein/shared/space/setting.ts";
 import { bytesOfId, documentId, type DocumentId, idBytes } from "@skein/shared/id/id.ts";
 import type { EngineCore } from "./engine-core.ts";
@@ -10,9 +11,12 @@ import { deletionKeyPrefix } from "./deletion-key.ts";
 /** Each deleted document, with the value of its first deletion. */
 export type DeletedDocuments = ReadonlyMap<DocumentId, Uint8Array>;
 
-export async function deletedDocuments(core: EngineCore): Promise<DeletedDocuments> {
+export const deletedDocuments = async (core: EngineCore): Promise<DeletedDocuments> =>
+  deletionsIn(await core.device.models.operations(core.tag, core.documents.settings));
+
+export function deletionsIn(settings: readonly RawOperation[]): DeletedDocuments {
   const deleted = new Map<DocumentId, Uint8Array>();
-  for (const operation of await core.device.models.operations(core.tag, core.documents.settings)) {
+  for (const operation of settings) {
     const read = understandSetting(operation);
     if (read.kind !== "known" || !read.op.key.startsWith(deletionKeyPrefix)) continue;
     const id = read.op.key.slice(deletionKeyPrefix.length) as DocumentId;

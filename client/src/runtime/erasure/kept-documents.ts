@@ -2,10 +2,13 @@
  * Stores this device's copy of a deleted document if it has own edits that the deleting device had
  * not seen. The copy outlasts the erasure, until the program discards it.
  */
+import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { beginningWith, partOf } from "@skein/shared/device/key.ts";
+import { decodeOperations } from "@skein/shared/device/snapshot/contents.ts";
+import type { Installation } from "@skein/shared/device/snapshot/installation.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { deletedDocuments } from "../core/deleted-documents.ts";
+import { type DeletedDocuments, deletedDocuments, deletionsIn } from "../core/deleted-documents.ts";
 import type { EngineCore } from "../core/engine-core.ts";
 import { carrierOf } from "../core/read-carrier.ts";
 import { seenByDeleter } from "./document-deletion.ts";
@@ -29,8 +32,25 @@ export async function keepUnseenEdits(
   core: EngineCore,
   documents?: readonly DocumentId[],
 ): Promise<void> {
-  for (const [id, value] of await deletedDocuments(core)) {
-    if (documents?.includes(id) === false) continue;
+  const deleted = [...(await deletedDocuments(core))];
+  await keep(core, new Map(deleted.filter(([id]) => documents?.includes(id) ?? true)));
+}
+
+/** Call it before installing a snapshot, which can both bring a deletion and omit its document. */
+export async function keepDeletedIn(
+  core: EngineCore,
+  { manifest, given }: Installation,
+): Promise<void> {
+  const replicas = manifest.logs.map(({ replica }) => replica);
+  for (const part of manifest.parts) {
+    if (part.kind !== "operations" || part.document !== core.documents.settings) continue;
+    const settings = decodeOperations(given.get(part) ?? new Uint8Array(), replicas);
+    if (!isMalformed(settings)) await keep(core, deletionsIn(settings));
+  }
+}
+
+async function keep(core: EngineCore, deleted: DeletedDocuments): Promise<void> {
+  for (const [id, value] of deleted) {
     const own = (await lastEdits(core, id)).get(core.log) ?? 0;
     if (own <= seenByDeleter(value, core.log)) continue;
     const carrier = await carrierOf(core, id);

@@ -81,7 +81,7 @@ export interface KeeperHost {
   /** Unsent entries were signed again at new positions. Comes before the new state is announced. */
   onRebased?(rebased: Rebased): void;
   /** Called before derived data is replaced. It is the last chance to save any of it. */
-  beforeInstalling?(vector: VersionVector): Promise<void>;
+  beforeInstalling?(vector: VersionVector, installation: Installation): Promise<void>;
   engines(): Promise<SnapshotEngines>;
   readonly compress?: SnapshotMaintenanceOptions["compress"];
   /** Stores those of a snapshot's chunks that its author's compressed copy yields. */

@@ -159,7 +159,7 @@ export class OfferInstaller {
     const { manifest, rebase } = loaded;
     const covered = new Map(vectorOf(manifest));
     if (rebase !== undefined) covered.set(rebase.replaces.replica, rebase.sharedTo);
-    await host.beforeInstalling?.(covered);
+    await host.beforeInstalling?.(covered, loaded);
     const before = [...this.#keeper.heads];
     const outcome = await replica.install(async (applied) => {
       const installation = { ...loaded, appliedAtMs: env.clock.now(), own: this.#own };
