@@ -156,12 +156,11 @@ async function exportAll(
         throw new Refused(`${options.data} cannot be read: ${problem.detail}`);
       }
       if (done === undefined) continue;
-      const { missing, isBehind, omitsProgramFiles, skipped = [] } = done.written;
+      const { missing, isBehind, skipped = [] } = done.written;
       refusals.push(...skipped.map((each) => `“${each}” is still syncing and is not included.`));
       const but =
         missing === 0 ? "" : `, without ${counted(missing, "file")} missing from this peer`;
       say(`Wrote “${name}” to ${done.folder}${but}`);
-      if (omitsProgramFiles) say("Files that other apps store in this space are not included.");
       if (isBehind) say("Some changes were still syncing and are not included.");
     }
     if (refusals.length > 0) throw new ExportRefused(refusals.join("\n"));

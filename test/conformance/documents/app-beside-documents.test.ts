@@ -1,11 +1,16 @@
 /** The app in a space that also holds programs' documents, which no catalog lists. */
 import { Repo } from "@automerge/automerge-repo";
 import { afterEach, beforeEach, expect, it } from "vitest";
+import { readSpaceFile, type SpaceFile } from "@skein/client/model/export/space-file.ts";
 import { exportWithPrivate } from "@skein/client/runtime/api/export-private.ts";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import { createFromSaved } from "@skein/client/runtime/import/saved-space.ts";
 import { documentsFacade } from "@skein/client/sdk/documents.ts";
 import { Lifetime } from "@skein/client/sdk/lifetime.ts";
 import { checkPage, linkToPage } from "@skein/client/sdk/page-link.ts";
+import type { SpaceContext } from "@skein/client/sdk/tools/context.ts";
+import { addFile, deleteFile, getFile, listFiles } from "@skein/client/sdk/tools/files.ts";
+import { fromHex } from "@skein/shared/bytes/bytes.ts";
 import {
   arrive,
   compared,
@@ -33,6 +38,7 @@ beforeEach(async () => {
 });
 afterEach(() => world.end());
 
+const { signal } = new AbortController();
 const text = "Kitchen taskItem @Ana";
 
 async function benWrites(): Promise<void> {
@@ -112,6 +118,55 @@ it("includes SDK documents in an export and in a copy of the space, unless they 
   await idle(ana, ben);
   expect(await paths()).toEqual(["documents/tasks.automerge"]);
   expect(await recoverableOnDevice(space.core, true)).not.toContain("Kitchen");
+});
+
+const contextOf = ({ app }: Talker["tab"], space: LiveSpace): SpaceContext => ({
+  ...{ app, space, life: new Lifetime() },
+  inTurn: (write) => write(),
+  sync: async () => {},
+});
+
+it("a program's files keep their ids in a copy of the space, unless they are deleted", async () => {
+  const bens = contextOf(ben.tab, ben.space);
+  const content = "0123456789".repeat(30_000);
+  const added = await addFile(bens, new File([content], "a.txt", { type: "a/b" }), true, signal);
+  await deleteFile(bens, (await addFile(bens, new Blob(["old"]), true, signal)).id, signal);
+  await idle(ana, ben);
+  const { tag, missing } = await ana.tab.app.copySpace(ana.space, "Garden 2");
+  const { tab } = await arrive(world, "Cleo");
+  const cleos = contextOf(tab, await joined(tab, await inviteFrom(spaceOf(ana.tab, tag))));
+  await idle(ana);
+  expect([missing, await listFiles(cleos, signal)]).toEqual([0, [added]]);
+  expect(await (await getFile(cleos, added.id, signal)).text()).toBe(content);
+});
+
+it("imports and exports the documents and files of a 0.6.0 space.json, and encrypts an edited file with a new key", async () => {
+  const id = "79744c87bdc30b5700de11bfc4a5ee98e9e75bfe6da56c6d99ba016d422d8103";
+  const key = "07".repeat(32);
+  const sizes = { id, name: "sizes.txt", size: 6, type: "text/plain", key };
+  const listed = {
+    documents: [{ name: "plan", format: "yjs", path: "documents/plan.yjs" }],
+    files: [{ ...sizes, path: "files/documents/sizes.txt" }],
+  };
+  const empty = { format: "skein space", version: 4, name: "Studio", notes: [], channels: [] };
+  const file = readSpaceFile(JSON.stringify({ ...empty, ...listed })) as SpaceFile;
+  const plan = new Blob([fromHex("010101000401000448616c6c00")]);
+  const imported = async (content: string) => {
+    const read = async (path: string) => (path.endsWith(".yjs") ? plan : new Blob([content]));
+    const space = await createFromSaved(ana.tab.app, file, read, { namesAuthors: true });
+    let exported: SpaceFile | undefined;
+    const write = async (path: string, bytes: unknown): Promise<void> => {
+      if (path === "space.json") exported = JSON.parse(bytes as string) as SpaceFile;
+    };
+    await space.exportTo({ write }, {});
+    return { text: await planText(space), documents: exported?.documents, files: exported?.files };
+  };
+  expect(await imported("3 by 4")).toEqual({ text: "Hall", ...listed });
+  const { files: edited } = await imported("5 by 6");
+  expect(edited?.map((each) => [each.name, each.key === key])).toEqual([["sizes.txt", false]]);
+  expect(readSpaceFile(JSON.stringify({ ...empty, files: [{ ...sizes, key: "07" }] }))).toBe(
+    "a file in it is damaged",
+  );
 });
 
 it("the app joins a space at the right relay through an invite link that points to another site's page", async () => {

@@ -1,5 +1,5 @@
 /** The SDK's other features and the commands, in a space that a developer's app also uses. */
-import { readdirSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import * as Y from "yjs";
@@ -17,7 +17,7 @@ it("the SDK's `changes` stream does not report a connected Y.Doc as a note", asy
   expect(changes[0]).toMatchObject({ kind: "note-created", note: { title: "Later" } });
 });
 
-it("the CLI joins through a link to another app's page, syncs no file for that app's document, and exports it, with a warning about its files", async () => {
+it("the CLI joins through a link to another app's page, syncs no file for that app's document, and exports it with its files", async () => {
   const { ana, folder } = await sdkPair();
   const main = join(import.meta.dirname, "../../../scripts/cli/main.ts");
   const skein = (...words: string[]) =>
@@ -31,9 +31,10 @@ it("the CLI joins through a link to another app's page, syncs no file for that a
   expect(link).toMatch("https://my.app.test/editor?plan=7#/join/");
   await skein("sync", "notes", "--once", `--link=${link}`);
   expect(readdirSync(join(folder, "notes")).filter((name) => !name.startsWith("."))).toEqual([]);
-  expect(await skein("peer", "--export=export")).toContain(
-    "Files that other apps store in this space are not included.",
-  );
+  await skein("peer", "--export=export");
   const paths = readdirSync(join(folder, "export"), { recursive: true }).map(String);
   expect(paths.filter((path) => path.endsWith("plan.yjs"))).toHaveLength(1);
+  const listing = paths.find((path) => path.endsWith("space.json")) ?? "";
+  const saved: unknown = JSON.parse(readFileSync(join(folder, "export", listing), "utf8"));
+  expect(saved).toMatchObject({ files: [{ name: "sizes.txt", size: 6 }] });
 });

@@ -87,8 +87,6 @@ export function ExportDialog({ conversation, afterwards, onClose }: ExportDialog
               ` ${t("{count, plural, one {# file} other {# files}} could not be downloaded. The archive lists what is missing.", { count: state.exported.missing })}`}
             {state.exported.isBehind &&
               ` ${t("Some changes were still syncing and are not included.")}`}
-            {state.exported.omitsProgramFiles &&
-              ` ${t("Files that other apps store in this space are not included.")}`}
             {skipped.length > 0 &&
               ` ${t("Still syncing, and not included: {names}.", { names: formatNames(skipped, 10) })}`}
           </output>

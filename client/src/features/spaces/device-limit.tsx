@@ -120,8 +120,6 @@ function CopyDialog({
             {t("The copy is ready. Create an invite there and post it in this space.")}
             {copied.missing > 0 &&
               ` ${t("{count, plural, one {# file} other {# files}} could not be downloaded.", { count: copied.missing })}`}
-            {copied.omitsProgramFiles &&
-              ` ${t("Files that other apps store in this space are not included.")}`}
             {copied.isBehind &&
               ` ${t("This device was not fully synced, so some changes may be missing.")}`}
           </output>

@@ -1,9 +1,10 @@
 /**
- * The JSON export of a space, for people and other programs. It has the content, without keys or
- * history. Notes use the ProseMirror and Tiptap document format.
+ * The JSON export of a space, for people and other programs. It has the content, without the
+ * space's keys or history. Notes use the ProseMirror and Tiptap document format.
  */
 import { expiryDaysMax } from "@skein/shared/crdt/op/expiry.ts";
 import { nameFault } from "@skein/shared/space/name.ts";
+import { fileLabelBytesMax, spaceFileBytesMax } from "@skein/shared/space/space-file.ts";
 import {
   type Attributes,
   type Content,
@@ -25,6 +26,16 @@ export interface SpaceFile {
   readonly notes: readonly SavedNote[];
   readonly channels: readonly SavedChannel[];
   readonly documents?: readonly SavedDocument[];
+  readonly files?: readonly SavedProgramFile[];
+}
+
+/** A file that a program added to the space. */
+export interface SavedProgramFile extends SavedFile {
+  /** The id by which documents refer to it: a hash of the encrypted content. */
+  readonly id: string;
+  readonly type: string;
+  /** In hex. It encrypts only this file, and gives it the same id again. Absent without `path`. */
+  readonly key?: string;
 }
 
 /** A document that a program stores in the space. */
@@ -190,8 +201,20 @@ export function readSpaceFile(text: string): SpaceFile | string {
   if (!isListOf(file["notes"], isNote)) return "a note in it is damaged";
   if (!isListOf(file["channels"], isChannel)) return "a channel in it is damaged";
   if (!isListOf(file["documents"] ?? [], isDocument)) return "a document in it is damaged";
+  if (!isListOf(file["files"] ?? [], isProgramFile)) return "a file in it is damaged";
   return file as unknown as SpaceFile;
 }
+
+const isProgramFile = (file: unknown): boolean =>
+  hasTexts(file, "id", "type") &&
+  isFile(file) &&
+  Number(file["size"]) <= spaceFileBytesMax &&
+  [file["name"], file["type"]].every(
+    (text) => new Blob([String(text)]).size <= fileLabelBytesMax,
+  ) &&
+  (file["key"] === undefined || isKey(file["key"]));
+
+const isKey = (key: unknown): boolean => typeof key === "string" && /^[\da-f]{64}$/u.test(key);
 
 const isDocument = (document: unknown): boolean =>
   hasTexts(document, "name", "format") &&

@@ -312,6 +312,4 @@ export interface CopiedSpace {
   readonly missing: number;
   /** Some changes had not arrived. */
   readonly isBehind: boolean;
-  /** The space has programs' files, which are left out. */
-  readonly omitsProgramFiles?: true;
 }

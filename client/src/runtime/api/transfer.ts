@@ -52,8 +52,6 @@ export interface Exported {
   readonly missing: number;
   /** Known entries are left out: others' that have not arrived, or own ones that are not applied. */
   readonly isBehind: boolean;
-  /** The space has programs' files, which are left out. */
-  readonly omitsProgramFiles?: true;
 }
 
 /** Nothing was exported. The message says why. */

@@ -23,16 +23,17 @@ export class LocalFiles {
     this.#blobStore = new DeviceFileStore(core.device.kv, core.tag);
   }
 
+  /** @param key must not have encrypted other content, unless the result is never sent. */
   async keep(
     file: Readable,
     onBytes: (bytes: number) => void,
     signal: AbortSignal,
+    key: Uint8Array = this.#core.device.env.random.bytes(objectKeyBytes),
   ): Promise<ObjectRef> {
     // On some file systems a dropped folder has size 0. Its slices are empty, and only reading it
     // whole fails.
     if (file.size === 0 && file instanceof Blob) await file.arrayBuffer();
     const { env, suite } = this.#core.device;
-    const key = env.random.bytes(objectKeyBytes);
     const seal = await chunkEncryptor(suite, key, file.size);
     const chunks: BlobId[] = [];
     const object: ObjectRef = { key, size: file.size, chunks };

@@ -3,6 +3,7 @@
  * (space-file.ts), notes and channels as Markdown, and attachments, which are streamed chunk by
  * chunk.
  */
+import { toHex } from "@skein/shared/bytes/bytes.ts";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import { NoteAuthors } from "@skein/shared/read-models/authored-updates.ts";
@@ -36,6 +37,7 @@ import {
   type NoteFile,
   type SavedFile,
   type SavedNode,
+  type SavedProgramFile,
   type SpaceFile,
   spaceFileName,
   spaceFileVersion,
@@ -89,6 +91,7 @@ async function exportNow(
   const noted = await exportNotes(space, target, files, await guestCopiesOf(space, findSpace));
   const channels = await exportChannels(space, target, files);
   const documents = await exportDocuments(space, target);
+  const added = await exportProgramFiles(space, files);
   const { members } = core.membership.get();
   const file: SpaceFile = {
     format: spaceFormat,
@@ -98,15 +101,23 @@ async function exportNow(
     ...noted,
     channels,
     ...(documents.length > 0 && { documents }),
+    ...(added.length > 0 && { files: added }),
   };
   await target.write(spaceFileName, `${JSON.stringify(file, undefined, 1)}\n`);
-  const omitsProgramFiles = (await programFiles(core)).some(({ isDeleted }) => !isDeleted);
-  return {
-    name,
-    missing: files.missing,
-    isBehind,
-    ...(omitsProgramFiles && { omitsProgramFiles }),
-  };
+  return { name, missing: files.missing, isBehind };
+}
+
+async function exportProgramFiles(
+  { core }: OpenSpace,
+  writer: FileWriter,
+): Promise<SavedProgramFile[]> {
+  const saved: SavedProgramFile[] = [];
+  for (const { id, name, type, object, isDeleted } of await programFiles(core)) {
+    if (isDeleted) continue;
+    const file = await writer.write({ name, object, preview: undefined }, "documents");
+    saved.push({ id, ...file, type, ...(file.path !== undefined && { key: toHex(object.key) }) });
+  }
+  return saved;
 }
 
 async function exportNotes(

@@ -22,7 +22,7 @@ export async function copySpace(
       parts.push(new Blob([piece.slice()]));
     written.set(path, new Blob(parts));
   };
-  const { missing, isBehind, omitsProgramFiles } = await source.exportTo(
+  const { missing, isBehind } = await source.exportTo(
     { write },
     { bring: createFileDownloader(), after: (files, object) => files.free([object]) },
   );
@@ -36,10 +36,5 @@ export async function copySpace(
   await copy.catalog.untilCurrent();
   // An export does not record who may invite.
   if (source.ownership.get().onlyOwnersInvite) await copy.restrictInvites(true);
-  return {
-    tag: copy.tag,
-    missing,
-    isBehind: isBehind || isOffline,
-    ...(omitsProgramFiles && { omitsProgramFiles }),
-  };
+  return { tag: copy.tag, missing, isBehind: isBehind || isOffline };
 }

@@ -28,6 +28,7 @@ import {
 } from "../../model/export/space-file.ts";
 import { anchorImportedComments, importSavedComments } from "./saved-comments.ts";
 import { importSavedMessages, timeOf } from "./saved-messages.ts";
+import { importProgramFile } from "./saved-program-files.ts";
 import { stringOf } from "../../model/note/source-syntax.ts";
 
 type NewSpace = Space & {
@@ -124,6 +125,10 @@ export async function createFromSaved<Made extends NewSpace>(
     stored.add(updateFormats[format], new Uint8Array(await source.arrayBuffer()));
     stored.carrier.setName(name.normalize());
     await stored.commit();
+  }
+  for (const saved of file.files ?? []) {
+    const source = saved.path === undefined ? undefined : await read(saved.path);
+    if (source !== undefined) await importProgramFile(space.core, files, saved, source);
   }
   return space;
 }
