@@ -4,7 +4,12 @@ import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import * as Y from "yjs";
 import { nextDocument } from "@skein/client/runtime/core/deleted-documents.ts";
 import { documentNamed, StoredDocument } from "@skein/client/runtime/core/stored-document.ts";
+import { markDeleted, seenByDeleter } from "@skein/client/runtime/erasure/document-deletion.ts";
+import { commitBackups } from "@skein/client/sdk/documents/edit-backup.ts";
+import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import { updateFormats } from "@skein/shared/crdt/engine/update-carrier.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { understandSetting } from "@skein/shared/space/setting.ts";
 import { AppWorld } from "../../support/app-world.ts";
 import { type DocumentPage, DocumentPages, settle } from "../../support/document-pages.ts";
 import { recoverableAtRelay, recoverableOnDevice } from "../../support/recoverable.ts";
@@ -222,6 +227,50 @@ describe("deleting a document", () => {
     ben.browser.slowMs = 100;
     ben.browser.online.set(true);
     await expect(b.provider.waitFor("sent")).rejects.toThrow("was deleted");
+  });
+});
+
+describe("the formats of a deletion in 0.6.0", () => {
+  /** A Yjs update that inserts "Hall". */
+  const hall = fromHex("010101000401000448616c6c00");
+
+  it("the setting lists each log's last edit, and the name continues under a hash of the id", async () => {
+    const ana = await pages.open("Ana");
+    const { core } = ana.host;
+    const stored = await store(ana, "plan", hall);
+    await settle();
+    await markDeleted(core, stored.id);
+    await settle();
+    const settings = await core.device.models.operations(core.tag, core.documents.settings);
+    const value = fromHex(`01${core.log}${toHex(Uint8Array.of(stored.ownSeq))}`);
+    expect(settings.map(understandSetting)).toContainEqual(
+      expect.objectContaining({ op: { key: `deleted/${stored.id}`, value } }),
+    );
+    expect(seenByDeleter(fromHex(`01${core.log}ac02`), core.log)).toBe(300);
+    expect(nextDocument(core, "0707070707070707" as DocumentId)).toBe("7cdfea2528336bfb");
+  });
+
+  it("a stored copy is listed as late edits", async () => {
+    const { host, space } = await pages.open("Ana");
+    const key = [host.core.tag, "deleted documents", "0707070707070707", 3];
+    await host.core.device.kv.write(["versions"], "strict", async (tx) =>
+      tx.put("versions", key, { name: "plan", updates: [{ format: 1, bytes: hall }] }),
+    );
+    expect(await space.lateEdits()).toMatchObject([
+      { name: "plan", format: "yjs", updates: [hall] },
+    ]);
+  });
+
+  it("a backup goes to the id after its generation, not to the name's first id", async () => {
+    const ana = await pages.open("Ana");
+    const { core } = ana.host;
+    const { id } = await store(ana, "plan", hall);
+    await ana.space.deleteDocument("plan");
+    const key = `documents/unsaved/${core.replica}/${id}/1/AAAAAAAAAAA/0.${nextDocument(core, id)}/plan`;
+    ana.browser.marks.set(key, "AQEBAAQBAARIYWxsAA");
+    await commitBackups(ana.host);
+    await settle();
+    expect(await textIn(ana)).toBe("Hall");
   });
 });
 
