@@ -4,6 +4,8 @@ import { afterEach, beforeEach, expect, it } from "vitest";
 import { readSpaceFile, type SpaceFile } from "@skein/client/model/export/space-file.ts";
 import { exportWithPrivate } from "@skein/client/runtime/api/export-private.ts";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import { documentNamed, StoredDocument } from "@skein/client/runtime/core/stored-document.ts";
+import { markDeleted } from "@skein/client/runtime/erasure/document-deletion.ts";
 import { createFromSaved } from "@skein/client/runtime/import/saved-space.ts";
 import { documentsFacade } from "@skein/client/sdk/documents.ts";
 import { Lifetime } from "@skein/client/sdk/lifetime.ts";
@@ -11,6 +13,7 @@ import { checkPage, linkToPage } from "@skein/client/sdk/page-link.ts";
 import type { SpaceContext } from "@skein/client/sdk/tools/context.ts";
 import { addFile, deleteFile, getFile, listFiles } from "@skein/client/sdk/tools/files.ts";
 import { fromHex } from "@skein/shared/bytes/bytes.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
 import {
   arrive,
   compared,
@@ -25,6 +28,7 @@ import {
 } from "../../support/app-people.ts";
 import { AppWorld } from "../../support/app-world.ts";
 import { idle } from "../../support/chatting.ts";
+import { append } from "../../support/note-places.ts";
 import { planText } from "../../support/program-documents.ts";
 import { recoverableOnDevice } from "../../support/recoverable.ts";
 
@@ -167,6 +171,33 @@ it("imports and exports the documents and files of a 0.6.0 space.json, and encry
   expect(readSpaceFile(JSON.stringify({ ...empty, files: [{ ...sizes, key: "07" }] }))).toBe(
     "a file in it is damaged",
   );
+});
+
+it("does not erase a note or a channel that has a deleted document's id", async () => {
+  const { core, catalog } = ben.space;
+  const [note, commented, channel] = ["note", "commented", "channel"].map((name) =>
+    documentNamed(core, name),
+  ) as [DocumentId, DocumentId, DocumentId];
+  await catalog.createNotes([note, commented].map((id) => ({ id, title: "Minutes" })));
+  await idle(ana, ben);
+  await append(ana, { space: core.tag, note }, "Plums");
+  const comments = await ana.space.openComments(commented);
+  await comments.add("Medlars", undefined);
+  comments.close();
+  const open = await ana.space.openChannel(channel);
+  await open.post("Quinces");
+  open.close();
+  await idle(ana, ben);
+  for (const name of ["note", "commented", "channel", "plan"]) {
+    const stored = new StoredDocument(core, documentNamed(core, name), ben.space.notePeers);
+    stored.carrier.setName(name);
+    await stored.commit();
+    await markDeleted(core, stored.id);
+  }
+  await idle(ana, ben);
+  expect([...ana.space.core.rules.deletions.byNote.get().keys()]).toEqual([
+    documentNamed(core, "plan"),
+  ]);
 });
 
 it("the app joins a space at the right relay through an invite link that points to another site's page", async () => {

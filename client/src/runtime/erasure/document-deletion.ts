@@ -6,6 +6,8 @@ import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { decode } from "@skein/shared/bytes/reader.ts";
 import { Writer } from "@skein/shared/bytes/writer.ts";
 import { encodeNoteDeletion } from "@skein/shared/catalog/note-deletion.ts";
+import { beginningWith } from "@skein/shared/device/key.ts";
+import { stores } from "@skein/shared/device/stores.ts";
 import {
   bytesOfId,
   type DocumentId,
@@ -13,6 +15,7 @@ import {
   replicaId,
   type ReplicaId,
 } from "@skein/shared/id/id.ts";
+import { commentsOn } from "@skein/shared/note/comments-channel.ts";
 import { encodeSetting } from "@skein/shared/space/setting.ts";
 import type { RuledCore } from "../app-core/space-core.ts";
 import {
@@ -56,12 +59,26 @@ export async function confirmDeletedDocuments(core: RuledCore): Promise<boolean>
   const due: DocumentId[] = [];
   for (const id of deleted.keys()) {
     if (deletions.byNote.get().has(id)) continue;
-    const name = (await carrierOf(core, id))?.name;
-    if (typeof name === "string" && idsOf(core, deleted, name).includes(id)) due.push(id);
+    const carrier = await carrierOf(core, id);
+    const name = carrier?.name;
+    if (typeof name !== "string" || !idsOf(core, deleted, name).includes(id)) continue;
+    // A modified app can give a new note or channel the id that a name leads to.
+    if (!carrier?.doc.share.has("content") && !(await hasMessages(core, id))) due.push(id);
   }
   for (const operation of encodeNoteDeletion("erase", due))
     await core.rules.append(() => [operation]);
   return true;
+}
+
+/** Includes comments, and the messages that `skein/browser` has only parked. */
+function hasMessages({ device, tag }: EngineCore, id: DocumentId): Promise<boolean> {
+  return device.kv.read([stores.channels, stores.parked], async (tx) => {
+    for (const channel of [id, commentsOn(device.suite, id)]) {
+      const parked = await tx.range(stores.parked, { ...beginningWith(tag, channel), limit: 1 });
+      if (parked.length > 0 || (await tx.get(stores.channels, [tag, channel]))) return true;
+    }
+    return false;
+  });
 }
 
 /** The ids that the name has had. */
