@@ -41,7 +41,7 @@ function tagsOfBlock(block: Node): readonly string[] {
 }
 
 const nothing: ReadonlySet<string> = new Set();
-const tagsIn = (doc: Node): ReadonlySet<string> => new Set(doc.children.flatMap(tagsOfBlock));
+const tagsIn = (doc: Node): ReadonlySet<string> => new Set(tagsOfBlock(doc));
 
 const paintAfterMs = 200;
 
@@ -103,12 +103,13 @@ export interface TagsOfNote {
 }
 
 /**
- * Adds locally typed tags to the note. A tag that this editor added is removed when its text is
- * deleted. Any other tag stays until it is removed under the title. Returns a function that stops
- * it.
+ * Adds locally typed tags to the note, and removes a tag whose last occurrence is deleted locally.
+ * Returns a function that stops it.
  */
 export function syncTypedTags(editor: Editor, { all, change }: TagsOfNote): () => void {
-  const added = new Set<string>();
+  /** Tags that were typed here but not added. `#plum` is typed on the way to `#plums`. */
+  const passing = new Set<string>();
+  const deleted = new Set<string>();
   let { doc } = editor.state;
   let known: ReadonlySet<string> = new Set();
   /** Tags in locally changed blocks. In other blocks a peer may be in the middle of a word. */
@@ -121,11 +122,11 @@ export function syncTypedTags(editor: Editor, { all, change }: TagsOfNote): () =
     const add = [...written]
       .filter((tag) => now.has(tag) && !known.has(tag) && !has.includes(tag))
       .slice(0, Math.max(0, tagsMax - has.length));
-    const remove = [...added].filter((tag) => !now.has(tag));
+    const remove = [...deleted].filter((tag) => !now.has(tag));
     written.clear();
+    deleted.clear();
     known = now;
-    for (const tag of add) added.add(tag);
-    for (const tag of remove) added.delete(tag);
+    for (const tag of passing) if (add.includes(tag) || !now.has(tag)) passing.delete(tag);
     if (add.length + remove.length > 0) change({ add, remove });
   };
   const follow = ({ transaction }: { readonly transaction: Transaction }) => {
@@ -135,8 +136,11 @@ export function syncTypedTags(editor: Editor, { all, change }: TagsOfNote): () =
       | { readonly isUndoRedoOperation?: boolean }
       | undefined;
     if (sync !== undefined && sync.isUndoRedoOperation !== true) return;
+    const [had, now] = [tagsIn(transaction.before), tagsIn(doc)];
+    for (const tag of had) if (!now.has(tag) && !passing.has(tag)) deleted.add(tag);
+    for (const tag of now) if (!had.has(tag) && !deleted.has(tag)) passing.add(tag);
     // Undo recreates blocks in which a peer may be in the middle of a word.
-    const others = sync === undefined ? nothing : tagsIn(transaction.before);
+    const others = sync === undefined ? nothing : had;
     const { children: old } = transaction.before;
     const before = new Set(old.filter((block, at) => block !== doc.children[at]));
     for (const block of doc.children.filter((each, at) => each !== old[at])) {
