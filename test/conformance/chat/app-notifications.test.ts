@@ -392,6 +392,29 @@ it("an assigned task notifies only its assignee, if they can read it and have no
   ]);
 });
 
+it("a task that is assigned as the tab closes is announced once by the next tab", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  await wantNotifications(ben);
+  const note = await ana.space.createNote("Plans");
+  await untilIdle(ana.browser, ben.browser);
+  const { marks } = ana.browser;
+  const key = `/draft/${ana.space.tag}/assigning ${note} ${ana.space.core.head.get()} `;
+  announceTask(ana.space, note, "Sow @Ben", [ben.space.core.me]).catch(() => {});
+  const records = [...marks].filter(([each]) => each.includes(key));
+  ana.tab.close();
+  // The second time, the page has closed after posting but before deleting the record.
+  for (let load = 0; load < 2; load++) {
+    const tab = await ana.browser.tab();
+    await untilIdle(ana.browser, ben.browser);
+    expect(ben.browser.tray.heard).toEqual(["Ana assigned you a task in Plans: Sow"]);
+    expect(ben.space.newComments(note).get()).toBe(1);
+    expect([...marks.keys()].filter((each) => each.includes(key))).toEqual([]);
+    tab.close();
+    for (const record of records) marks.set(...record);
+  }
+  expect(records.map(([, value]) => value)).toEqual(["*Assigned a task to* @Ben\nSow"]);
+});
+
 it("leaving a space clears its notifications", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   await wantNotifications(ana);

@@ -22,8 +22,5 @@ export async function announceTask(
   if (labels.length === 0 || space.tree.get().get(note)?.template !== false) return;
   // Untranslated: stored, and translated by `shownSummary`.
   const comment = assignmentText(labels, taskSummary(text, roster) || "Untitled task");
-  const comments = await space.openComments(note);
-  const { kind } = await comments.channel.post(comment).finally(() => comments.close());
-  // Untranslated: an error for programs.
-  if (kind !== "posted") throw new Error(`The assignment was not posted: ${kind}.`);
+  await space.postAssignment(note, comment);
 }

@@ -231,6 +231,8 @@ export interface Space {
   events(): Promise<SpaceEvents>;
   openChannel(channel: DocumentId): Promise<OpenChannel>;
   openComments(note: DocumentId): Promise<NoteComments>;
+  /** Posts a comment that announces a task. If the page closes first, the next page posts it. */
+  postAssignment(note: DocumentId, comment: string): Promise<void>;
   /** The number of unread comments on a note. */
   newComments(note: DocumentId): Observable<number>;
   /** Comments are messages in a hidden channel. Returns the note that such a channel is for. */

@@ -39,6 +39,7 @@ import type { SpaceCatalog } from "../catalog/catalog.ts";
 import type { LiveChannel } from "../chat/channel.ts";
 import { openChannel } from "../chat/open-channel.ts";
 import type { Removals } from "../chat/removals.ts";
+import { recordAssignment, recordedAssignments } from "../comments/assignment-records.ts";
 import type { Conversations, ListedConversation } from "../conversations/conversations.ts";
 import type { AttentionReporter } from "../core/attention-reporter.ts";
 import type { LeaderLink } from "../app-core/leader-link.ts";
@@ -196,6 +197,8 @@ export class LiveSpace extends BaseSpace<SpaceCore> implements Space {
     this.askers = askerRows(core, link.status);
     this.sharesReads = derived([device.privacy.sharing(tag)], (sharing) => sharing?.shares ?? true);
     this.summary = summaryOf(this, this.inner);
+    // After a failure they stay recorded, so the next page load tries again.
+    this.#postLeftAssignments().catch(() => {});
   }
 
   /**
@@ -372,6 +375,19 @@ export class LiveSpace extends BaseSpace<SpaceCore> implements Space {
       this.openChannel(this.#services.commented.channelOf(note)),
     ]);
     return new Opened({ ...open, id: note }, channel);
+  }
+
+  async postAssignment(note: DocumentId, comment: string): Promise<void> {
+    const record = recordAssignment(this.core, note, comment);
+    const { postAssignment } = await import("../comments/post-assignment.ts");
+    return postAssignment(this, note, comment, record);
+  }
+
+  async #postLeftAssignments(): Promise<void> {
+    const { core } = this;
+    await Promise.all([core.ready, core.device.shown]);
+    if (core.isClosed || recordedAssignments(core).length === 0) return;
+    await (await import("../comments/post-assignment.ts")).postLeftAssignments(this);
   }
 
   newComments(note: DocumentId): Observable<number> {

@@ -8,6 +8,7 @@ import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import { Events, type Observable } from "../../platform/observable.ts";
 import { Alarm } from "../../transport/alarm.ts";
 import { hasLeftRemovals } from "../chat/left-removals.ts";
+import { recordedAssignments } from "../comments/assignment-records.ts";
 import type { Device } from "../app-core/device.ts";
 import type { OwnIdentity } from "../core/identity.ts";
 import type { OpenSpace } from "../app-core/open-space.ts";
@@ -128,6 +129,7 @@ export class IdleConversations {
     const parent = spaces.get().find((space) => space.tag === record.within);
     if (summary === undefined || parent === undefined) return undefined;
     if (hasLeftRemovals({ device, tag })) return undefined;
+    if (recordedAssignments({ device, tag }).length > 0) return undefined;
     const create = await SpaceCore.prepare(device, tag, record, me);
     device.privacy.belongs(tag, parent.tag);
     let created: SpaceCore | undefined;
