@@ -6,7 +6,7 @@ import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import { updateKind } from "@skein/shared/device/placement.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { isProgramEdit } from "@skein/shared/note/program-edits.ts";
-import type { CoalescedTask, Timer } from "../../platform/scheduler.ts";
+import type { CoalescedTask, RetryingTask, Timer } from "../../platform/scheduler.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { schedulerOf } from "../core/engine-device.ts";
 import { addUpkeep } from "../core/upkeep.ts";
@@ -25,6 +25,8 @@ export class Crossings {
   readonly #isNote: (document: DocumentId) => boolean;
   readonly #examined = new Map<DocumentId, Examined>();
   readonly #due = new Set<DocumentId>();
+  readonly #failed = new Map<DocumentId, Occasion>();
+  readonly #retry: RetryingTask;
   readonly #soon: CoalescedTask;
   readonly #later: CoalescedTask;
   readonly #forget: Timer;
@@ -43,6 +45,7 @@ export class Crossings {
     this.#isNote = isNote;
     this.#soon = scheduler.coalesce(soonMs, () => this.#whenInSync("arrival"), name);
     this.#later = scheduler.coalesce(turnMs, () => this.#whenInSync("own turn"), name);
+    this.#retry = scheduler.retrying(() => this.#repeatFailed(), name);
     this.#forget = scheduler.timer();
     this.#undo = [
       core.catchUp.isInSync.subscribe(() => this.#due.size > 0 && this.#soon.request()),
@@ -74,6 +77,7 @@ export class Crossings {
     this.#isClosed = true;
     this.lead(false);
     this.#forget.cancel();
+    this.#retry.close();
     for (const undo of this.#undo) undo();
   }
 
@@ -103,17 +107,33 @@ export class Crossings {
     await Promise.all([this.#running, ...notes.map((note) => this.#enqueue(note, occasion))]);
   }
 
+  async #repeatFailed(): Promise<boolean> {
+    const failed = [...this.#failed];
+    await Promise.all(failed.map(([note, occasion]) => this.#enqueue(note, occasion)));
+    return this.#failed.size === 0;
+  }
+
   #enqueue(note: DocumentId, occasion: Occasion): Promise<unknown> {
     const { device } = this.#core;
     const running = this.#running
       .then(() => this.#examine(note, occasion))
-      .catch((error: unknown) => {
-        // The user can lose write access, or close the space, at any step.
-        if (this.#core.mayWrite && !this.#isClosed)
-          device.troubles.storage(`crossings ${this.#core.tag}`, error);
-      });
+      .then(
+        () => this.#report(note, occasion, undefined),
+        (error: unknown) => this.#report(note, occasion, error),
+      );
     this.#running = running;
     return schedulerOf(device).track("settling crossed edits", running);
+  }
+
+  #report(note: DocumentId, occasion: Occasion, error: unknown): void {
+    const { device, tag, mayWrite } = this.#core;
+    // The user can lose write access, or close the space, at any step.
+    const hasFailed = error !== undefined && mayWrite && !this.#isClosed;
+    device.troubles.storage(`crossings ${note} ${tag}`, hasFailed ? error : undefined);
+    const isNew = hasFailed && !this.#failed.has(note);
+    if (hasFailed) this.#failed.set(note, occasion);
+    else this.#failed.delete(note);
+    if (isNew) this.#retry.request();
   }
 
   async #examine(note: DocumentId, occasion: Occasion): Promise<void> {
@@ -124,7 +144,6 @@ export class Crossings {
     this.#forget.start(turnMs, () => (this.#causality = undefined));
     const target = { core, notes, note, causality };
     const result = await settleCrossings(target, occasion, this.#examined.get(note));
-    core.device.troubles.storage(`crossings ${core.tag}`, undefined);
     if (result === "other's turn") {
       this.#due.add(note);
       this.#later.request();
