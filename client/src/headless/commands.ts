@@ -1,5 +1,5 @@
 /** `skein send`, `skein tail`, `skein note` and `skein credential`, built on the SDK. */
-import { createReadStream, openAsBlob } from "node:fs";
+import { createReadStream, fstatSync, openAsBlob } from "node:fs";
 import { stat, writeFile } from "node:fs/promises";
 import { basename } from "node:path";
 import { Command, Option } from "commander";
@@ -7,6 +7,7 @@ import { decodeText } from "../model/text/decode-text.ts";
 import { SkeinError } from "../sdk/errors.ts";
 import { type Message, type ReceiptLevel } from "../sdk/index.ts";
 import { markdownBytesMax } from "../sdk/notes.ts";
+import { rememberFileBase, withFileBase } from "./file-base.ts";
 import {
   command,
   confirm,
@@ -159,8 +160,11 @@ function get(note: string, flags: GetFlags): Promise<void> {
   return inSpace(flags, async (space) => {
     await refresh(space, flags);
     const markdown = await space.readNote(note);
-    if (flags.output !== undefined && flags.output !== "-") await writeFile(flags.output, markdown);
+    const { output = "-" } = flags;
+    if (output !== "-") await writeFile(output, markdown);
     else process.stdout.write(process.stdout.isTTY ? printable(markdown) : markdown);
+    if (output !== "-" || fstatSync(process.stdout.fd).isFile())
+      await rememberFileBase(space, note);
   });
 }
 
@@ -176,7 +180,9 @@ async function put(note: string, file: string | undefined, flags: PutFlags): Pro
   await inSpace(flags, async (space) => {
     await refresh(space, flags);
     const { overwrite } = flags;
-    await space.updateNote(note, markdown, { base, overwrite }).catch((error: unknown) => {
+    const update = (): Promise<void> => space.updateNote(note, markdown, { base, overwrite });
+    const isFile = (file ?? "-") !== "-" || fstatSync(process.stdin.fd).isFile();
+    await (isFile ? withFileBase(space, note, update) : update()).catch((error: unknown) => {
       if (!flags.create || !isNotFound(error)) throw error;
       return space.createNote(note, markdown);
     });

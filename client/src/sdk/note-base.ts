@@ -16,6 +16,9 @@ export interface NoteBase {
   readonly hasRead: boolean;
 }
 
+/** `file base` is the version that a command last wrote to a file. */
+export type Slot = "base" | "file base";
+
 interface Row {
   readonly form: number;
   readonly value: NoteBase;
@@ -24,7 +27,7 @@ interface Row {
 const form = 1;
 
 /** Beside the note's history, so that it is erased with the note and with the space. */
-const keyOf = ({ tag }: SpaceCore, note: DocumentId): string[] => [tag, note, "base"];
+const keyOf = ({ tag }: SpaceCore, note: DocumentId, slot: Slot): string[] => [tag, note, slot];
 
 const digestOf = (line: string): string =>
   line === "" ? "" : createHash("sha256").update(line).digest("base64").slice(0, 12);
@@ -34,16 +37,25 @@ export const digestsOf = (markdown: string): string[] => markdown.split("\n").ma
 export const isBaseOf = ({ lines }: NoteBase, markdown: string): boolean =>
   lines.join() === digestsOf(markdown).join();
 
-export async function readBase(core: SpaceCore, note: DocumentId): Promise<NoteBase | undefined> {
+export async function readBase(
+  core: SpaceCore,
+  note: DocumentId,
+  slot: Slot = "base",
+): Promise<NoteBase | undefined> {
   const row = (await core.device.kv.read([stores.versions], (tx) =>
-    tx.get(stores.versions, keyOf(core, note)),
+    tx.get(stores.versions, keyOf(core, note, slot)),
   )) as Row | undefined;
   return row?.form === form ? row.value : undefined;
 }
 
-export function storeBase(core: SpaceCore, note: DocumentId, value: NoteBase): Promise<void> {
+export function storeBase(
+  core: SpaceCore,
+  note: DocumentId,
+  value: NoteBase,
+  slot: Slot = "base",
+): Promise<void> {
   return core.device.kv.write([stores.versions], "relaxed", async (tx) => {
-    tx.put(stores.versions, keyOf(core, note), { form, value } satisfies Row);
+    tx.put(stores.versions, keyOf(core, note, slot), { form, value } satisfies Row);
   });
 }
 

@@ -91,6 +91,12 @@ it("the send, tail and note commands work from one data folder, and send exits w
   const refused = await put("# Café\n\n- cake\n- two\n");
   expect(refused.code).toBe(1);
   expect(refused.err).toContain("Nothing was written");
+  // A look at the note does not change what the earlier file is compared with.
+  expect((await skein(["note", "get", "Menu"]).done).out).toContain("Closed on Monday.");
+  writeFileSync(join(cwd, "menu.md"), "# Bistro\n\n- one\n- two\n");
+  expect(await skein(["note", "put", "Menu", "menu.md"]).done).toMatchObject({ code: 0, err: "" });
+  const renamed = merged.replace("soup", "stew").replace("Café", "Bistro");
+  await expect.poll(() => space.readNote("Menu"), patience).toBe(renamed);
   expect(await put("Cake\n", "--overwrite")).toMatchObject({ code: 0 });
   await expect.poll(() => space.readNote("Menu"), patience).toBe("Cake\n");
 
