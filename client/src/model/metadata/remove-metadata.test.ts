@@ -178,3 +178,16 @@ it.each([
 ])("returns nothing for %s, which may keep a location", async (_, content) => {
   expect(await cleaned(join(content))).toBeUndefined();
 });
+
+it("removes a recording's position, and keeps its title and sound", async () => {
+  const position = "+48.85+002.29/";
+  const recording = (user: Buffer, listed: Buffer) =>
+    join(
+      box("ftyp", "M4A "),
+      box("mdat", "sound"),
+      box("moov", box("udta", user, box("meta", u32(0), box("ilst", box("©nam", "Memo"), listed)))),
+    );
+  const free = box("free", Buffer.alloc(position.length));
+  const located = recording(box("loci", position), box("©xyz", position));
+  expect(await cleaned(located)).toEqual(recording(free, free));
+});

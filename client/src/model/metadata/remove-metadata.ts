@@ -5,6 +5,7 @@
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { spaceFileBytesMax } from "@skein/shared/space/space-file.ts";
+import { cleanAudio } from "./audio.ts";
 import { type Bytes, textAt } from "./bytes.ts";
 import { cleanGif } from "./gif.ts";
 import { cleanHeif } from "./heif.ts";
@@ -47,8 +48,7 @@ const formats: readonly (readonly [signature: RegExp, clean: Cleaner])[] = [
   [/^(II\*\0|MM\0\*)/, inMemory(cleanTiff)],
   [/^\0{3}\f(JXL |jP {2})/, inMemory(cleanJpegBoxes)],
   [/^\0\0..ftyp(hei|hev|avi|mif|msf1)/s, inMemory(cleanHeif)],
-  // The tags of music and audiobooks are part of their content.
-  [/^\0\0..ftyp(M4[ABP]|aax)/s, unchanged],
+  [/^\0\0..ftyp(M4[ABP]|aax)/s, cleanAudio],
   // The raw photos of Canon, Olympus, Panasonic, Fujifilm and Sigma, BigTIFF and Photoshop.
   [/^(\0\0..ftypcrx|IIR[OS].\0|MMOR\0|IIU\0|FUJIFILMCCD|FOVb|II\+\0|MM\0\+|8BPS\0)/s, unsupported],
   // AVI and the MPEG transport streams of camcorders.
