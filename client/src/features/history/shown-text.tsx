@@ -26,7 +26,13 @@ const foldedMin = 3;
 export function ShownText({ shown, folds }: ShownTextProps) {
   const [open, setOpen] = useState<ReadonlySet<number>>(new Set());
   if (folds && !shown.some(isChanged)) {
-    return <p className="panel-quiet">{t("No changes to the text.")}</p>;
+    // The text tells whether this is the version to restore.
+    return (
+      <>
+        <p className="panel-quiet">{t("No changes to the text.")}</p>
+        <ShownText shown={shown} folds={false} />
+      </>
+    );
   }
   const near = shown.map((_, at) =>
     shown.slice(Math.max(0, at - besideMax), at + besideMax + 1).some(isChanged),
