@@ -190,7 +190,9 @@ interface PageLinkProps {
 }
 
 function PageLink({ place, list, icon, label }: PageLinkProps) {
-  const { tag } = useSpace();
+  const { tag, originalsToDelete, mayDeleteNotes } = useSpace();
+  const requests = useObservable(originalsToDelete).length;
+  const mustDecide = useObservable(mayDeleteNotes) && list === "trash" && requests > 0;
   const isCurrent = place.kind === "space" && place.space === tag && place.list === list;
   return (
     <li className="row">
@@ -201,6 +203,9 @@ function PageLink({ place, list, icon, label }: PageLinkProps) {
       >
         {icon}
         <span className="row-label">{label}</span>
+        {mustDecide && (
+          <span className="row-count">{t("To review: {count}", { count: requests })}</span>
+        )}
       </a>
     </li>
   );
