@@ -1,7 +1,7 @@
 /** Photos and videos that name a place. Their pixels are readable text. */
 const bytes = (text: string): Buffer<ArrayBuffer> => Buffer.from(text, "latin1");
 
-export const street = "12 Mill Lane";
+const street = "12 Mill Lane";
 const scan = "\xFF\xDA\0\x02pixels\xFF\xD9";
 
 /** A JPEG with the place in its XMP, and again in the video of a motion photo. */

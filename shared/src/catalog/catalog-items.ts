@@ -48,7 +48,7 @@ export function readBucketKey(
   return id === undefined ? undefined : { id: id as DocumentId, field };
 }
 
-export const bucketOf = (kind: ItemKind, id: DocumentId): string =>
+const bucketOf = (kind: ItemKind, id: DocumentId): string =>
   kind === "note" ? noteBucket(id) : channelBucket(id);
 
 const isTag = (name: string): boolean => name.startsWith("#");
