@@ -234,6 +234,26 @@ it("uploads no local file that another member referenced, even when merging an o
   expect(await sync()).toEqual(["keep changes that the save lacked: A.md", "update file: A.md"]);
 });
 
+it("deletes a permanently deleted note's downloaded files, unless they are edited or still used", async () => {
+  const names = ["gone.csv", "edited.csv", "used.csv"];
+  const author = await withFiles({
+    "A.md": names.map((name) => `![[${name}]]\n`).join("\n"),
+    "B.md": "![[used.csv]]\n",
+    ...Object.fromEntries(names.map((name) => [name, name])),
+  });
+  const other = await author.another();
+  await other.sync();
+  const present = (root: string) => names.filter((name) => fs.existsSync(`${root}/${name}`));
+  expect(present(other.root)).toEqual(names);
+  await author.live.trashNote(author.id("A"), true);
+  await other.sync();
+  other.write("edited.csv", "mine");
+  await author.live.deleteNotes([author.id("A")]);
+  await author.sync();
+  expect(await other.sync()).toContain("delete file: gone.csv");
+  expect([present(author.root), present(other.root)]).toEqual([names, names.slice(1)]);
+});
+
 it("deletes the copies of permanently deleted notes from the trash, except an edit that only the folder has", async () => {
   const names = ["Stays", "Trashed", "Work/Earlier", "Now", "Edited", "Obsidian"];
   const { sync, live, id, write, at } = await withFiles(

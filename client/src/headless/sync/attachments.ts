@@ -73,7 +73,8 @@ export async function upload(
   }
   if (old) attachments.delete(old.id);
   const sentHash = outgoing?.hash ?? known?.sentHash ?? known?.hash;
-  attachments.put({ id: found.file.file, path, found, hash, sentHash, stamp: info.stamp });
+  const [{ stamp }, isDownloaded] = [info, old?.hash === hash && old.isDownloaded];
+  attachments.put({ id: found.file.file, path, found, hash, sentHash, stamp, isDownloaded });
   return found;
 }
 
@@ -156,7 +157,7 @@ export async function download(
         return true;
       }
       const free = disk.info(path) ? newPath(context, name) : path;
-      attachments.update(id, { path: free, hash });
+      attachments.update(id, { path: free, hash, isDownloaded: true });
       await commit(context);
       if (!disk.place(staged, free)) return false;
       context.onChange("download", free);

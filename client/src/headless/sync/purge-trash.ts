@@ -1,4 +1,5 @@
-/** Deletes the copies of permanently deleted notes from the synced folder's `.trash`. */
+/** Deletes what permanently deleted notes have left in the synced folder. */
+import { NoteFiles } from "../../runtime/files/note-files.ts";
 import { attempt, type Context } from "./context.ts";
 import { digestOf } from "./history.ts";
 import { isNotePath } from "./paths.ts";
@@ -23,6 +24,30 @@ export async function purgeTrash(context: Context, deleted: readonly NoteRecord[
       disk.purge(path);
       onChange("delete file", path);
     });
+  }
+}
+
+/** Deletes the files that the sync downloaded for these notes, if unchanged and erased in the space. */
+export async function purgeDownloads(
+  context: Context,
+  deleted: readonly NoteRecord[],
+): Promise<void> {
+  const { disk, attachments, listing, space } = context;
+  for (const { id: note, base } of deleted) {
+    for (const found of base?.links.values() ?? []) {
+      const isFile = typeof found === "object" && found.kind === "file";
+      const record = isFile ? attachments.get(found.file.file) : undefined;
+      if (!record?.isDownloaded || disk.info(record.path) === undefined) continue;
+      const { id, path, hash } = record;
+      if ((await new NoteFiles(space.core, note).find(id)) !== undefined) continue;
+      await attempt(context, path, async () => {
+        if ((await disk.hash(path)) !== hash) return;
+        disk.purge(path);
+        listing.files.delete(path);
+        attachments.delete(id);
+        context.onChange("delete file", path);
+      });
+    }
   }
 }
 

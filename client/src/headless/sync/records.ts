@@ -109,6 +109,8 @@ export interface AttachmentRecord {
   readonly hash?: string | undefined;
   /** Of the attachment, which lacks the local file's metadata. If undefined, it equals `hash`. */
   readonly sentHash?: string | undefined;
+  /** The sync wrote the file, so it is not the user's own. */
+  readonly isDownloaded?: boolean | undefined;
   readonly stamp?: string | undefined;
 }
 

@@ -15,7 +15,7 @@ import { checkNesting } from "./nesting.ts";
 import { titlesTo } from "./observe.ts";
 import { directoriesFor, stepsTo, titleOf } from "./paths.ts";
 import type { Observed, Step } from "./plan.ts";
-import { purgeTrash } from "./purge-trash.ts";
+import { purgeDownloads, purgeTrash } from "./purge-trash.ts";
 import type { NoteRecord, Place } from "./records.ts";
 import { tagsOf, type TextSync } from "./text-sync.ts";
 
@@ -69,6 +69,7 @@ export class StepRunner {
         : [],
     );
     await purgeTrash(context, deleted);
+    await purgeDownloads(context, deleted);
     for (const batch of batchesOf(steps, createdTogether, context)) {
       for (const step of batch) {
         const label = labelOf(step, context);
