@@ -19,8 +19,14 @@ export async function deleteNote(turn: Turn, note: Note): Promise<void> {
     // A restore that crosses the deletion can keep the note.
     const staysInTrash = (): Verdict => any(holds(each.isTrashed.since(known), Boolean), "maybe");
     const isOffered = each === note && isAllowed ? "yes" : "maybe";
+    // The mover's device also has an original erased, if it learns that the moved note is deleted.
+    const byMover = (): Verdict =>
+      each === note ? "no" : all(counts(turn.model, act, note.audience, "owner"), "maybe");
     each.isDeleted.write(act, true, () =>
-      all(counts(turn.model, act, each.audience, "owner"), staysInTrash(), isOffered),
+      any(
+        all(counts(turn.model, act, each.audience, "owner"), staysInTrash(), isOffered),
+        byMover(),
+      ),
     );
   }
   // A restore that the device may have received since makes the refusal right.
