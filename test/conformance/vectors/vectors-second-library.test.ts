@@ -8,6 +8,7 @@ import { join } from "node:path";
 import { expect, it } from "vitest";
 import { lateEditsId } from "@skein/client/runtime/audiences/late-edits-note.ts";
 import { bridgeOrigin } from "@skein/client/runtime/bridge/bridge.ts";
+import { nextDocument } from "@skein/client/runtime/core/deleted-documents.ts";
 import { documentNamed } from "@skein/client/runtime/core/stored-document.ts";
 import { relaySuite } from "@skein/server/base/suite.ts";
 import { addressOfRoom } from "@skein/server/store/yjs-address.ts";
@@ -310,6 +311,12 @@ it("the id of a note of late edits is a hash of the edited note's id and the occ
   const [note, occasion] = [Buffer.alloc(8, 7), Buffer.alloc(16, 9)];
   const hash = H("skein/late-edits", Buffer.concat([note, occasion]));
   expect(lateEditsId(suite, documentId(note), occasion)).toBe(documentId(hash.subarray(0, 8)));
+});
+
+it("a deleted document's successor has the hash of its id", () => {
+  const id = Buffer.alloc(8, 7);
+  const next = documentId(H("skein/next-document/1", id).subarray(0, 8));
+  expect(nextDocument({ device: { suite } } as never, documentId(id))).toBe(next);
 });
 
 it("an SDK document's id is a hash of its space and its Unicode-normalised name", () => {
