@@ -1,5 +1,4 @@
 /** Deletes what permanently deleted notes have left in the synced folder. */
-import { NoteFiles } from "../../runtime/files/note-files.ts";
 import { attempt, type Context } from "./context.ts";
 import { digestOf } from "./history.ts";
 import { isNotePath } from "./paths.ts";
@@ -27,29 +26,34 @@ export async function purgeTrash(context: Context, deleted: readonly NoteRecord[
   }
 }
 
-/** Deletes the files that the sync downloaded for these notes, if unchanged and erased in the space. */
+/** Deletes the files that the sync downloaded for these notes, unless edited or in another note. */
 export async function purgeDownloads(
   context: Context,
   deleted: readonly NoteRecord[],
 ): Promise<void> {
-  const { disk, attachments, listing, space } = context;
-  for (const { id: note, base } of deleted) {
-    for (const found of base?.links.values() ?? []) {
-      const isFile = typeof found === "object" && found.kind === "file";
-      const record = isFile ? attachments.get(found.file.file) : undefined;
-      if (!record?.isDownloaded || disk.info(record.path) === undefined) continue;
-      const { id, path, hash } = record;
-      if ((await new NoteFiles(space.core, note).find(id)) !== undefined) continue;
-      await attempt(context, path, async () => {
-        if ((await disk.hash(path)) !== hash) return;
-        disk.purge(path);
-        listing.files.delete(path);
-        attachments.delete(id);
-        context.onChange("delete file", path);
-      });
-    }
+  const { disk, attachments, listing, records } = context;
+  if (deleted.length === 0) return;
+  const ids = new Set(deleted.map(({ id }) => id));
+  const others = records.all().filter(({ id }) => !ids.has(id));
+  const used = new Set(others.flatMap(filesOf));
+  for (const id of deleted.flatMap(filesOf).filter((each) => !used.has(each))) {
+    const record = attachments.get(id);
+    if (!record?.isDownloaded || disk.info(record.path) === undefined) continue;
+    const { path, hash } = record;
+    await attempt(context, path, async () => {
+      if ((await disk.hash(path)) !== hash) return;
+      disk.purge(path);
+      listing.files.delete(path);
+      attachments.delete(id);
+      context.onChange("delete file", path);
+    });
   }
 }
+
+const filesOf = ({ base }: NoteRecord): readonly string[] =>
+  [...(base?.links.values() ?? [])].flatMap((found) =>
+    typeof found === "object" && found.kind === "file" ? found.file.file : [],
+  );
 
 const syncedDigests = ({ base, unsent, pastTexts = [] }: NoteRecord): readonly string[] =>
   base === undefined || unsent ? pastTexts : [digestOf(base.text), ...pastTexts];
