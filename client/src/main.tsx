@@ -29,7 +29,7 @@ import { watchRareSheets } from "./ui/rare-sheets.ts";
 import { watchSpellCheck } from "./ui/spell-check.ts";
 import { discardUnsaved, guardUnsaved, hasUnsaved } from "./features/common/unsaved.ts";
 import { takeUpdateOnReload, watchUpdates } from "./features/common/updates.ts";
-import type { LockedDoor } from "./runtime/api/devices.ts";
+import type { LockedDoor } from "./engine/api/devices.ts";
 
 // Remove the invite's secret from the URL before any other code can see it.
 const invite = takeInvite({ location, history });

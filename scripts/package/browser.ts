@@ -10,12 +10,12 @@ const entry = join(root, "client/src/sdk/browser/index.ts");
 
 /** The app loads these on demand. Here they come with the entry, so that they work offline. */
 const eager = [
-  "client/src/runtime/devices/await-revocations.ts",
-  "client/src/runtime/devices/first-setup.ts",
-  "client/src/runtime/invites/invites.ts",
-  "client/src/runtime/keys/member-changes.ts",
-  "client/src/runtime/spaces/forget-space.ts",
-  "client/src/runtime/spaces/leaving.ts",
+  "client/src/engine/devices/await-revocations.ts",
+  "client/src/engine/devices/first-setup.ts",
+  "client/src/engine/invites/invites.ts",
+  "client/src/engine/keys/member-changes.ts",
+  "client/src/engine/spaces/forget-space.ts",
+  "client/src/engine/spaces/leaving.ts",
   "shared/src/device/snapshot/installation.ts",
 ];
 

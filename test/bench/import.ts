@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { crc32, deflateSync } from "node:zlib";
 import { type Browser, chromium, type Page } from "@playwright/test";
-import { counted } from "@skein/client/model/text/formatting.ts";
+import { counted } from "@skein/client/language/formatting.ts";
 import { chromiumLaunchOptions } from "../../scripts/chromium.ts";
 import { arrive } from "../browser/harness/people.ts";
 import { RelayProcess } from "../browser/harness/relay-process.ts";

@@ -4,7 +4,7 @@
  * in-memory disks and sockets.
  */
 import { webcrypto } from "node:crypto";
-import { webSuite } from "@skein/client/runtime/crypto/web-suite.ts";
+import { webSuite } from "@skein/client/engine/crypto/web-suite.ts";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
 import { Keyring } from "@skein/shared/crypto/keyring.ts";
 import {

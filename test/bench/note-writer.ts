@@ -6,7 +6,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import type * as Y from "yjs";
 import { openFolder, type PeerFolder } from "@skein/client/node/peer-folder.ts";
 import { type NodePlatform, nodePlatform } from "@skein/client/node/node-platform.ts";
-import type { OpenNote } from "@skein/client/runtime/api/notes.ts";
+import type { OpenNote } from "@skein/client/runtime/notes/api.ts";
 import { type LiveApp, openApp } from "@skein/client/runtime/compose/app.ts";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";

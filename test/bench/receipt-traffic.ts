@@ -4,7 +4,7 @@
  * encryption, and the others are assumed to send as much. In the baseline, each device publishes
  * its whole clock and read mark on every change, as in small spaces.
  */
-import { webSuite } from "@skein/client/runtime/crypto/web-suite.ts";
+import { webSuite } from "@skein/client/engine/crypto/web-suite.ts";
 import type { EntrySealer } from "@skein/shared/crypto/seal.ts";
 import { ReceiptSender } from "@skein/shared/device/receipt-messages.ts";
 import { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";

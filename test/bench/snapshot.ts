@@ -5,7 +5,7 @@
  * production ciphers, a complete relay and complete devices, with in-memory disks.
  */
 import * as Y from "yjs";
-import { webSuite } from "@skein/client/runtime/crypto/web-suite.ts";
+import { webSuite } from "@skein/client/engine/crypto/web-suite.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
 import { peerSeed, yjsClientId } from "@skein/shared/crdt/engine/peer.ts";

@@ -6,7 +6,7 @@
  */
 import { createDecipheriv, createPublicKey, hash, verify } from "node:crypto";
 import * as Y from "yjs";
-import { webSuite } from "@skein/client/runtime/crypto/web-suite.ts";
+import { webSuite } from "@skein/client/engine/crypto/web-suite.ts";
 import { concatBytes, fromHex } from "@skein/shared/bytes/bytes.ts";
 import { Keyring } from "@skein/shared/crypto/keyring.ts";
 import { type EntrySealer, openRun, sealEntry } from "@skein/shared/crypto/seal.ts";

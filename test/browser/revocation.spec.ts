@@ -1,8 +1,8 @@
 /** A phone is linked, its profile is copied, and it is revoked. The copy's keys decrypt nothing new. */
 import { expect } from "@playwright/test";
-import type { StoredIdentity } from "@skein/client/runtime/core/identity.ts";
-import type { SpaceRecord } from "@skein/client/runtime/core/space-records.ts";
-import { webSuite } from "@skein/client/runtime/crypto/web-suite.ts";
+import type { StoredIdentity } from "@skein/client/engine/core/identity.ts";
+import type { SpaceRecord } from "@skein/client/engine/core/space-records.ts";
+import { webSuite } from "@skein/client/engine/crypto/web-suite.ts";
 import { SqliteStore } from "@skein/server/store/sqlite/store.ts";
 import { type CopiedKeys, readableWith } from "../support/copied-keys.ts";
 import { untilIdle } from "../support/idle.ts";

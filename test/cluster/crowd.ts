@@ -9,8 +9,8 @@
 import type { Suite } from "@skein/shared/crypto/suite.ts";
 import type { Env } from "@skein/shared/env.ts";
 import { newSpace, type NewSpace } from "@skein/shared/space/new-space.ts";
-import { realEnv } from "@skein/client/runtime/core/page-platform.ts";
-import { webSuite } from "@skein/client/runtime/crypto/web-suite.ts";
+import { realEnv } from "@skein/client/engine/core/page-platform.ts";
+import { webSuite } from "@skein/client/engine/crypto/web-suite.ts";
 import type { Prng } from "@skein/shared/simulated/prng.ts";
 import { CrowdDevice, type Outage } from "./crowd-device.ts";
 import { crowdSuite } from "./crowd-suite.ts";

@@ -36,7 +36,7 @@ import {
 } from "@skein/shared/space/rotation.ts";
 import { encodeUnheardWord } from "@skein/shared/space/unheard-word.ts";
 import type { HeldKeys } from "./sim-keys.ts";
-import { firstAndNewest } from "@skein/client/runtime/core/key-record.ts";
+import { firstAndNewest } from "@skein/client/engine/core/key-record.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 
 /** The greatest certificate number. */

@@ -3,12 +3,12 @@
  * current members. The first device is the owner's, and retires them with the production code.
  */
 import { Scheduler } from "@skein/client/platform/scheduler.ts";
-import type { EngineCore } from "@skein/client/runtime/core/engine-core.ts";
-import { knownCertificate } from "@skein/client/runtime/core/key-record.ts";
+import type { EngineCore } from "@skein/client/engine/core/engine-core.ts";
+import { knownCertificate } from "@skein/client/engine/core/key-record.ts";
 import {
   RetirementDelivery,
   type RetirementOptions,
-} from "@skein/client/runtime/members/retirement-delivery.ts";
+} from "@skein/client/engine/members/retirement-delivery.ts";
 import type { RelayStore } from "@skein/server/store/store.ts";
 import { Keyring } from "@skein/shared/crypto/keyring.ts";
 import { sealEntry } from "@skein/shared/crypto/seal.ts";

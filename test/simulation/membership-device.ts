@@ -47,7 +47,7 @@ import { numberOfRole, seedsForRole } from "@skein/shared/crypto/access-keys.ts"
 import { type DeviceKeys, type HeldKeys, NoKeys, SimKeys } from "./sim-keys.ts";
 import { contentKeyBytes, epochIdOf } from "@skein/shared/crypto/keyring.ts";
 import type { World } from "./membership.ts";
-import { keysToHand } from "@skein/client/runtime/core/key-record.ts";
+import { keysToHand } from "@skein/client/engine/core/key-record.ts";
 import { readmissionMark } from "@skein/shared/space/readmitted-invites.ts";
 
 const devicesMax = 9;

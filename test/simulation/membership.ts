@@ -5,7 +5,7 @@
  * after all others knew of its author's removal. `pnpm simulate --workload membership` runs many
  * seeds.
  */
-import { knownCertificate, shownKeys } from "@skein/client/runtime/core/key-record.ts";
+import { knownCertificate, shownKeys } from "@skein/client/engine/core/key-record.ts";
 import { equalBytes, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { entriesWithin, type VersionVector } from "@skein/shared/clock/version-vector.ts";

@@ -11,7 +11,7 @@ import { labels } from "@skein/shared/log/chain.ts";
 import { LogDigest } from "@skein/shared/log/digest.ts";
 import { newerRegister } from "@skein/shared/log/register.ts";
 import { registerLabels } from "@skein/shared/log/register-signature.ts";
-import type { NotePeer } from "@skein/client/runtime/core/note-peers.ts";
+import type { NotePeer } from "@skein/client/engine/core/note-peers.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import type { Frame } from "@skein/shared/protocol/messages.ts";
 import { Forks } from "@skein/shared/sync/forks.ts";

@@ -6,7 +6,7 @@
 import { readFileSync } from "node:fs";
 import { initializeWasm } from "@automerge/automerge/slim";
 import * as Y from "yjs";
-import { NotePeers, type NotePeer } from "@skein/client/runtime/core/note-peers.ts";
+import { NotePeers, type NotePeer } from "@skein/client/engine/core/note-peers.ts";
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { decode } from "@skein/shared/bytes/reader.ts";

@@ -1,22 +1,22 @@
 /**
  * Key handling in the membership simulation. Each device runs the production code
- * (client/src/runtime/keys/leader-keys.ts and key-change.ts) on a simulated core. The relay admits
+ * (client/src/engine/keys/leader-keys.ts and key-change.ts) on a simulated core. The relay admits
  * devices, and stores and serves rotations, with the real relay's functions.
  */
-import { changeMember, leave, type MemberChange } from "@skein/client/runtime/keys/key-change.ts";
-import { HandedKeys } from "@skein/client/runtime/core/handed-keys.ts";
+import { changeMember, leave, type MemberChange } from "@skein/client/engine/keys/key-change.ts";
+import { HandedKeys } from "@skein/client/engine/core/handed-keys.ts";
 import {
   exceedsHello,
   knownCertificate,
   shownKeys,
   withKeysToRead,
-} from "@skein/client/runtime/core/key-record.ts";
-import { LeaderKeys } from "@skein/client/runtime/keys/leader-keys.ts";
-import type { LeaderPresence } from "@skein/client/runtime/peers/leader-presence.ts";
-import { PresentDevices } from "@skein/client/runtime/spaces/present-devices.ts";
+} from "@skein/client/engine/core/key-record.ts";
+import { LeaderKeys } from "@skein/client/engine/keys/leader-keys.ts";
+import type { LeaderPresence } from "@skein/client/engine/peers/leader-presence.ts";
+import { PresentDevices } from "@skein/client/engine/spaces/present-devices.ts";
 import { Cell, Events } from "@skein/client/platform/observable.ts";
 import type { SpaceCore } from "@skein/client/runtime/app-core/space-core.ts";
-import type { SpaceRecord } from "@skein/client/runtime/core/space-records.ts";
+import type { SpaceRecord } from "@skein/client/engine/core/space-records.ts";
 import { readEarlier, takeRotation } from "@skein/server/sync/rotations.ts";
 import { MemoryRelayStore } from "@skein/server/store/memory.ts";
 import { equalBytes, toHex } from "@skein/shared/bytes/bytes.ts";
@@ -57,8 +57,8 @@ import {
 import type { Membership } from "@skein/shared/space/membership.ts";
 import { contentKeyOf, openGrants } from "@skein/shared/space/rotation.ts";
 import { allJoinedKeys, joinedKeys } from "@skein/shared/space/writing-key.ts";
-import { logMissingCertificates } from "@skein/client/runtime/core/whole-chain.ts";
-import { maintainKeyCheckpoints } from "@skein/client/runtime/keys/key-checkpoints.ts";
+import { logMissingCertificates } from "@skein/client/engine/core/whole-chain.ts";
+import { maintainKeyCheckpoints } from "@skein/client/engine/keys/key-checkpoints.ts";
 import { rememberCertificates } from "@skein/server/sync/certificate-history.ts";
 import { orderKey } from "@skein/shared/crdt/order-key.ts";
 import type { Milestone } from "./membership-ageing.ts";

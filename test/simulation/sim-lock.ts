@@ -1,5 +1,5 @@
 /**
- * The lock under which tabs append, modelled on client/src/runtime/core/log-lock.ts. Requests are
+ * The lock under which tabs append, modelled on client/src/engine/core/log-lock.ts. Requests are
  * served in order, and a dead tab releases the lock. A tab that waits too long steals it, and the
  * previous holder continues unaware.
  */

@@ -31,7 +31,7 @@ import { signedOrder, snapshotsOf } from "./sim-snapshots.ts";
 import { SimWire } from "./wire.ts";
 import { SimTicks } from "./sim-ticks.ts";
 import { routesOf } from "./sim-inboxes.ts";
-import type { RetirementDelivery } from "@skein/client/runtime/members/retirement-delivery.ts";
+import type { RetirementDelivery } from "@skein/client/engine/members/retirement-delivery.ts";
 
 const topics: readonly RegisterTopic[] = [{ kind: "clock" }, { kind: "read", document: channel }];
 

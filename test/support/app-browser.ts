@@ -9,7 +9,7 @@ import { type AppOptions, type LiveApp, openApp } from "@skein/client/runtime/co
 import { Cell } from "@skein/client/platform/observable.ts";
 import { NotificationTray } from "./notification-tray.ts";
 import type { Marks } from "@skein/client/platform/ports.ts";
-import type { Platform } from "@skein/client/runtime/core/engine-device.ts";
+import type { Platform } from "@skein/client/engine/core/engine-device.ts";
 import type { AppWorld } from "./app-world.ts";
 import { FakeCallDevice } from "./fake-call-media.ts";
 import { ObjectSocket } from "./object-socket.ts";

@@ -8,7 +8,7 @@ import "@skein/client/runtime/compose/leader.ts";
 import type { RegisterPace } from "@skein/shared/device/register-pace.ts";
 import type { SnapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import type { Env } from "@skein/shared/env.ts";
-import { realEnv } from "@skein/client/runtime/core/page-platform.ts";
+import { realEnv } from "@skein/client/engine/core/page-platform.ts";
 import type { PeerHub } from "./peer-hub.ts";
 import { Browser } from "./app-browser.ts";
 import { FakeCallNetwork } from "./fake-call-media.ts";

@@ -1,7 +1,7 @@
 /** Sends and opens attachments between whole apps. */
 import { createHash } from "node:crypto";
 import { expect, vi } from "vitest";
-import type { OpenChannel } from "@skein/client/runtime/api/chat.ts";
+import type { OpenChannel } from "@skein/client/runtime/chat/api.ts";
 import type { Space } from "@skein/client/runtime/api/space.ts";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import { eventually, type Talker } from "./app-people.ts";

@@ -1,7 +1,7 @@
 /** Connects two devices by exchanging connection codes manually. */
 import { expect, vi } from "vitest";
 import type { Space } from "@skein/client/runtime/api/space.ts";
-import type { HandAnswer } from "@skein/client/runtime/api/sync.ts";
+import type { HandAnswer } from "@skein/client/engine/api/sync.ts";
 import { eventually } from "./app-people.ts";
 
 export function codeOf(answer: HandAnswer): string {

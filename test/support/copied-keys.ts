@@ -2,7 +2,7 @@
  * A client that has a copy of a device's keys and a relay's whole store, and ignores membership. It
  * collects further keys from grants, rotations, handovers and the personal list until none is new.
  */
-import type { SpaceRecord } from "@skein/client/runtime/core/space-records.ts";
+import type { SpaceRecord } from "@skein/client/engine/core/space-records.ts";
 import type { RelayStore } from "@skein/server/store/store.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
@@ -24,7 +24,7 @@ import { membershipKinds } from "@skein/shared/space/membership-operation.ts";
 import { decodeOwnSpace } from "@skein/shared/space/own-space.ts";
 import { openRotation } from "@skein/shared/space/rotation.ts";
 import { understandSetting } from "@skein/shared/space/setting.ts";
-import { knownCertificate } from "@skein/client/runtime/core/key-record.ts";
+import { knownCertificate } from "@skein/client/engine/core/key-record.ts";
 import { asText } from "./recoverable.ts";
 
 type Keys = Pick<SpaceRecord, "certificates" | "contentKeys">;

@@ -1,6 +1,6 @@
 /** Waits until devices have no pending writes or sync work, in Node and in browsers. */
 import { setTimeout as sleep } from "node:timers/promises";
-import type { WorkReport } from "@skein/client/runtime/core/pending-work.ts";
+import type { WorkReport } from "@skein/client/engine/core/pending-work.ts";
 
 /** A `Browser` of app-world.ts, or a `DeviceTab` of the browser harness. */
 type TestDevice =

@@ -3,7 +3,7 @@ import { expect, vi } from "vitest";
 import { type Content, Element, plainText, Text } from "@skein/client/model/content/content.ts";
 import { LiveContent } from "@skein/client/model/content/live-content.ts";
 import { createFileDownloader } from "@skein/client/runtime/api/file-downloader.ts";
-import type { NotePlace, NoteSharing } from "@skein/client/runtime/api/note-sharing.ts";
+import type { NotePlace, NoteSharing } from "@skein/client/runtime/audiences/sharing-api.ts";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
 import { NoteFiles } from "@skein/client/runtime/files/note-files.ts";
 import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";

@@ -1,6 +1,6 @@
 /** Drives the calls of whole apps, with mock media. */
 import { expect, vi } from "vitest";
-import type { CallEnd } from "@skein/client/runtime/api/calls.ts";
+import type { CallEnd } from "@skein/client/runtime/calls/api.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { eventually, openGeneral, type Person, spaceOf } from "./app-people.ts";
 

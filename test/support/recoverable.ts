@@ -1,6 +1,6 @@
 /** Everything that somebody with a space's keys can read from a device's or a relay's store, as one text. */
 import { decodeChange, free, getAllChanges, load } from "@automerge/automerge/slim";
-import type { EngineCore } from "@skein/client/runtime/core/engine-core.ts";
+import type { EngineCore } from "@skein/client/engine/core/engine-core.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { Reader } from "@skein/shared/bytes/reader.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";

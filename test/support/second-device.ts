@@ -2,7 +2,7 @@
 import { expect, vi } from "vitest";
 import { eventually, openGeneral, type Person, spaceOf, type Talker } from "./app-people.ts";
 import type { AppWorld, Browser, Tab } from "./app-world.ts";
-import type { Linking, LinkOptions } from "@skein/client/runtime/api/devices.ts";
+import type { Linking, LinkOptions } from "@skein/client/engine/api/devices.ts";
 
 async function begun({ app }: Tab, carried?: string, options?: LinkOptions): Promise<Linking> {
   const linking = await app.link(carried, options);

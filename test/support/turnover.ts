@@ -1,7 +1,7 @@
 /** Ages a space of app-world.ts by rotating its keys. */
 import { expect } from "vitest";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
-import { changeMember } from "@skein/client/runtime/keys/key-change.ts";
+import { changeMember } from "@skein/client/engine/keys/key-change.ts";
 import { eventually } from "./app-people.ts";
 
 /** Rotates `count` times, and lets the relay catch up after every `batch`. */

@@ -1,6 +1,6 @@
 /** Changes an open note character by character, as an editor does, and reads its comments. */
 import { cutBy, entriesOf } from "@skein/client/model/history/cuts.ts";
-import type { OpenNote } from "@skein/client/runtime/api/notes.ts";
+import type { OpenNote } from "@skein/client/runtime/notes/api.ts";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { noteContent, noteCopies } from "@skein/shared/note/note-schema.ts";

@@ -17,8 +17,8 @@ import {
 } from "@skein/client/model/reminders/reminder-settings.ts";
 import { channelPinKey, channelPinValue } from "@skein/client/model/settings/channel-pins.ts";
 import { storableCrypto } from "@skein/client/node/value-bytes.ts";
-import type { OpenNote } from "@skein/client/runtime/api/notes.ts";
-import { readEpochs } from "@skein/client/runtime/keys/key-change.ts";
+import type { OpenNote } from "@skein/client/runtime/notes/api.ts";
+import { readEpochs } from "@skein/client/engine/keys/key-change.ts";
 import { readRetiredList } from "@skein/server/sync/retired-list.ts";
 import { entriesWithin } from "@skein/shared/clock/version-vector.ts";
 import { isRetired } from "@skein/shared/space/epoch-operation.ts";

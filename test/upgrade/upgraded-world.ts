@@ -6,7 +6,7 @@ import { expect, onTestFinished, vi } from "vitest";
 import { AppWorld, type Browser, type RelayHost } from "../support/app-world.ts";
 import { exportArchive } from "@skein/client/features/export/export-archive.ts";
 import { createFileDownloader } from "@skein/client/runtime/api/file-downloader.ts";
-import type { NotePlace } from "@skein/client/runtime/api/note-sharing.ts";
+import type { NotePlace } from "@skein/client/runtime/audiences/sharing-api.ts";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
 import { offersOf } from "@skein/shared/device/snapshot/offers.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";

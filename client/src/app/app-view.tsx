@@ -35,7 +35,7 @@ import { Notices } from "../ui/notices.tsx";
 import { useMaybeObservable, useObservable } from "../ui/observable.ts";
 import { pageNavigation, pastedInvite } from "../ui/page-navigation.ts";
 import { showTheme, themeOf, themeSetting } from "../ui/theme.ts";
-import { isOnDevice } from "../runtime/api/audiences.ts";
+import { isOnDevice } from "../runtime/audiences/api.ts";
 import type { Space } from "../runtime/api/space.ts";
 
 const Onboarding = later(async () => (await import("./onboarding.tsx")).Onboarding);

@@ -2,7 +2,7 @@
 import type { Overlay } from "../features/common/app-context.ts";
 import { documentOf, type Place } from "../model/places/place.ts";
 import type { App } from "../runtime/api/app.ts";
-import { audienceWith } from "../runtime/api/audiences.ts";
+import { audienceWith } from "../runtime/audiences/api.ts";
 import type { Space } from "../runtime/api/space.ts";
 
 /** The screen behind a dialog. */

@@ -36,7 +36,7 @@ import { TasksLink } from "../features/tasks/tasks-link.tsx";
 import { UnreadLink } from "../features/unread/unread-link.tsx";
 import { Unread } from "../features/unread/unread.tsx";
 import { SavedLink } from "../features/chat/saved-link.tsx";
-import { audienceWith } from "../runtime/api/audiences.ts";
+import { audienceWith } from "../runtime/audiences/api.ts";
 import "./space-view.css";
 
 const loadNote = () => import("../features/notes/note-view.tsx");

@@ -6,7 +6,7 @@ import type { LiveApp } from "../runtime/compose/app.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";
 import { createFromSaved, type ImportOptions } from "../runtime/import/saved-space.ts";
 import type { FoundExport } from "./export-folder.ts";
-import type { Admit } from "../runtime/spaces/space-entry.ts";
+import type { Admit } from "../engine/spaces/space-entry.ts";
 
 /** Resolves once everything is on this device's disk. */
 export function importSpace(

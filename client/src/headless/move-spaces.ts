@@ -1,7 +1,7 @@
 /** `skein peer --move-to`: switches to a relay's new address if no owner's notice can arrive. */
 import { codes } from "@skein/shared/protocol/codes.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";
-import { certificatesToBring, showToken } from "../runtime/core/relay-admission.ts";
+import { certificatesToBring, showToken } from "../engine/core/relay-admission.ts";
 import { outdatedError } from "../sdk/outdated.ts";
 import type { RelayOrigin } from "../transport/address.ts";
 import type { PeerTask } from "./options.ts";

@@ -1,13 +1,13 @@
 /** Logs `skein peer`'s lasting connection changes, completed syncs and problems, one a line. */
-import type { Trouble } from "../runtime/api/app.ts";
-import type { Network } from "../runtime/api/sync.ts";
+import type { Trouble } from "../engine/api/trouble.ts";
+import type { Network } from "../engine/api/sync.ts";
 import type { Observable } from "../platform/observable.ts";
 import type { LiveApp } from "../runtime/compose/app.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";
 import { troubleWords } from "../runtime/api/problem-text.ts";
 import { outdatedProblem } from "../sdk/outdated.ts";
 import { strandedAdvice } from "../sdk/unsendable.ts";
-import { counted } from "../model/text/formatting.ts";
+import { counted } from "../language/formatting.ts";
 
 /** The delay before a change is logged, because networks often drop for a moment. */
 const logAfterMs = 2_000;

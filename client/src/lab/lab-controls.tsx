@@ -17,7 +17,7 @@ import { saveBlob } from "../features/files/save-file.ts";
 import { Button, IconButton } from "../ui/button.tsx";
 import { copyText } from "../ui/clipboard.ts";
 import { Choice, Switch } from "../ui/field.tsx";
-import { formatNames } from "../model/text/formatting.ts";
+import { formatNames } from "../language/formatting.ts";
 import { showNotice } from "../ui/notices.tsx";
 import { useObservable } from "../ui/observable.ts";
 import type { LabRun } from "./lab-run.ts";

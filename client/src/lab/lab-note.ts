@@ -10,7 +10,7 @@ import {
   type NoteOperation,
   NoteSession,
 } from "@skein/shared/note/note-session.ts";
-import { type NotePeer, NotePeers } from "../runtime/core/note-peers.ts";
+import { type NotePeer, NotePeers } from "../engine/core/note-peers.ts";
 import { updateKind } from "@skein/shared/device/placement.ts";
 import { addParagraph, boldnessOf, paragraphsOf, textOf } from "./paragraphs.ts";
 import { recordedTypists, recordedBefore } from "./recording.ts";

@@ -1,6 +1,6 @@
 /**
  * One device's view of who is online, in the lab (the sync simulator). It wires up the app's gossip
- * protocol as client/src/runtime/peers/leader-presence.ts does, without typing or read indicators.
+ * protocol as client/src/engine/peers/leader-presence.ts does, without typing or read indicators.
  */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import type { Suite } from "@skein/shared/crypto/suite.ts";

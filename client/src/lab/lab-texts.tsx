@@ -1,6 +1,6 @@
 /** Shows each device of the lab (the sync simulator): its content, presence and log positions. */
 import { Fragment, memo, useState } from "react";
-import { counted } from "../model/text/formatting.ts";
+import { counted } from "../language/formatting.ts";
 import { TextField } from "../ui/field.tsx";
 import { LabAvatar } from "./lab-picture.tsx";
 import type { LabRun } from "./lab-run.ts";

@@ -17,8 +17,8 @@ import { parseWhisper, verifyWhisper } from "@skein/shared/protocol/whisper-inta
 import type { Replica } from "@skein/shared/replica.ts";
 import { openWhisper } from "@skein/shared/sync/sealed-whisper.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
-import type { CopyCoordinator } from "../runtime/core/copy-coordinator.ts";
-import type { EngineCore } from "../runtime/core/engine-core.ts";
+import type { CopyCoordinator } from "../engine/core/copy-coordinator.ts";
+import type { EngineCore } from "../engine/core/engine-core.ts";
 
 /** How long to listen for a copy that is already writing, by the evidence that one exists. */
 const listenMs = { none: 0, possible: 250, connected: 2_000 } as const;

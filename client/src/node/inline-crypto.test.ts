@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { suite1Contract, suiteContract } from "@skein/shared/crypto/suite.contract.ts";
-import { webSuite } from "../runtime/crypto/web-suite.ts";
+import { webSuite } from "../engine/crypto/web-suite.ts";
 import { storableCrypto } from "./value-bytes.ts";
 
 suiteContract("the suite of Node devices", () => webSuite(storableCrypto()));

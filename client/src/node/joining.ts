@@ -4,7 +4,7 @@
  * remembered.
  */
 import type { LiveApp } from "../runtime/compose/app.ts";
-import { isTransientRefusal, refusalWords } from "../runtime/api/refusal-text.ts";
+import { isTransientRefusal, refusalWords } from "../engine/api/refusal-text.ts";
 
 const tryAgainMsMin = 1_000;
 const tryAgainMsMax = 60_000;

@@ -4,11 +4,11 @@ import { createRequire } from "node:module";
 import { initializeWasm } from "@automerge/automerge/slim";
 import type { Kv } from "@skein/shared/device/kv.ts";
 import { Cell } from "../platform/observable.ts";
-import { realEnv } from "../runtime/core/page-platform.ts";
+import { realEnv } from "../engine/core/page-platform.ts";
 import type { NewPeerSocket } from "../transport/peer-socket.ts";
 import type { RelayOrigin } from "../transport/address.ts";
 import { storableCrypto } from "./value-bytes.ts";
-import type { Platform } from "../runtime/core/engine-device.ts";
+import type { Platform } from "../engine/core/engine-device.ts";
 import { newTrackedSocket } from "./relay-sockets.ts";
 
 export interface NodePlatformOptions {

@@ -1,5 +1,5 @@
 /** Implements the SDK's methods that edit, delete and react to messages. */
-import type { Message as Row } from "../runtime/api/chat.ts";
+import type { Message as Row } from "../runtime/chat/api.ts";
 import type { LiveChannel } from "../runtime/chat/channel.ts";
 import type { LiveApp } from "../runtime/compose/app.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";

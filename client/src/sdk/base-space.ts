@@ -1,21 +1,21 @@
 /** Implements a space's invites, members and `sync`, in Node and in browsers. */
 import { derived } from "../platform/observable.ts";
-import type { SyncState } from "../runtime/api/sync.ts";
-import { lastRebase } from "../runtime/core/rebased.ts";
+import type { SyncState } from "../engine/api/sync.ts";
+import { lastRebase } from "../engine/core/rebased.ts";
 import { SkeinError } from "./errors.ts";
 import { untilMoveFollowed } from "./follow-move.ts";
 import { type Lifetime, when } from "./lifetime.ts";
 import { type MemberHooks, membersFacade } from "./members.ts";
-import { schedulerOf } from "../runtime/core/engine-device.ts";
-import { hasOutdatedKeys, newKeysWait } from "../runtime/keys/outdated-keys.ts";
+import { schedulerOf } from "../engine/core/engine-device.ts";
+import { hasOutdatedKeys, newKeysWait } from "../engine/keys/outdated-keys.ts";
 import { linkToPage } from "./page-link.ts";
 import type { FullBrowserSpace } from "./types.ts";
 import { unlessOriginRefused } from "./origin-check.ts";
 import { blockingError } from "./outdated.ts";
 import type { SdkApp, SdkSpace } from "./runtime-types.ts";
-import { finishUpkeep } from "../runtime/core/upkeep.ts";
-import { untilWithdrawn } from "../runtime/invites/ending-links.ts";
-import { usesRecovery } from "../runtime/devices/recovery-use.ts";
+import { finishUpkeep } from "../engine/core/upkeep.ts";
+import { untilWithdrawn } from "../engine/invites/ending-links.ts";
+import { usesRecovery } from "../engine/devices/recovery-use.ts";
 import { lazySpaceTools, loadTools } from "./lazy-tools.ts";
 import type { SpaceDocuments } from "./provider-types.ts";
 import type { SpaceContext } from "./tools/context.ts";

@@ -1,12 +1,12 @@
 /** Finds a space's channels and reads single messages from them. */
 import { movedStamp } from "@skein/shared/device/snapshot/unsent.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { type OpenChannel, type Message as Row, stampOfName } from "../runtime/api/chat.ts";
+import { type OpenChannel, type Message as Row, stampOfName } from "../runtime/chat/api.ts";
 import type { LiveApp } from "../runtime/compose/app.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";
 import type { SpaceCore } from "../runtime/app-core/space-core.ts";
 import { nameOfStamp } from "../runtime/messages/message-views.ts";
-import { copiedPosts, lastRebase } from "../runtime/core/rebased.ts";
+import { copiedPosts, lastRebase } from "../engine/core/rebased.ts";
 import { SkeinError } from "./errors.ts";
 import type { Channel, Message } from "./types.ts";
 import type { TextRefusal } from "@skein/shared/chat/message-text.ts";

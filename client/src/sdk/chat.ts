@@ -9,7 +9,7 @@ import {
 } from "@skein/shared/chat/file.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import { objectChunkBytes } from "@skein/shared/crypto/sealed-object.ts";
-import type { OpenChannel } from "../runtime/api/chat.ts";
+import type { OpenChannel } from "../runtime/chat/api.ts";
 import type { LiveApp } from "../runtime/compose/app.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";
 import { textToStore } from "../runtime/messages/mention-text.ts";

@@ -10,9 +10,9 @@ import { deviceStores, stores } from "@skein/shared/device/stores.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { rowsVersion } from "../node/peer-folder.ts";
 import { bytesOfValue, valueOfBytes } from "../node/value-bytes.ts";
-import { DeviceSettingsRecord } from "../runtime/core/device-settings.ts";
-import { identityRecords, type StoredIdentity } from "../runtime/core/identity.ts";
-import { type SpaceRecord, spaceRecords } from "../runtime/core/space-records.ts";
+import { DeviceSettingsRecord } from "../engine/core/device-settings.ts";
+import { identityRecords, type StoredIdentity } from "../engine/core/identity.ts";
+import { type SpaceRecord, spaceRecords } from "../engine/core/space-records.ts";
 import { SkeinError } from "./errors.ts";
 
 type Row = readonly [store: string, key: Key, value: unknown];

@@ -1,6 +1,6 @@
 /** Lists, creates and joins a device's spaces, in Node and in browsers. */
 import { parseInviteLink } from "@skein/shared/space/invite-link.ts";
-import { retryWhileBusy } from "../runtime/api/invite-retry.ts";
+import { retryWhileBusy } from "../engine/api/invite-retry.ts";
 import { type RelayOrigin, relayOrigin } from "../transport/address.ts";
 import { SkeinError } from "./errors.ts";
 import { type Lifetime, when } from "./lifetime.ts";
@@ -9,11 +9,11 @@ import { admitWith, rememberToken, untilAccepted } from "./tokens.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { SdkApp, SdkSpace } from "./runtime-types.ts";
 import type { Kv } from "@skein/shared/device/kv.ts";
-import { SpaceRecords } from "../runtime/core/space-records.ts";
-import { joinedBy, UsedLinks } from "../runtime/invites/used-links.ts";
+import { SpaceRecords } from "../engine/core/space-records.ts";
+import { joinedBy, UsedLinks } from "../engine/invites/used-links.ts";
 import { pick } from "./pick.ts";
-import { finishUpkeep } from "../runtime/core/upkeep.ts";
-import { sendLastReceipts } from "../runtime/receipts/last-receipts.ts";
+import { finishUpkeep } from "../engine/core/upkeep.ts";
+import { sendLastReceipts } from "../engine/receipts/last-receipts.ts";
 import type { DeviceContext } from "./tools/context.ts";
 import { lazyDeviceTools, loadTools } from "./lazy-tools.ts";
 import { spacesOf } from "./joined-spaces.ts";

@@ -11,7 +11,7 @@ import { CalendarError } from "../model/events/ics/calendar-file.ts";
 import { firstKey, nextOccurrence, occurrencesIn } from "../model/events/occurrences.ts";
 import type { LiveApp } from "../runtime/compose/app.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";
-import { steadyRead } from "../runtime/core/steady-reads.ts";
+import { steadyRead } from "../engine/core/steady-reads.ts";
 import { checkMayPost, findChannel } from "./channels.ts";
 import { SkeinError } from "./errors.ts";
 import { scheduleOf } from "./event-schedule.ts";

@@ -1,7 +1,7 @@
 /** Extends a wait across a move: the old relay still accepts changes, which no member would get. */
-import { readMoveNotice } from "../runtime/relays/move-notice.ts";
+import { readMoveNotice } from "../engine/relays/move-notice.ts";
 import type { DocumentHost } from "./documents/binding.ts";
-import { schedulerOf } from "../runtime/core/engine-device.ts";
+import { schedulerOf } from "../engine/core/engine-device.ts";
 
 type Host = Pick<DocumentHost, "core" | "link">;
 

@@ -8,11 +8,11 @@ import { setTimeout as pause } from "node:timers/promises";
 import { CopyTurns } from "../node/copy-turns.ts";
 import { bytesOfValue, valueOfBytes } from "../node/value-bytes.ts";
 import type { LiveApp } from "../runtime/compose/app.ts";
-import type { EngineDevice, Platform } from "../runtime/core/engine-device.ts";
-import { PersonalSettings } from "../runtime/core/settings.ts";
-import type { EngineCore } from "../runtime/core/engine-core.ts";
-import type { OwnReplica } from "../runtime/core/space-records.ts";
-import { isListed } from "../runtime/devices/space-list.ts";
+import type { EngineDevice, Platform } from "../engine/core/engine-device.ts";
+import { PersonalSettings } from "../engine/core/settings.ts";
+import type { EngineCore } from "../engine/core/engine-core.ts";
+import type { OwnReplica } from "../engine/core/space-records.ts";
+import { isListed } from "../engine/devices/space-list.ts";
 import { SkeinError } from "./errors.ts";
 
 const waitMsMax = 10_000;

@@ -1,8 +1,8 @@
 /** Ties calls and waits to an open device, so that closing settles all of them. */
 import { KvFailure } from "@skein/shared/device/kv.ts";
 import { Cell, type Observable } from "../platform/observable.ts";
-import type { EngineCore } from "../runtime/core/engine-core.ts";
-import { steadyRead } from "../runtime/core/steady-reads.ts";
+import type { EngineCore } from "../engine/core/engine-core.ts";
+import { steadyRead } from "../engine/core/steady-reads.ts";
 import { SkeinError } from "./errors.ts";
 
 /** Closing gives up when no write has finished for this long: the disk has failed. */

@@ -1,7 +1,7 @@
 /** The errors for a relay that speaks another protocol version. */
 import type { OutdatedSide } from "@skein/shared/protocol/version.ts";
-import type { Trouble } from "../runtime/api/app.ts";
-import type { Network, SyncState } from "../runtime/api/sync.ts";
+import type { Trouble } from "../engine/api/trouble.ts";
+import type { Network, SyncState } from "../engine/api/sync.ts";
 import { SkeinError } from "./errors.ts";
 
 export const outdatedError = (side: OutdatedSide, relay: string): SkeinError =>

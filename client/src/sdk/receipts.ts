@@ -1,9 +1,9 @@
 /** Waits until an own message is sent, delivered or read, or until this device can send receipts. */
 import { derived } from "../platform/observable.ts";
-import { type OpenChannel, stampOfName } from "../runtime/api/chat.ts";
+import { type OpenChannel, stampOfName } from "../runtime/chat/api.ts";
 import type { SpaceCore } from "../runtime/app-core/space-core.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";
-import { schedulerOf } from "../runtime/core/engine-device.ts";
+import { schedulerOf } from "../engine/core/engine-device.ts";
 import { currentId, requireRow } from "./channels.ts";
 import { SkeinError } from "./errors.ts";
 import { when } from "./lifetime.ts";

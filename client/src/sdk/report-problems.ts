@@ -1,6 +1,6 @@
 /** Passes a device's lasting problems to a program's `onError`. */
 import type { Observable } from "../platform/observable.ts";
-import type { Trouble } from "../runtime/api/app.ts";
+import type { Trouble } from "../engine/api/trouble.ts";
 import type { SkeinError } from "./errors.ts";
 
 /** Reports each problem once, for as long as it lasts. */

@@ -1,10 +1,10 @@
 /** What the facades that Node and browsers share need of the runtime. */
 import type { Observable } from "../platform/observable.ts";
 import type { App } from "../runtime/api/app.ts";
-import type { SyncState } from "../runtime/api/sync.ts";
-import type { EngineApp } from "../runtime/leader/engine-app.ts";
-import type { BaseSpace } from "../runtime/spaces/base-space.ts";
-import type { ManagedSpace } from "../runtime/spaces/open-spaces.ts";
+import type { SyncState } from "../engine/api/sync.ts";
+import type { EngineApp } from "../engine/leader/engine-app.ts";
+import type { BaseSpace } from "../engine/spaces/base-space.ts";
+import type { ManagedSpace } from "../engine/spaces/open-spaces.ts";
 
 export type SdkSpace = BaseSpace & ManagedSpace & { readonly sync: Observable<SyncState> };
 

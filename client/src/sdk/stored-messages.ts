@@ -2,7 +2,7 @@
 import { orderKey } from "@skein/shared/crdt/order-key.ts";
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { stampOfName } from "../runtime/api/chat.ts";
+import { stampOfName } from "../runtime/chat/api.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";
 import { ChannelAmendments } from "../runtime/messages/channel-amendments.ts";
 import { MessageViews, rowOf } from "../runtime/messages/message-views.ts";

@@ -1,13 +1,9 @@
 /** Stores and presents the token that a private relay requires for new spaces. */
 import type { Kv } from "@skein/shared/device/kv.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
-import { DeviceSettingsRecord } from "../runtime/core/device-settings.ts";
-import {
-  certificatesToBring,
-  rememberedToken,
-  showToken,
-} from "../runtime/core/relay-admission.ts";
-import type { Admit } from "../runtime/spaces/space-entry.ts";
+import { DeviceSettingsRecord } from "../engine/core/device-settings.ts";
+import { certificatesToBring, rememberedToken, showToken } from "../engine/core/relay-admission.ts";
+import type { Admit } from "../engine/spaces/space-entry.ts";
 import type { RelayOrigin } from "../transport/address.ts";
 import { SkeinError } from "./errors.ts";
 import { pause } from "./pause.ts";

@@ -54,7 +54,7 @@ import { type Branch, branchIdOf } from "@skein/shared/log/branch.ts";
 import type { Entry } from "@skein/shared/log/entry.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
 import { TestLog } from "@skein/shared/log/test-log.contract.ts";
-import type { ReceiptRow } from "../runtime/core/receipt-rows.ts";
+import type { ReceiptRow } from "../engine/core/receipt-rows.ts";
 import { wordsOf } from "../model/search/message-scan.ts";
 
 const receipts: ReceiptRow = {

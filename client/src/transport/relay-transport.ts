@@ -37,7 +37,7 @@ import { blobsOverHttp, type Fetch } from "./blobs-over-http.ts";
 import { isHeartbeat, Pulse } from "./pulse.ts";
 import { openRelaySocket } from "./relay-socket.ts";
 
-/** The state of a space's relay connection, as runtime/api/sync.ts exposes it. */
+/** The state of a space's relay connection, as engine/api/sync.ts exposes it. */
 export type RelayState =
   | { readonly kind: "off" }
   | { readonly kind: "connecting"; readonly relay: string }

@@ -5,7 +5,7 @@
  */
 import { openBodies } from "@skein/shared/crypto/seal.ts";
 import { checkRun } from "@skein/shared/log/chain.ts";
-import { webSuite } from "../runtime/crypto/web-suite.ts";
+import { webSuite } from "../engine/crypto/web-suite.ts";
 import {
   type FromBulk,
   packChecked,

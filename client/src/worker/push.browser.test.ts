@@ -5,7 +5,7 @@ import { documentId, idBytes, spaceTag } from "@skein/shared/id/id.ts";
 import { setBadge } from "../platform/app-badge.ts";
 import { withPushDatabase } from "../platform/push-database.ts";
 import type { PushDevice } from "../platform/push-port.ts";
-import { webSuite } from "../runtime/crypto/web-suite.ts";
+import { webSuite } from "../engine/crypto/web-suite.ts";
 import { listenForPushes } from "./push.ts";
 
 listenForPushes();

@@ -12,7 +12,7 @@ import {
   showNothing,
   showNotification,
 } from "../platform/show-notification.ts";
-import { webSuite } from "../runtime/crypto/web-suite.ts";
+import { webSuite } from "../engine/crypto/web-suite.ts";
 import { isBlockedPush } from "../model/settings/block-filter.ts";
 import { translateTitle } from "../model/chat/push-titles.ts";
 import type { PushTexts } from "../platform/push-port.ts";

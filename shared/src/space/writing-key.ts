@@ -46,7 +46,7 @@ export function writingKey(
   const isAnnounced = vouched.some(({ epoch }) => epoch.authors.size > 0);
   const heads = leavesOf(isAnnounced ? vouched : known, epochs);
   // Only the newest keys qualify. Earlier ones may since have been given to any member
-  // (client/src/runtime/keys/lacking-keys.ts).
+  // (client/src/engine/keys/lacking-keys.ts).
   const clean = heads.find(
     ({ epoch }) =>
       epoch.n === heads[0]?.epoch.n &&

@@ -5,8 +5,8 @@
  */
 import { concatBytes } from "@skein/shared/bytes/bytes.ts";
 import { openIdbKv } from "@skein/client/storage/idb-kv.ts";
-import { lazyBulk } from "@skein/client/runtime/crypto/bulk.ts";
-import { webSuite } from "@skein/client/runtime/crypto/web-suite.ts";
+import { lazyBulk } from "@skein/client/engine/crypto/bulk.ts";
+import { webSuite } from "@skein/client/engine/crypto/web-suite.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
 import { Keyring } from "@skein/shared/crypto/keyring.ts";

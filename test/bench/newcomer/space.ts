@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
 import { writeFirstText } from "@skein/client/runtime/import/first-text.ts";
-import { NotePeers } from "@skein/client/runtime/core/note-peers.ts";
+import { NotePeers } from "@skein/client/engine/core/note-peers.ts";
 import { parseNote } from "@skein/client/sdk/note-text.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";

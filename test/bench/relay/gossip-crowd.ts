@@ -3,7 +3,7 @@
  * time. Their messages are well-formed but neither encrypted nor signed, which a relay cannot
  * detect.
  */
-import { webSuite } from "@skein/client/runtime/crypto/web-suite.ts";
+import { webSuite } from "@skein/client/engine/crypto/web-suite.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import type { Rumour, RumourContent } from "@skein/shared/gossip/rumour.ts";
 import {

@@ -3,7 +3,7 @@
  * second. Bodies are random bytes, which a relay cannot distinguish from ciphertext.
  */
 import { createPrivateKey, randomBytes, sign } from "node:crypto";
-import { webSuite } from "@skein/client/runtime/crypto/web-suite.ts";
+import { webSuite } from "@skein/client/engine/crypto/web-suite.ts";
 import { relaySuite } from "@skein/server/base/suite.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { Keyring } from "@skein/shared/crypto/keyring.ts";

@@ -7,7 +7,7 @@ import { nodePlatform } from "@skein/client/node/node-platform.ts";
 import { createTables, SqliteDisk } from "@skein/client/node/sqlite-kv.ts";
 import { type AppOptions, type LiveApp, openApp } from "@skein/client/runtime/compose/app.ts";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
-import type { Platform } from "@skein/client/runtime/core/engine-device.ts";
+import type { Platform } from "@skein/client/engine/core/engine-device.ts";
 import { relayOrigin } from "@skein/client/transport/address.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import { deviceStores } from "@skein/shared/device/stores.ts";

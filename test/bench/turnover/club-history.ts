@@ -5,9 +5,9 @@
  */
 import { randomBytes } from "node:crypto";
 import type { SpaceCore } from "@skein/client/runtime/app-core/space-core.ts";
-import { advertiseFeatures } from "@skein/client/runtime/core/features.ts";
-import { withKeysOfRelay } from "@skein/client/runtime/core/key-record.ts";
-import type { SpaceRecord } from "@skein/client/runtime/core/space-records.ts";
+import { advertiseFeatures } from "@skein/client/engine/core/features.ts";
+import { withKeysOfRelay } from "@skein/client/engine/core/key-record.ts";
+import type { SpaceRecord } from "@skein/client/engine/core/space-records.ts";
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { Writer } from "@skein/shared/bytes/writer.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";

@@ -8,7 +8,7 @@ import {
   type Locator,
   type Page,
 } from "@playwright/test";
-import type { WorkReport } from "@skein/client/runtime/core/pending-work.ts";
+import type { WorkReport } from "@skein/client/engine/core/pending-work.ts";
 import { untilCached } from "./offline-cache.ts";
 
 /** Matches playwright.config.ts, for callers that drive devices without that configuration. */

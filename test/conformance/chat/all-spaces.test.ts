@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, it } from "vitest";
 import { previewText } from "@skein/client/features/channels/preview-text.ts";
 import { channelPinKey, channelPinValue } from "@skein/client/model/settings/channel-pins.ts";
 import { levelKey, levelValue } from "@skein/client/model/settings/notify-settings.ts";
-import type { ChatRow, ChatScope } from "@skein/client/runtime/api/chat-list.ts";
+import type { ChatRow, ChatScope } from "@skein/client/runtime/conversations/chat-list-api.ts";
 import { inboxNews, inboxSpaces } from "@skein/client/runtime/api/inbox.ts";
 import { searchSpaces } from "@skein/client/runtime/api/search-spaces.ts";
 import type { Space } from "@skein/client/runtime/api/space.ts";

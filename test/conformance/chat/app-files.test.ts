@@ -17,7 +17,7 @@ import { Cell } from "@skein/client/platform/observable.ts";
 import { Records } from "@skein/shared/device/records.ts";
 import { type ExportTarget } from "@skein/client/runtime/api/transfer.ts";
 import { exportSpace } from "@skein/client/runtime/export/export-space.ts";
-import type { OpenChannel } from "@skein/client/runtime/api/chat.ts";
+import type { OpenChannel } from "@skein/client/runtime/chat/api.ts";
 import type { Space } from "@skein/client/runtime/api/space.ts";
 import { textQuery } from "@skein/client/model/search/text-query.ts";
 import { QuotaExceeded } from "@skein/server/base/store-errors.ts";

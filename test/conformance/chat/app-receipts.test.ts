@@ -6,8 +6,8 @@ import { covers } from "@skein/shared/clock/version-vector.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import { replicaId } from "@skein/shared/id/id.ts";
-import type { OpenChannel } from "@skein/client/runtime/api/chat.ts";
-import { readReceiptRow } from "@skein/client/runtime/core/receipt-rows.ts";
+import type { OpenChannel } from "@skein/client/runtime/chat/api.ts";
+import { readReceiptRow } from "@skein/client/engine/core/receipt-rows.ts";
 import {
   another,
   arrive,

@@ -6,7 +6,7 @@
 import { voterCount } from "@skein/client/model/chat/poll-results.ts";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { bookmarkKey, bookmarkValue } from "@skein/client/model/settings/bookmarks.ts";
-import type { Message, OpenChannel } from "@skein/client/runtime/api/chat.ts";
+import type { Message, OpenChannel } from "@skein/client/runtime/chat/api.ts";
 import { createFileDownloader } from "@skein/client/runtime/api/file-downloader.ts";
 import { forward } from "@skein/client/runtime/api/forward.ts";
 import { savedMessages } from "@skein/client/runtime/export/saved-messages.ts";

@@ -22,7 +22,7 @@ import {
   wordsAlone,
 } from "../../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../../support/app-world.ts";
-import { stampOfName } from "@skein/client/runtime/api/chat.ts";
+import { stampOfName } from "@skein/client/runtime/chat/api.ts";
 import { IdleIndexer } from "@skein/client/runtime/search/idle-indexer.ts";
 import { cacheChannel } from "@skein/client/runtime/search/cache-channel.ts";
 import { untilIdle as untilIdleDevices } from "../../support/idle.ts";

@@ -4,7 +4,7 @@ import { afterEach, expect, onTestFinished, test, vi } from "vitest";
 import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
-import type { OpenChannel } from "@skein/client/runtime/api/chat.ts";
+import type { OpenChannel } from "@skein/client/runtime/chat/api.ts";
 import { ChannelAmendments } from "@skein/client/runtime/messages/channel-amendments.ts";
 import { openGeneral, together } from "../../support/app-people.ts";
 import { AppWorld } from "../../support/app-world.ts";

@@ -5,7 +5,7 @@
 import { afterEach, beforeEach, expect, inject, it, vi } from "vitest";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import { deviceKey, deviceValue } from "@skein/client/model/settings/notify-settings.ts";
-import type { Message } from "@skein/client/runtime/api/chat.ts";
+import type { Message } from "@skein/client/runtime/chat/api.ts";
 import { Prng } from "@skein/shared/simulated/prng.ts";
 import { another, eventually, talking, type Talker } from "../../support/app-people.ts";
 import { AppWorld } from "../../support/app-world.ts";

@@ -1,6 +1,6 @@
 /** The database queries and memory that quotes cost in a long channel full of replies. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { type OpenChannel, stampOfName } from "@skein/client/runtime/api/chat.ts";
+import { type OpenChannel, stampOfName } from "@skein/client/runtime/chat/api.ts";
 import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import type { Stamp } from "@skein/shared/crdt/crdt.ts";

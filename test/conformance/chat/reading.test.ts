@@ -1,7 +1,7 @@
 // @module-tag slow
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { orderKey } from "@skein/shared/crdt/order-key.ts";
-import type { ChannelNews, OpenChannel } from "@skein/client/runtime/api/chat.ts";
+import type { ChannelNews, OpenChannel } from "@skein/client/runtime/chat/api.ts";
 import type { Space } from "@skein/client/runtime/api/space.ts";
 import { farMessages } from "@skein/client/runtime/unread/far-messages.ts";
 import { levelKey, levelValue } from "@skein/client/model/settings/notify-settings.ts";

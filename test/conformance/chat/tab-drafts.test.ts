@@ -1,6 +1,6 @@
 /** Two tabs of one device have the same chat open, and neither erases the other's draft. */
 import { afterEach, beforeEach, expect, it } from "vitest";
-import type { Draft } from "@skein/client/runtime/api/chat.ts";
+import type { Draft } from "@skein/client/runtime/chat/api.ts";
 import { another, eventually, type Talker, talking } from "../../support/app-people.ts";
 import { AppWorld } from "../../support/app-world.ts";
 import { untilIdle } from "../../support/idle.ts";

@@ -5,7 +5,7 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
-import { SpaceRecords } from "@skein/client/runtime/core/space-records.ts";
+import { SpaceRecords } from "@skein/client/engine/core/space-records.ts";
 import {
   another,
   eventually,

@@ -1,8 +1,8 @@
 /** Two members start a direct conversation with each other while apart. */
 import { afterEach, beforeEach, expect, it } from "vitest";
-import type { ConversationRow, OpenChannel } from "@skein/client/runtime/api/chat.ts";
+import type { ConversationRow, OpenChannel } from "@skein/client/runtime/chat/api.ts";
 import { createFileDownloader } from "@skein/client/runtime/api/file-downloader.ts";
-import { openTimeline, partsOf } from "@skein/client/runtime/api/conversations.ts";
+import { openTimeline, partsOf } from "@skein/client/runtime/conversations/api.ts";
 import { exportParts } from "@skein/client/runtime/api/export-private.ts";
 import { channelsOf } from "@skein/client/sdk/channels.ts";
 import {

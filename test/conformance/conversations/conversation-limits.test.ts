@@ -4,8 +4,8 @@
  * @module-tag slow
  */
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
-import { PersonalSettings } from "@skein/client/runtime/core/settings.ts";
-import { SpaceRecords } from "@skein/client/runtime/core/space-records.ts";
+import { PersonalSettings } from "@skein/client/engine/core/settings.ts";
+import { SpaceRecords } from "@skein/client/engine/core/space-records.ts";
 import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import {
@@ -17,7 +17,7 @@ import {
   together,
 } from "../../support/app-people.ts";
 import { AppWorld } from "../../support/app-world.ts";
-import { blockKey, blockValue } from "@skein/client/model/settings/blocking.ts";
+import { blockKey, blockValue } from "@skein/client/engine/api/blocking.ts";
 import { Lifetime } from "@skein/client/sdk/lifetime.ts";
 import { spaceFacade } from "@skein/client/sdk/space.ts";
 import { untilIdle } from "../../support/idle.ts";

@@ -4,11 +4,11 @@
  * @module-tag slow
  */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import type { OpenChannel } from "@skein/client/runtime/api/chat.ts";
+import type { OpenChannel } from "@skein/client/runtime/chat/api.ts";
 import { WaitingOffers } from "@skein/client/runtime/conversations/waiting-offers.ts";
-import { spaceRecords } from "@skein/client/runtime/core/space-records.ts";
-import { forgetSpace } from "@skein/client/runtime/spaces/forget-space.ts";
-import { OpenSpaces, type StoredRecords } from "@skein/client/runtime/spaces/open-spaces.ts";
+import { spaceRecords } from "@skein/client/engine/core/space-records.ts";
+import { forgetSpace } from "@skein/client/engine/spaces/forget-space.ts";
+import { OpenSpaces, type StoredRecords } from "@skein/client/engine/spaces/open-spaces.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import {
   another,

@@ -4,9 +4,9 @@ import { attemptBytes } from "@skein/shared/protocol/signal.ts";
 import { decodeHandCode } from "@skein/shared/sync/hand-code.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import { sealCode } from "@skein/client/runtime/peers/hand-codes.ts";
-import { CarriedSignals } from "@skein/client/runtime/peers/carried-signals.ts";
-import { LeaderPresence } from "@skein/client/runtime/peers/leader-presence.ts";
+import { sealCode } from "@skein/client/engine/peers/hand-codes.ts";
+import { CarriedSignals } from "@skein/client/engine/peers/carried-signals.ts";
+import { LeaderPresence } from "@skein/client/engine/peers/leader-presence.ts";
 import {
   another,
   eventually,

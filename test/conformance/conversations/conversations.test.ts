@@ -16,7 +16,7 @@ import { type HandedOver, openHandover } from "@skein/shared/space/handover.ts";
 import type { Space } from "@skein/client/runtime/api/space.ts";
 import { levelKey, levelValue } from "@skein/client/model/settings/notify-settings.ts";
 import { SpaceCore } from "@skein/client/runtime/app-core/space-core.ts";
-import { SpaceRecords } from "@skein/client/runtime/core/space-records.ts";
+import { SpaceRecords } from "@skein/client/engine/core/space-records.ts";
 import { textQuery } from "@skein/client/model/search/text-query.ts";
 import { eventually, type Person, spaceOf, textsIn, together } from "../../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../../support/app-world.ts";

@@ -2,10 +2,10 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { visibleTo } from "@skein/client/features/notes/sharing/audience-text.ts";
 import { describeOriginals } from "@skein/client/features/notes/tree/originals-text.ts";
-import { audienceWith } from "@skein/client/runtime/api/audiences.ts";
+import { audienceWith } from "@skein/client/runtime/audiences/api.ts";
 import { exportWithPrivate } from "@skein/client/runtime/api/export-private.ts";
-import type { NotePlace } from "@skein/client/runtime/api/note-sharing.ts";
-import { readersInWords, spaceTitle } from "@skein/client/runtime/api/space-text.ts";
+import type { NotePlace } from "@skein/client/runtime/audiences/sharing-api.ts";
+import { readersInWords, spaceTitle } from "@skein/client/engine/api/space-text.ts";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
 import { eventually, type Person, spaceOf, talking, together } from "../../support/app-people.ts";
 import { AppWorld } from "../../support/app-world.ts";

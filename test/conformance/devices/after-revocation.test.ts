@@ -5,7 +5,7 @@
  */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { guestNoteId } from "@skein/client/model/note/derived-ids.ts";
-import { RevocationDelivery } from "@skein/client/runtime/keys/revocation-delivery.ts";
+import { RevocationDelivery } from "@skein/client/engine/keys/revocation-delivery.ts";
 import {
   arrive,
   eventually,

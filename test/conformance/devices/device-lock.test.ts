@@ -17,7 +17,7 @@ import {
   untilKept,
 } from "../../support/app-people.ts";
 import { AppWorld, type Browser } from "../../support/app-world.ts";
-import type { LockedDoor } from "@skein/client/runtime/api/devices.ts";
+import type { LockedDoor } from "@skein/client/engine/api/devices.ts";
 
 let world: AppWorld;
 beforeEach(() => {

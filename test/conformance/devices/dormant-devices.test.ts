@@ -5,11 +5,11 @@
  * @module-tag slow
  */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { outKey } from "@skein/client/runtime/api/devices.ts";
+import { outKey } from "@skein/client/engine/api/devices.ts";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
-import { withKeysAhead } from "@skein/client/runtime/core/key-record.ts";
-import { PersonalSettings } from "@skein/client/runtime/core/settings.ts";
-import { readEpochs } from "@skein/client/runtime/keys/key-change.ts";
+import { withKeysAhead } from "@skein/client/engine/core/key-record.ts";
+import { PersonalSettings } from "@skein/client/engine/core/settings.ts";
+import { readEpochs } from "@skein/client/engine/keys/key-change.ts";
 import { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
 import { type Denial, denialGrant, encodeEpoch } from "@skein/shared/space/epoch-operation.ts";
 import { staying } from "@skein/shared/space/epochs.ts";

@@ -4,16 +4,16 @@
  * @module-tag slow
  */
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { outKey } from "@skein/client/runtime/api/devices.ts";
-import { type SpaceRecord, SpaceRecords } from "@skein/client/runtime/core/space-records.ts";
-import { identityRecords } from "@skein/client/runtime/core/identity.ts";
-import { custodyKey, forgetKey } from "@skein/client/runtime/devices/device-requests.ts";
-import { goneKey } from "@skein/client/runtime/devices/signed-out.ts";
-import { PersonalSettings } from "@skein/client/runtime/core/settings.ts";
+import { outKey } from "@skein/client/engine/api/devices.ts";
+import { type SpaceRecord, SpaceRecords } from "@skein/client/engine/core/space-records.ts";
+import { identityRecords } from "@skein/client/engine/core/identity.ts";
+import { custodyKey, forgetKey } from "@skein/client/engine/devices/device-requests.ts";
+import { goneKey } from "@skein/client/engine/devices/signed-out.ts";
+import { PersonalSettings } from "@skein/client/engine/core/settings.ts";
 import { SpaceCore } from "@skein/client/runtime/app-core/space-core.ts";
-import { ownSpaceOf } from "@skein/client/runtime/devices/own-spaces.ts";
-import { rotateWithout } from "@skein/client/runtime/devices/personal-rotation.ts";
-import { memberOf } from "@skein/client/runtime/devices/custody.ts";
+import { ownSpaceOf } from "@skein/client/engine/devices/own-spaces.ts";
+import { rotateWithout } from "@skein/client/engine/devices/personal-rotation.ts";
+import { memberOf } from "@skein/client/engine/devices/custody.ts";
 import { signRevocation } from "@skein/shared/space/revoking.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import { encodeOwnSpace, ownSpaceKey } from "@skein/shared/space/own-space.ts";

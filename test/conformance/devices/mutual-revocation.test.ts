@@ -1,9 +1,9 @@
 /** Managing devices that remove each other at the same time must not lose the last copy of the seed. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { SpaceCore } from "@skein/client/runtime/app-core/space-core.ts";
-import { PersonalSettings } from "@skein/client/runtime/core/settings.ts";
-import { goneKey } from "@skein/client/runtime/devices/signed-out.ts";
-import { outKey } from "@skein/client/runtime/api/devices.ts";
+import { PersonalSettings } from "@skein/client/engine/core/settings.ts";
+import { goneKey } from "@skein/client/engine/devices/signed-out.ts";
+import { outKey } from "@skein/client/engine/api/devices.ts";
 import { eventually, type Person, talking } from "../../support/app-people.ts";
 import { AppWorld } from "../../support/app-world.ts";
 import { untilHas } from "../../support/hosting.ts";

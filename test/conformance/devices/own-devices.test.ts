@@ -12,8 +12,8 @@ import {
 import { deviceStores } from "@skein/shared/device/stores.ts";
 import type { MemberId } from "@skein/shared/id/id.ts";
 import { wordsOf } from "@skein/shared/space/linking-secret.ts";
-import { storeKeys } from "@skein/client/runtime/core/identity.ts";
-import type { OpenChannel } from "@skein/client/runtime/api/chat.ts";
+import { storeKeys } from "@skein/client/engine/core/identity.ts";
+import type { OpenChannel } from "@skein/client/runtime/chat/api.ts";
 import type { Space } from "@skein/client/runtime/api/space.ts";
 import {
   arrive,

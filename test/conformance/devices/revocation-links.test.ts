@@ -1,7 +1,7 @@
 /** A revoked device may have read any earlier link, so those that need no approval end. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import type { InviteLink } from "@skein/client/runtime/api/invites.ts";
+import type { InviteLink } from "@skein/client/engine/api/invites.ts";
 import {
   arrive,
   eventually,

@@ -19,7 +19,7 @@ import { AppWorld, type Browser, type Tab } from "../../support/app-world.ts";
 import { untilAt } from "../../support/hosting.ts";
 import { untilIdle } from "../../support/idle.ts";
 import { alsoOn, linked, storeWords } from "../../support/second-device.ts";
-import { type LockedDoor, outKey } from "@skein/client/runtime/api/devices.ts";
+import { type LockedDoor, outKey } from "@skein/client/engine/api/devices.ts";
 
 let world: AppWorld;
 beforeEach(() => {

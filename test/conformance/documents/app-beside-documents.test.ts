@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, it } from "vitest";
 import { readSpaceFile, type SpaceFile } from "@skein/client/model/export/space-file.ts";
 import { exportWithPrivate } from "@skein/client/runtime/api/export-private.ts";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
-import { documentNamed, StoredDocument } from "@skein/client/runtime/core/stored-document.ts";
+import { documentNamed, StoredDocument } from "@skein/client/engine/core/stored-document.ts";
 import { markDeleted } from "@skein/client/runtime/erasure/document-deletion.ts";
 import { createFromSaved } from "@skein/client/runtime/import/saved-space.ts";
 import { documentsFacade } from "@skein/client/sdk/documents.ts";

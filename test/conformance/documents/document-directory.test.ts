@@ -2,8 +2,8 @@
 import { Repo } from "@automerge/automerge-repo";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import * as Y from "yjs";
-import { nextDocument } from "@skein/client/runtime/core/deleted-documents.ts";
-import { documentNamed, StoredDocument } from "@skein/client/runtime/core/stored-document.ts";
+import { nextDocument } from "@skein/client/engine/core/deleted-documents.ts";
+import { documentNamed, StoredDocument } from "@skein/client/engine/core/stored-document.ts";
 import { markDeleted, seenByDeleter } from "@skein/client/runtime/erasure/document-deletion.ts";
 import { commitBackups } from "@skein/client/sdk/documents/edit-backup.ts";
 import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";

@@ -12,7 +12,7 @@ import { writeValue } from "@skein/shared/device/value-bytes.ts";
 import { DocumentsApp, documentsDevice } from "@skein/client/runtime/compose/documents-app.ts";
 import type { LiveApp } from "@skein/client/runtime/compose/app.ts";
 import { LiveSpace } from "@skein/client/runtime/compose/space.ts";
-import { finishUpkeep } from "@skein/client/runtime/core/upkeep.ts";
+import { finishUpkeep } from "@skein/client/engine/core/upkeep.ts";
 import { baseSpaceFacade } from "@skein/client/sdk/base-space.ts";
 import { documentsFacade } from "@skein/client/sdk/documents.ts";
 import { Lifetime } from "@skein/client/sdk/lifetime.ts";

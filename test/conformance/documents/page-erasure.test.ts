@@ -2,9 +2,9 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import * as Y from "yjs";
-import { stampOfName } from "@skein/client/runtime/api/chat.ts";
-import type { EngineCore } from "@skein/client/runtime/core/engine-core.ts";
-import { hasOnlyDocuments } from "@skein/client/runtime/core/only-documents.ts";
+import { stampOfName } from "@skein/client/runtime/chat/api.ts";
+import type { EngineCore } from "@skein/client/engine/core/engine-core.ts";
+import { hasOnlyDocuments } from "@skein/client/engine/core/only-documents.ts";
 import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import { beginningWith } from "@skein/shared/device/key.ts";

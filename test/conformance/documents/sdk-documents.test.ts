@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as Automerge from "@automerge/automerge";
 import { Repo } from "@automerge/automerge-repo";
-import { documentNamed, StoredDocument } from "@skein/client/runtime/core/stored-document.ts";
+import { documentNamed, StoredDocument } from "@skein/client/engine/core/stored-document.ts";
 import { type ConnectOptions, type FullSpace, openSkein } from "@skein/client/sdk/index.ts";
 import { runtimeOf } from "@skein/client/sdk/space.ts";
 import { updateFormats } from "@skein/shared/crdt/engine/update-carrier.ts";

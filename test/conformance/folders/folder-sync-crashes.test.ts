@@ -1,6 +1,6 @@
 import { renameSync, statSync } from "node:fs";
 import { draftEdit, draftRest } from "@skein/client/headless/sync/note-store.ts";
-import type { NoteComments } from "@skein/client/runtime/api/comments.ts";
+import type { NoteComments } from "@skein/client/runtime/comments/api.ts";
 import { parseNote } from "@skein/client/sdk/note-text.ts";
 import { type Kv, KvFailure } from "@skein/shared/device/kv.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";

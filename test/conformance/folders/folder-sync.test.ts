@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { Disk } from "@skein/client/headless/sync/disk.ts";
 import { draftEdit } from "@skein/client/headless/sync/note-store.ts";
 import { titlesTo } from "@skein/client/headless/sync/observe.ts";
-import { finishUpkeep } from "@skein/client/runtime/core/upkeep.ts";
+import { finishUpkeep } from "@skein/client/engine/core/upkeep.ts";
 import { readThreads } from "@skein/client/runtime/export/comments.ts";
 import { openSkein } from "@skein/client/sdk/index.ts";
 import { runtimeOf, spaceFacade } from "@skein/client/sdk/space.ts";

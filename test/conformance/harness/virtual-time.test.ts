@@ -2,7 +2,7 @@
 import { readFile } from "node:fs/promises";
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import { webSuite } from "@skein/client/runtime/crypto/web-suite.ts";
+import { webSuite } from "@skein/client/engine/crypto/web-suite.ts";
 import { AppWorld } from "../../support/app-world.ts";
 import { untilIdle } from "../../support/idle.ts";
 import { onVirtualTime } from "../../support/virtual/time.ts";

@@ -6,7 +6,7 @@
 import { expect, it, onTestFinished, vi } from "vitest";
 import { createFileDownloader } from "@skein/client/runtime/api/file-downloader.ts";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
-import { keysToHand } from "@skein/client/runtime/core/key-record.ts";
+import { keysToHand } from "@skein/client/engine/core/key-record.ts";
 import { compareBytes, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";

@@ -1,6 +1,6 @@
 /** Attempts to bypass a key rotation, or to prevent owners from rotating. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { newReplica, SpaceRecords } from "@skein/client/runtime/core/space-records.ts";
+import { newReplica, SpaceRecords } from "@skein/client/engine/core/space-records.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { parseAccessCertificate } from "@skein/shared/protocol/access-certificate.ts";
 import { encodeAccessCertificate } from "@skein/shared/protocol/access.ts";

@@ -6,7 +6,7 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
-import { changeMember, readEpochs } from "@skein/client/runtime/keys/key-change.ts";
+import { changeMember, readEpochs } from "@skein/client/engine/keys/key-change.ts";
 import { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
 import { entriesWithin } from "@skein/shared/clock/version-vector.ts";
 import { Leases } from "@skein/shared/device/snapshot/leases.ts";

@@ -5,9 +5,9 @@
  */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { pillState } from "@skein/client/features/sync/pill-state.ts";
-import { withKeysAhead, withKeysOfRelay } from "@skein/client/runtime/core/key-record.ts";
-import { handBack } from "@skein/client/runtime/keys/hand-back.ts";
-import { changeMember } from "@skein/client/runtime/keys/key-change.ts";
+import { withKeysAhead, withKeysOfRelay } from "@skein/client/engine/core/key-record.ts";
+import { handBack } from "@skein/client/engine/keys/hand-back.ts";
+import { changeMember } from "@skein/client/engine/keys/key-change.ts";
 import { relaySuite } from "@skein/server/base/suite.ts";
 import { MemoryRelayStore } from "@skein/server/store/memory.ts";
 import { noBounds } from "@skein/server/store/store.ts";
@@ -26,10 +26,10 @@ import {
   textsIn,
   untilMembers,
 } from "../../support/app-people.ts";
-import { encryptShortcutRequest } from "@skein/client/runtime/keys/key-requests.ts";
-import { hashOf } from "@skein/client/runtime/core/key-record.ts";
+import { encryptShortcutRequest } from "@skein/client/engine/keys/key-requests.ts";
+import { hashOf } from "@skein/client/engine/core/key-record.ts";
 import { toHex } from "@skein/shared/bytes/bytes.ts";
-import { RotationShortcut } from "@skein/client/runtime/keys/rotation-shortcut.ts";
+import { RotationShortcut } from "@skein/client/engine/keys/rotation-shortcut.ts";
 import { AppWorld, type RelayHost } from "../../support/app-world.ts";
 import { failNextImport } from "../../support/failed-import.ts";
 import { recoverAt, restart, untilAt, untilHas, untilSays, wipe } from "../../support/hosting.ts";

@@ -5,7 +5,7 @@
  */
 import { setTimeout as pause } from "node:timers/promises";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { changeMember } from "@skein/client/runtime/keys/key-change.ts";
+import { changeMember } from "@skein/client/engine/keys/key-change.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { Delivery } from "@skein/shared/device/delivery.ts";
 import { SnapshotSource } from "@skein/shared/device/snapshot/source.ts";

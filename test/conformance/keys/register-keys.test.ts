@@ -1,6 +1,6 @@
 /** Registers that were encrypted with a combination of two keys. */
 import { expect, it } from "vitest";
-import { readEpochs } from "@skein/client/runtime/keys/key-change.ts";
+import { readEpochs } from "@skein/client/engine/keys/key-change.ts";
 import { allJoinedKeys } from "@skein/shared/space/writing-key.ts";
 import { eventually, talking } from "../../support/app-people.ts";
 import { AppWorld } from "../../support/app-world.ts";

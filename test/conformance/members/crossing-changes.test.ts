@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import * as Y from "yjs";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
 import { HandingOver } from "@skein/client/runtime/conversations/handing-over.ts";
-import { finishUpkeep } from "@skein/client/runtime/core/upkeep.ts";
+import { finishUpkeep } from "@skein/client/engine/core/upkeep.ts";
 import type { DocumentId, MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import {
   another,

@@ -2,12 +2,12 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import * as Y from "yjs";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
-import { isOnDevice } from "@skein/client/runtime/api/audiences.ts";
+import { isOnDevice } from "@skein/client/runtime/audiences/api.ts";
 import { exportWithPrivate } from "@skein/client/runtime/api/export-private.ts";
 import { encodeOwnSpace, ownSpaceKey } from "@skein/shared/space/own-space.ts";
-import { PersonalSettings } from "@skein/client/runtime/core/settings.ts";
-import { setSigned } from "@skein/client/runtime/devices/signed-settings.ts";
-import { leave } from "@skein/client/runtime/keys/key-change.ts";
+import { PersonalSettings } from "@skein/client/engine/core/settings.ts";
+import { setSigned } from "@skein/client/engine/devices/signed-settings.ts";
+import { leave } from "@skein/client/engine/keys/key-change.ts";
 import {
   another,
   eventually,

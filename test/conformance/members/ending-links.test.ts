@@ -4,8 +4,8 @@
  * @module-tag slow
  */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import type { InviteLink } from "@skein/client/runtime/api/invites.ts";
-import { publishJoinRequestKeys } from "@skein/client/runtime/invites/invites.ts";
+import type { InviteLink } from "@skein/client/engine/api/invites.ts";
+import { publishJoinRequestKeys } from "@skein/client/engine/invites/invites.ts";
 import { newDesk } from "@skein/shared/space/asking.ts";
 import {
   arrive,

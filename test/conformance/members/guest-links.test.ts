@@ -6,9 +6,9 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import * as Y from "yjs";
-import type { NotePlace } from "@skein/client/runtime/api/note-sharing.ts";
+import type { NotePlace } from "@skein/client/runtime/audiences/sharing-api.ts";
 import { readComments } from "@skein/client/runtime/export/comments.ts";
-import { personalSpace } from "@skein/client/runtime/core/space-directory.ts";
+import { personalSpace } from "@skein/client/engine/core/space-directory.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
 import type { VerifiedRun } from "@skein/shared/log/store.ts";

@@ -7,8 +7,8 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import * as Y from "yjs";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
-import { steadyRead } from "@skein/client/runtime/core/steady-reads.ts";
-import { finishUpkeep } from "@skein/client/runtime/core/upkeep.ts";
+import { steadyRead } from "@skein/client/engine/core/steady-reads.ts";
+import { finishUpkeep } from "@skein/client/engine/core/upkeep.ts";
 import { documentsFacade } from "@skein/client/sdk/documents.ts";
 import { Lifetime } from "@skein/client/sdk/lifetime.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";

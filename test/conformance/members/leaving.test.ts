@@ -5,7 +5,7 @@
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import { encodeTruncation } from "@skein/shared/log/truncation.ts";
-import { PersonalSettings } from "@skein/client/runtime/core/settings.ts";
+import { PersonalSettings } from "@skein/client/engine/core/settings.ts";
 import {
   another,
   arrive,

@@ -17,7 +17,7 @@ import { stores } from "@skein/shared/device/stores.ts";
 import { putReview, readReviews } from "@skein/shared/read-models/erasure-queue.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import { CatalogEngine, type CatalogEditFn } from "@skein/client/runtime/catalog/catalog-engine.ts";
-import { stampOfName } from "@skein/client/runtime/api/chat.ts";
+import { stampOfName } from "@skein/client/runtime/chat/api.ts";
 import { forward } from "@skein/client/runtime/api/forward.ts";
 import { exportSpace } from "@skein/client/runtime/export/export-space.ts";
 import { savedMessages } from "@skein/client/runtime/export/saved-messages.ts";

@@ -1,7 +1,7 @@
 /** Owner ranks and restricted inviting between whole apps. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { memberOf } from "@skein/client/runtime/devices/custody.ts";
-import { changeMember } from "@skein/client/runtime/keys/key-change.ts";
+import { memberOf } from "@skein/client/engine/devices/custody.ts";
+import { changeMember } from "@skein/client/engine/keys/key-change.ts";
 import { orderKey } from "@skein/shared/crdt/order-key.ts";
 import { putOperation, operationsOf } from "@skein/shared/device/operation-rows.ts";
 import { idBytes, replicaId } from "@skein/shared/id/id.ts";

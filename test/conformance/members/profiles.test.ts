@@ -5,7 +5,7 @@ import {
   encodePicture,
   pictureKey,
 } from "@skein/client/model/files/profile-picture.ts";
-import { hideLocationKey } from "@skein/client/model/settings/blocking.ts";
+import { hideLocationKey } from "@skein/client/engine/api/blocking.ts";
 import { encodeSetting } from "@skein/shared/space/setting.ts";
 import {
   arrive,

@@ -5,7 +5,7 @@
  */
 import { setTimeout as pause } from "node:timers/promises";
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
-import type { InviteLink } from "@skein/client/runtime/api/invites.ts";
+import type { InviteLink } from "@skein/client/engine/api/invites.ts";
 import { troubleWords } from "@skein/client/runtime/api/problem-text.ts";
 import { Connection } from "@skein/shared/sync/connection.ts";
 import {
@@ -23,8 +23,8 @@ import {
 } from "../../support/app-people.ts";
 import { AppWorld } from "../../support/app-world.ts";
 import { untilIdle } from "../../support/idle.ts";
-import { changeMember } from "@skein/client/runtime/keys/key-change.ts";
-import { rejoin } from "@skein/client/runtime/invites/rejoin.ts";
+import { changeMember } from "@skein/client/engine/keys/key-change.ts";
+import { rejoin } from "@skein/client/engine/invites/rejoin.ts";
 import { seedsForRole } from "@skein/shared/crypto/access-keys.ts";
 import { rotate } from "../../support/turnover.ts";
 

@@ -3,7 +3,7 @@
  * @module-tag slow
  */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import type { Trouble } from "@skein/client/runtime/api/app.ts";
+import type { Trouble } from "@skein/client/engine/api/trouble.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";

@@ -1,7 +1,7 @@
 /** A large space paints stored messages before it loads its members, and shows nothing false meanwhile. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { outlineKey } from "@skein/client/runtime/core/space-preview.ts";
-import { maintainOutline } from "@skein/client/runtime/spaces/leader-outline.ts";
+import { outlineKey } from "@skein/client/engine/core/space-preview.ts";
+import { maintainOutline } from "@skein/client/engine/spaces/leader-outline.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import { another, eventually, type Talker, talking, textsIn } from "../../support/app-people.ts";
 import { AppWorld } from "../../support/app-world.ts";

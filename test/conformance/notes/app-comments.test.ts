@@ -13,7 +13,7 @@ import {
   together,
 } from "../../support/app-people.ts";
 import { AppWorld } from "../../support/app-world.ts";
-import { type NoteComments, draftName } from "@skein/client/runtime/api/comments.ts";
+import { type NoteComments, draftName } from "@skein/client/runtime/comments/api.ts";
 
 let world: AppWorld;
 beforeEach(() => {

@@ -14,7 +14,7 @@ import { nodesOf, type SavedNode } from "@skein/client/model/export/space-file.t
 import { restoringOrigin } from "@skein/client/runtime/history/note-history.ts";
 import { storeNoteHistory } from "@skein/client/runtime/notes/past.ts";
 import { noteSnapshot } from "@skein/client/runtime/notes/note-snapshot.ts";
-import type { OpenNote } from "@skein/client/runtime/api/notes.ts";
+import type { OpenNote } from "@skein/client/runtime/notes/api.ts";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
 import {
   arrive,
@@ -26,7 +26,7 @@ import {
 } from "../../support/app-people.ts";
 import { AppWorld } from "../../support/app-world.ts";
 import { untilIdle } from "../../support/idle.ts";
-import type { NoteHistory, NoteVersion } from "@skein/client/runtime/api/history.ts";
+import type { NoteHistory, NoteVersion } from "@skein/client/runtime/history/api.ts";
 import { chosenVault } from "@skein/client/model/import/vault-file.ts";
 
 const minuteMs = 60_000;

@@ -1,7 +1,7 @@
 /** What happens to the original of a note that moves to fewer readers. */
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { plainText } from "@skein/client/model/content/content.ts";
-import type { NotePlace } from "@skein/client/runtime/api/note-sharing.ts";
+import type { NotePlace } from "@skein/client/runtime/audiences/sharing-api.ts";
 import { withPair } from "@skein/client/runtime/audiences/note-pair.ts";
 import { editsOf } from "@skein/client/runtime/audiences/note-ref.ts";
 import { recordMove } from "@skein/client/runtime/audiences/records.ts";

@@ -6,9 +6,9 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { progressRows } from "@skein/client/features/devices/revocation-text.ts";
 import { Element, keyOf, plainText } from "@skein/client/model/content/content.ts";
-import { linkTarget } from "@skein/client/runtime/api/audiences.ts";
+import { linkTarget } from "@skein/client/runtime/audiences/api.ts";
 import { exportWithPrivate } from "@skein/client/runtime/api/export-private.ts";
-import type { NotePlace } from "@skein/client/runtime/api/note-sharing.ts";
+import type { NotePlace } from "@skein/client/runtime/audiences/sharing-api.ts";
 import { recordMove } from "@skein/client/runtime/audiences/records.ts";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
 import {

@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished } from "vitest";
 import * as Y from "yjs";
-import type { OpenNote } from "@skein/client/runtime/api/notes.ts";
+import type { OpenNote } from "@skein/client/runtime/notes/api.ts";
 import { eventually, talking } from "../../support/app-people.ts";
 import { AppWorld } from "../../support/app-world.ts";
 import { untilIdle } from "../../support/idle.ts";

@@ -14,7 +14,7 @@ import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { commentsOn } from "@skein/shared/note/comments-channel.ts";
 import { CatalogEngine } from "@skein/client/runtime/catalog/catalog-engine.ts";
-import { draftName } from "@skein/client/runtime/api/comments.ts";
+import { draftName } from "@skein/client/runtime/comments/api.ts";
 import { Element } from "@skein/client/model/content/content.ts";
 import { exportSpace } from "@skein/client/runtime/export/export-space.ts";
 import { appendStep } from "@skein/client/runtime/erasure/owner-steps.ts";

@@ -2,8 +2,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import * as Y from "yjs";
-import { hideLocationKey } from "@skein/client/model/settings/blocking.ts";
-import type { EngineCore } from "@skein/client/runtime/core/engine-core.ts";
+import { hideLocationKey } from "@skein/client/engine/api/blocking.ts";
+import type { EngineCore } from "@skein/client/engine/core/engine-core.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import { together } from "../../support/app-people.ts";
 import { AppWorld } from "../../support/app-world.ts";

@@ -7,7 +7,7 @@ import { systemEnv } from "@skein/server/base/system-env.ts";
 import { newDocument } from "@skein/shared/crdt/engine/yjs-document.ts";
 import { Carrier, type CarriedNote } from "@skein/client/runtime/bridge/carrier.ts";
 import { emptyRoom } from "@skein/client/runtime/bridge/empty-room.ts";
-import type { RoomAddress } from "@skein/client/runtime/api/notes.ts";
+import type { RoomAddress } from "@skein/client/runtime/notes/api.ts";
 import { Cell } from "@skein/client/platform/observable.ts";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
 import * as Y from "yjs";

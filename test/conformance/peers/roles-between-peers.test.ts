@@ -1,6 +1,6 @@
 /** Roles on direct connections, where no relay checks keys. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import type { Role } from "@skein/client/runtime/api/members.ts";
+import type { Role } from "@skein/client/engine/api/members.ts";
 import {
   another,
   arrive,

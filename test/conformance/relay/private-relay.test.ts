@@ -1,6 +1,6 @@
 /** Members of a space on a private relay need no token. Strangers and removed members are refused. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { bringWithin } from "@skein/client/runtime/core/relay-admission.ts";
+import { bringWithin } from "@skein/client/engine/core/relay-admission.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { newSpace } from "@skein/shared/space/new-space.ts";
 import {

@@ -4,13 +4,13 @@
  * @module-tag slow
  */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { changeMember } from "@skein/client/runtime/keys/key-change.ts";
+import { changeMember } from "@skein/client/engine/keys/key-change.ts";
 import {
   isOwner,
   readMoveNotice,
   writeMoveNotice,
-} from "@skein/client/runtime/relays/move-notice.ts";
-import { parseRelayAddress } from "@skein/client/runtime/relays/space-relay.ts";
+} from "@skein/client/engine/relays/move-notice.ts";
+import { parseRelayAddress } from "@skein/client/engine/relays/space-relay.ts";
 import type { RelayOrigin } from "@skein/client/transport/address.ts";
 import {
   another,

@@ -1,6 +1,6 @@
 /** The command that retires replicas, and spaces with more logs than one list holds. */
 import { expect, it, onTestFinished } from "vitest";
-import { signPruning } from "@skein/client/runtime/spaces/pruning-orders.ts";
+import { signPruning } from "@skein/client/engine/spaces/pruning-orders.ts";
 import { MemoryRelayStore } from "@skein/server/store/memory.ts";
 import { decodeRetiredList, readRetiredList } from "@skein/server/sync/retired-list.ts";
 import { type ReplicaId, spaceTag } from "@skein/shared/id/id.ts";

@@ -1,11 +1,11 @@
 // @module-tag slow
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import * as Y from "yjs";
-import type { OpenNote } from "@skein/client/runtime/api/notes.ts";
+import type { OpenNote } from "@skein/client/runtime/notes/api.ts";
 import type { Space } from "@skein/client/runtime/api/space.ts";
-import { PersonalSettings } from "@skein/client/runtime/core/settings.ts";
+import { PersonalSettings } from "@skein/client/engine/core/settings.ts";
 import { LiveSpace } from "@skein/client/runtime/compose/space.ts";
-import { SpaceRecords } from "@skein/client/runtime/core/space-records.ts";
+import { SpaceRecords } from "@skein/client/engine/core/space-records.ts";
 import {
   another,
   arrive,

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from "vitest";
-import { schedulerOf } from "@skein/client/runtime/core/engine-device.ts";
+import { schedulerOf } from "@skein/client/engine/core/engine-device.ts";
 import { together } from "../../support/app-people.ts";
 import { AppWorld } from "../../support/app-world.ts";
 

@@ -2,8 +2,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { LeaderSpace } from "@skein/client/runtime/compose/leader-space.ts";
-import { PersonalSettings } from "@skein/client/runtime/core/settings.ts";
-import { SpaceRecords, spaceRecords } from "@skein/client/runtime/core/space-records.ts";
+import { PersonalSettings } from "@skein/client/engine/core/settings.ts";
+import { SpaceRecords, spaceRecords } from "@skein/client/engine/core/space-records.ts";
 import { KvFailure } from "@skein/shared/device/kv.ts";
 import { another, eventually, type Talker, talking } from "../../support/app-people.ts";
 import { AppWorld } from "../../support/app-world.ts";

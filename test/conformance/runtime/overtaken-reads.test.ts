@@ -1,7 +1,7 @@
 /** A change that is cancelled between a database read and its rendering does not reappear. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import type { Message } from "@skein/client/runtime/api/chat.ts";
-import { namesBeside } from "@skein/client/runtime/core/beside-database.ts";
+import type { Message } from "@skein/client/runtime/chat/api.ts";
+import { namesBeside } from "@skein/client/engine/core/beside-database.ts";
 import { firstPage } from "@skein/client/runtime/chat/channel-pages.ts";
 import { noteRemoval } from "@skein/client/runtime/chat/left-removals.ts";
 import type { ReadModels } from "@skein/shared/read-models/read-models.ts";

@@ -1,6 +1,6 @@
 /** A tab that was suspended has run no timers and may not have heard the other tabs yet. */
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
-import { DeviceSettingsRecord } from "@skein/client/runtime/core/device-settings.ts";
+import { DeviceSettingsRecord } from "@skein/client/engine/core/device-settings.ts";
 import { untilIdle } from "../../support/idle.ts";
 import { arrive, eventually } from "../../support/app-people.ts";
 import { AppWorld, type Tab } from "../../support/app-world.ts";

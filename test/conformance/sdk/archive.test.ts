@@ -2,7 +2,7 @@
 import { expect, it, onTestFinished, vi } from "vitest";
 import { HeldSpaces } from "@skein/client/runtime/compose/held-spaces.ts";
 import { readBacklog } from "@skein/client/runtime/conversations/idle-rows.ts";
-import { SpaceRecords } from "@skein/client/runtime/core/space-records.ts";
+import { SpaceRecords } from "@skein/client/engine/core/space-records.ts";
 import { reclaim } from "@skein/client/runtime/files/reclaim.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { tempFolder } from "../../support/admin.ts";

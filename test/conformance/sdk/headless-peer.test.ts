@@ -16,7 +16,7 @@ import { afterEach, expect, test, vi } from "vitest";
 import * as Y from "yjs";
 import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { OpenNote } from "@skein/client/runtime/api/notes.ts";
+import type { OpenNote } from "@skein/client/runtime/notes/api.ts";
 import type { LiveApp } from "@skein/client/runtime/compose/app.ts";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
 import { writeWelcome } from "@skein/client/features/spaces/welcome-note.ts";

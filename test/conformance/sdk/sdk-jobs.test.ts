@@ -1,7 +1,7 @@
 /** Programs that come and go while keys change, conversations begin and the relay prunes. */
 import { syncBuiltinESMExports } from "node:module";
 import timers from "node:timers/promises";
-import { spaceRecords } from "@skein/client/runtime/core/space-records.ts";
+import { spaceRecords } from "@skein/client/engine/core/space-records.ts";
 import { listedChannels } from "@skein/client/sdk/channels.ts";
 import type { FullSpace } from "@skein/client/sdk/index.ts";
 import { runtimeOf } from "@skein/client/sdk/space.ts";

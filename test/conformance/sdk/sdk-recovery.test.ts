@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import * as Y from "yjs";
-import { blockKey, blockValue } from "@skein/client/model/settings/blocking.ts";
+import { blockKey, blockValue } from "@skein/client/engine/api/blocking.ts";
 import { arrive, joined, spaceOf, talking } from "../../support/app-people.ts";
 import { conversationOf } from "../../support/chatting.ts";
 import { sharingOf, written } from "../../support/note-places.ts";

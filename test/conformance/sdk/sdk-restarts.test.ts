@@ -1,7 +1,7 @@
 /** Subscriptions, idempotency keys and credentials, across crashes, forks and key changes. */
 import { cpSync } from "node:fs";
 import { join } from "node:path";
-import { UsedLinks } from "@skein/client/runtime/invites/used-links.ts";
+import { UsedLinks } from "@skein/client/engine/invites/used-links.ts";
 import { ChannelWriter } from "@skein/client/runtime/chat/channel-writer.ts";
 import { SendKeys } from "@skein/client/sdk/send-keys.ts";
 import { runtimeOf } from "@skein/client/sdk/space.ts";

@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import * as Y from "yjs";
 import { stores } from "@skein/shared/device/stores.ts";
-import { compactTails } from "@skein/client/runtime/core/tail-compaction.ts";
+import { compactTails } from "@skein/client/engine/core/tail-compaction.ts";
 import { withSnapshots } from "@skein/client/runtime/notes/compaction.ts";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
 import { spaceOf } from "../../support/app-people.ts";

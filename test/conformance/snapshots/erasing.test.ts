@@ -5,7 +5,7 @@ import { readErasures } from "@skein/shared/read-models/erasing.ts";
 import { DeviceFileStore } from "@skein/shared/device/file-store.ts";
 import { openHeld } from "@skein/shared/device/open-held.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
-import { stampOfName } from "@skein/client/runtime/api/chat.ts";
+import { stampOfName } from "@skein/client/runtime/chat/api.ts";
 import {
   another,
   arrive,

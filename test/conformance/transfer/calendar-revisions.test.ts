@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { writeCalendar } from "@skein/client/model/events/ics/write-calendar.ts";
 import { occurrencesIn } from "@skein/client/model/events/occurrences.ts";
-import type { CalendarImportOptions } from "@skein/client/runtime/api/events.ts";
+import type { CalendarImportOptions } from "@skein/client/runtime/events/api.ts";
 import type { Space } from "@skein/client/runtime/api/space.ts";
 import {
   eventually,

@@ -13,7 +13,7 @@ import {
   UpgradedWorld,
 } from "../../upgrade/upgraded-world.ts";
 import * as Y from "yjs";
-import { readEpochs } from "@skein/client/runtime/keys/key-change.ts";
+import { readEpochs } from "@skein/client/engine/keys/key-change.ts";
 import { decodeRetiredList, readRetiredList } from "@skein/server/sync/retired-list.ts";
 import { SnapshotSource } from "@skein/shared/device/snapshot/source.ts";
 import { KvDeviceStore } from "@skein/shared/read-models/device-store.ts";

@@ -1,7 +1,7 @@
 /** Join requests against the golden vector, which was computed with another library. */
 import { expect, it } from "vitest";
 import { webcrypto } from "node:crypto";
-import { realEnv } from "@skein/client/runtime/core/page-platform.ts";
+import { realEnv } from "@skein/client/engine/core/page-platform.ts";
 import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { nobleSuite } from "@skein/shared/crypto/noble-suite.contract.ts";

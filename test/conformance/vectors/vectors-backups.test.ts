@@ -4,10 +4,10 @@
  */
 import { webcrypto } from "node:crypto";
 import { expect, it } from "vitest";
-import { openSealedFile, SealingFile } from "@skein/client/model/backup/sealed-file.ts";
+import { openSealedFile, SealingFile } from "@skein/shared/crypto/sealed-file.ts";
 import { readValue, writeValue } from "@skein/shared/device/value-bytes.ts";
-import { realEnv } from "@skein/client/runtime/core/page-platform.ts";
-import { webSuite } from "@skein/client/runtime/crypto/web-suite.ts";
+import { realEnv } from "@skein/client/engine/core/page-platform.ts";
+import { webSuite } from "@skein/client/engine/crypto/web-suite.ts";
 import { concatBytes, toHex } from "@skein/shared/bytes/bytes.ts";
 import { Reader } from "@skein/shared/bytes/reader.ts";
 import { Writer } from "@skein/shared/bytes/writer.ts";

@@ -4,7 +4,7 @@
  * bytes from the formulas in docs/protocol.md.
  */
 import { describe, expect, it } from "vitest";
-import { webSuite } from "@skein/client/runtime/crypto/web-suite.ts";
+import { webSuite } from "@skein/client/engine/crypto/web-suite.ts";
 import { concatBytes, fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { automergeActor, peerSeed, yjsClientId } from "@skein/shared/crdt/engine/peer.ts";

@@ -4,8 +4,8 @@
  */
 import { expect, it } from "vitest";
 import { webcrypto } from "node:crypto";
-import { realEnv } from "@skein/client/runtime/core/page-platform.ts";
-import { webSuite } from "@skein/client/runtime/crypto/web-suite.ts";
+import { realEnv } from "@skein/client/engine/core/page-platform.ts";
+import { webSuite } from "@skein/client/engine/crypto/web-suite.ts";
 import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { memberIdOf, publicKeysOf } from "@skein/shared/crypto/identity.ts";

@@ -1,6 +1,6 @@
 /** The personal space's derived keys and signed settings, composed again on OpenSSL. */
 import { expect, it, onTestFinished } from "vitest";
-import { outKey } from "@skein/client/runtime/api/devices.ts";
+import { outKey } from "@skein/client/engine/api/devices.ts";
 import { parseCarried } from "@skein/shared/space/linking-secret.ts";
 import { spaceOfSecret } from "@skein/shared/space/new-space.ts";
 import { nextPersonalKeys } from "@skein/shared/space/personal-epoch.ts";

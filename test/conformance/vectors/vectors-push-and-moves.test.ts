@@ -2,7 +2,7 @@
 import { hash } from "node:crypto";
 import { expect, it } from "vitest";
 import type { SpaceCore } from "@skein/client/runtime/app-core/space-core.ts";
-import { readMoveNotice, writeMoveNotice } from "@skein/client/runtime/relays/move-notice.ts";
+import { readMoveNotice, writeMoveNotice } from "@skein/client/engine/relays/move-notice.ts";
 import type { RelayOrigin } from "@skein/client/transport/address.ts";
 import { relaySuite } from "@skein/server/base/suite.ts";
 import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";

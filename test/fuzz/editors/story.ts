@@ -16,7 +16,7 @@ import {
   noteEditor,
   type NoteEditor,
 } from "../../../client/src/features/notes/editor/note-editor.ts";
-import type { OpenNote } from "../../../client/src/runtime/api/notes.ts";
+import type { OpenNote } from "../../../client/src/runtime/notes/api.ts";
 import { Cell } from "../../../client/src/platform/observable.ts";
 import type { Input } from "../target.ts";
 import { editAtRandom } from "./random-edits.ts";

@@ -1,8 +1,8 @@
 /** Reads a device's keys from its disk, and decrypts what the relay stores with them. */
-import { IdentityRecord } from "@skein/client/runtime/core/identity.ts";
-import { SpaceRecords } from "@skein/client/runtime/core/space-records.ts";
-import { lazyBulk } from "@skein/client/runtime/crypto/bulk.ts";
-import { webSuite } from "@skein/client/runtime/crypto/web-suite.ts";
+import { IdentityRecord } from "@skein/client/engine/core/identity.ts";
+import { SpaceRecords } from "@skein/client/engine/core/space-records.ts";
+import { lazyBulk } from "@skein/client/engine/crypto/bulk.ts";
+import { webSuite } from "@skein/client/engine/crypto/web-suite.ts";
 import { type CopiedKeys, readableWith } from "../../support/copied-keys.ts";
 import type { Device } from "./device.ts";
 import type { Simulation } from "./simulation.ts";

@@ -1,6 +1,6 @@
 /** What an action works with: one tab of one device, the step's random numbers, and the model. */
 import type { App } from "@skein/client/runtime/api/app.ts";
-import type { Role } from "@skein/client/runtime/api/members.ts";
+import type { Role } from "@skein/client/engine/api/members.ts";
 import type { Space } from "@skein/client/runtime/api/space.ts";
 import type { Prng } from "@skein/shared/simulated/prng.ts";
 import type { Tab } from "../../support/app-world.ts";

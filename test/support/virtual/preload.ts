@@ -20,7 +20,7 @@ export function preloadRuntime(): Promise<void> {
 }
 
 async function load(): Promise<void> {
-  const files = globSync("{client/src/runtime,shared/src}/**/*.ts", {
+  const files = globSync("{client/src/{engine,runtime},shared/src}/**/*.ts", {
     cwd: root,
     exclude: ["**/*.{test,contract,laws}.ts"],
   });

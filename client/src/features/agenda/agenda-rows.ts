@@ -6,8 +6,8 @@ import { occurrencesIn } from "../../model/events/occurrences.ts";
 import { hasConflictAt } from "../../model/events/series-facts.ts";
 import type { Task } from "../../model/tasks/task.ts";
 import { derived, type Observable } from "../../platform/observable.ts";
-import type { NoteAudience } from "../../runtime/api/audiences.ts";
-import type { TaskList } from "../../runtime/api/tasks.ts";
+import type { NoteAudience } from "../../runtime/audiences/api.ts";
+import type { TaskList } from "../../runtime/tasks/api.ts";
 
 export interface AgendaSource extends TaskList {
   readonly audience: NoteAudience;

@@ -11,7 +11,7 @@ import {
 import { encodingRemark, fileRemark } from "../../model/import/file-remarks.ts";
 import { shownTitle } from "../../model/note/note-labels.ts";
 import { clock } from "../../platform/clock.ts";
-import type { CalendarImport } from "../../runtime/api/events.ts";
+import type { CalendarImport } from "../../runtime/events/api.ts";
 import { spaceOfNotes } from "../../runtime/api/note-links.ts";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/confirm-dialog.tsx";

@@ -2,8 +2,8 @@
 import { type ReactNode, useEffect } from "react";
 import { Maximize2 } from "lucide-react";
 import { t } from "../../language/t.ts";
-import { formatNames } from "../../model/text/formatting.ts";
-import type { Calls, CurrentCall } from "../../runtime/api/calls.ts";
+import { formatNames } from "../../language/formatting.ts";
+import type { Calls, CurrentCall } from "../../runtime/calls/api.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { showNotice } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";

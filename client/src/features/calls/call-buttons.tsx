@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { Mic, MicOff, PhoneOff, ScreenShare, ScreenShareOff, Video, VideoOff } from "lucide-react";
 import type { VideoSource } from "@skein/shared/protocol/call-signal.ts";
 import { t } from "../../language/t.ts";
-import type { Calls } from "../../runtime/api/calls.ts";
+import type { Calls } from "../../runtime/calls/api.ts";
 import { IconButton } from "../../ui/button.tsx";
 import { useObservable, useShown } from "../../ui/observable.ts";
 import { control } from "./use-calls.ts";

@@ -2,7 +2,7 @@
 import { type ReactNode, useEffect, useState } from "react";
 import { t } from "../../language/t.ts";
 import type { DeviceKind, MediaDevice } from "../../platform/call-port.ts";
-import type { CallControls, Calls } from "../../runtime/api/calls.ts";
+import type { CallControls, Calls } from "../../runtime/calls/api.ts";
 import { Disclosure } from "../../ui/disclosure.tsx";
 import { Choice } from "../../ui/field.tsx";
 import { useShown } from "../../ui/observable.ts";

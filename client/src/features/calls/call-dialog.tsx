@@ -2,7 +2,7 @@
 import { type ReactNode, useEffect, useState } from "react";
 import { Minimize2 } from "lucide-react";
 import { t } from "../../language/t.ts";
-import type { CallControls, Calls } from "../../runtime/api/calls.ts";
+import type { CallControls, Calls } from "../../runtime/calls/api.ts";
 import { IconButton } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { useObservable } from "../../ui/observable.ts";

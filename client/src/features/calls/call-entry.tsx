@@ -2,9 +2,9 @@
 import { type ReactNode, useEffect } from "react";
 import { Phone, Video } from "lucide-react";
 import { t } from "../../language/t.ts";
-import { formatNames } from "../../model/text/formatting.ts";
-import type { ChannelRow } from "../../runtime/api/chat.ts";
-import type { ChannelPart } from "../../runtime/api/conversations.ts";
+import { formatNames } from "../../language/formatting.ts";
+import type { ChannelRow } from "../../runtime/chat/api.ts";
+import type { ChannelPart } from "../../runtime/conversations/api.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { Failure } from "../../ui/failure.tsx";

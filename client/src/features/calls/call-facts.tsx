@@ -1,7 +1,7 @@
 /** The name, length and problems of a call, for its bar and its dialog. */
 import type { ReactNode } from "react";
 import { formatCallLength } from "../../model/calls/call-text.ts";
-import type { CallPlace, Calls, CurrentCall } from "../../runtime/api/calls.ts";
+import type { CallPlace, Calls, CurrentCall } from "../../runtime/calls/api.ts";
 import { useMaybeObservable, useNow, useObservable } from "../../ui/observable.ts";
 import { useApp } from "../common/app-context.ts";
 import { callProblems, phaseText } from "./call-words.ts";

@@ -2,7 +2,7 @@
 import { type ReactNode, useEffect, useRef } from "react";
 import { AudioLines, Maximize, MicOff } from "lucide-react";
 import { t } from "../../language/t.ts";
-import type { CallParticipant } from "../../runtime/api/calls.ts";
+import type { CallParticipant } from "../../runtime/calls/api.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { IconButton } from "../../ui/button.tsx";

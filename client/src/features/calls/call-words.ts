@@ -1,9 +1,9 @@
 /** The sentences that explain a call's state. */
 import { t } from "../../language/t.ts";
 import { camerasMax, participantsMax } from "../../model/calls/call-limits.ts";
-import { formatNames } from "../../model/text/formatting.ts";
+import { formatNames } from "../../language/formatting.ts";
 import type { CaptureProblem } from "../../platform/call-port.ts";
-import type { CallEnd, CallParticipant, CurrentCall } from "../../runtime/api/calls.ts";
+import type { CallEnd, CallParticipant, CurrentCall } from "../../runtime/calls/api.ts";
 
 export function endText(end: CallEnd): string {
   if (typeof end === "object") return captureText(end);

@@ -3,7 +3,7 @@ import { type ReactNode, useEffect } from "react";
 import { createPortal } from "react-dom";
 import { Phone, PhoneOff, Video } from "lucide-react";
 import { t } from "../../language/t.ts";
-import type { Calls, LiveCall } from "../../runtime/api/calls.ts";
+import type { Calls, LiveCall } from "../../runtime/calls/api.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { Button } from "../../ui/button.tsx";
 import { useMaybeObservable } from "../../ui/observable.ts";

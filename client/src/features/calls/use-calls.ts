@@ -1,7 +1,7 @@
 /** Hooks that give views the tab's calls. */
 import { useEffect, useState } from "react";
 import { t } from "../../language/t.ts";
-import type { CallControls, CallPlace, Calls } from "../../runtime/api/calls.ts";
+import type { CallControls, CallPlace, Calls } from "../../runtime/calls/api.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { useApp, useAppNavigation } from "../common/app-context.ts";
 

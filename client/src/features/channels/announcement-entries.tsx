@@ -1,6 +1,6 @@
 import { Megaphone, MegaphoneOff } from "lucide-react";
 import { t } from "../../language/t.ts";
-import type { ChannelRow } from "../../runtime/api/chat.ts";
+import type { ChannelRow } from "../../runtime/chat/api.ts";
 import { attempt } from "../../ui/attempt.ts";
 import type { MenuEntry } from "../../ui/menu.tsx";
 import { showNotice } from "../../ui/notices.tsx";

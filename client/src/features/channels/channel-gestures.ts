@@ -2,7 +2,7 @@
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { levelKey, levelValue, type NotifyLevel } from "../../model/settings/notify-settings.ts";
-import type { ChannelRow } from "../../runtime/api/chat.ts";
+import type { ChannelRow } from "../../runtime/chat/api.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { showNotice } from "../../ui/notices.tsx";

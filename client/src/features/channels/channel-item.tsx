@@ -2,7 +2,7 @@
 import { BellOff, Hash, Lock, Pin, Users } from "lucide-react";
 import { memo, type ReactNode } from "react";
 import { t } from "../../language/t.ts";
-import type { ChannelRow, ConversationRow } from "../../runtime/api/chat.ts";
+import type { ChannelRow, ConversationRow } from "../../runtime/chat/api.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Avatar } from "../../ui/avatar.tsx";

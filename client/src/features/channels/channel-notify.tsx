@@ -1,7 +1,7 @@
 /** The menu entries that set a channel's notification level. */
 import { AtSign, Bell, BellOff, Check } from "lucide-react";
 import { t } from "../../language/t.ts";
-import type { ChannelRow } from "../../runtime/api/chat.ts";
+import type { ChannelRow } from "../../runtime/chat/api.ts";
 import {
   deviceKey,
   deviceNotifiesOf,
@@ -13,7 +13,7 @@ import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import type { MenuEntry } from "../../ui/menu.tsx";
 import { showNotice } from "../../ui/notices.tsx";
-import { partsOf } from "../../runtime/api/conversations.ts";
+import { partsOf } from "../../runtime/conversations/api.ts";
 
 const levels: readonly { readonly level: Exclude<NotifyLevel, "left">; readonly label: string }[] =
   [

@@ -2,7 +2,7 @@
 import { MoreHorizontal } from "lucide-react";
 import type { ReactNode } from "react";
 import { t } from "../../language/t.ts";
-import type { ChannelRow } from "../../runtime/api/chat.ts";
+import type { ChannelRow } from "../../runtime/chat/api.ts";
 import { useSpace } from "../common/app-context.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { later } from "../../ui/later.tsx";

@@ -15,7 +15,7 @@ import {
 } from "lucide-react";
 import type { ReactNode } from "react";
 import { t } from "../../language/t.ts";
-import type { ChannelRow } from "../../runtime/api/chat.ts";
+import type { ChannelRow } from "../../runtime/chat/api.ts";
 import type { MenuEntry, Opened } from "../../ui/menu.tsx";
 import { useMaybeObservable, useObservable } from "../../ui/observable.ts";
 import { MenuPopover } from "../../ui/popovers.tsx";

@@ -3,7 +3,7 @@ import { type ReactNode, useCallback, useEffect, useRef } from "react";
 import { Plus, SquarePen } from "lucide-react";
 import { t } from "../../language/t.ts";
 import type { Place } from "../../model/places/place.ts";
-import type { ChatList as OpenChatList } from "../../runtime/api/chat-list.ts";
+import type { ChatList as OpenChatList } from "../../runtime/conversations/chat-list-api.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { useMaybeObservable, useNow, useObservable, useShown } from "../../ui/observable.ts";

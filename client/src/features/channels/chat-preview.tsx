@@ -1,8 +1,8 @@
 /** The parts of a row in the phone's chat list that the sidebar does not have. */
 import type { ReactNode } from "react";
 import { t } from "../../language/t.ts";
-import type { ChatRow } from "../../runtime/api/chat-list.ts";
-import type { Receipt } from "../../runtime/api/chat.ts";
+import type { ChatRow } from "../../runtime/conversations/chat-list-api.ts";
+import type { Receipt } from "../../runtime/chat/api.ts";
 import { useObservable } from "../../ui/observable.ts";
 import { Shape } from "../../ui/shape.tsx";
 import { clockTime, formatTimeAgo, sameDay } from "../../ui/time-text.ts";

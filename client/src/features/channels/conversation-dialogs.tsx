@@ -12,10 +12,10 @@ import { MemberPicker } from "./member-picker.tsx";
 import { SpaceHint } from "./space-hint.tsx";
 import { Form } from "../../ui/form.tsx";
 import { SubmitAction } from "../../ui/dialog-actions.tsx";
-import { SharingRefused } from "../../runtime/api/note-sharing.ts";
+import { SharingRefused } from "../../runtime/audiences/sharing-api.ts";
 import { useAction } from "../../ui/use-action.ts";
 import { useBlocked } from "../common/moderating.tsx";
-import { formatNames } from "../../model/text/formatting.ts";
+import { formatNames } from "../../language/formatting.ts";
 import { shownTitle } from "../../model/note/note-labels.ts";
 
 interface CloseProps {

@@ -8,7 +8,7 @@ import { Avatar } from "../../ui/avatar.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { findIn } from "../../model/search/palette-search.ts";
-import { disambiguatedName } from "../../runtime/api/members.ts";
+import { disambiguatedName } from "../../engine/api/members.ts";
 import "./member-picker.css";
 
 /** The number of members at which a search field is shown. */

@@ -1,7 +1,7 @@
 /** The menu entries with which owners order the channels in everyone's sidebar. */
 import { ArrowDown, ArrowUp } from "lucide-react";
 import { t } from "../../language/t.ts";
-import type { ChannelRow } from "../../runtime/api/chat.ts";
+import type { ChannelRow } from "../../runtime/chat/api.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { usePhone } from "../../ui/media.ts";
 import type { MenuEntry } from "../../ui/menu.tsx";

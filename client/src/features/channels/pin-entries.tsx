@@ -2,7 +2,7 @@
 import { Pin, PinOff } from "lucide-react";
 import { t } from "../../language/t.ts";
 import { channelPinKey, channelPinValue } from "../../model/settings/channel-pins.ts";
-import type { ChannelRow } from "../../runtime/api/chat.ts";
+import type { ChannelRow } from "../../runtime/chat/api.ts";
 import { attempt } from "../../ui/attempt.ts";
 import type { MenuEntry } from "../../ui/menu.tsx";
 import { useApp, useSpace } from "../common/app-context.ts";

@@ -4,7 +4,7 @@ import { eventMessageOf } from "../../model/chat/event-messages.ts";
 import { messagePlainText } from "../../model/chat/markdown.ts";
 import { fileLabel } from "../../model/files/file-label.ts";
 import { isPicture } from "../../model/files/voice.ts";
-import type { Message } from "../../runtime/api/chat.ts";
+import type { Message } from "../../runtime/chat/api.ts";
 import { translateMarkers } from "../../model/chat/markers.ts";
 
 /** More than fits on a line. Screen readers read all of it. */

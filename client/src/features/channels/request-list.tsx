@@ -1,7 +1,7 @@
 /** Conversations that wait for the user's consent, by sender. */
 import type { ReactNode } from "react";
 import { t } from "../../language/t.ts";
-import type { ConversationRequests } from "../../runtime/api/conversations.ts";
+import type { ConversationRequests } from "../../runtime/conversations/api.ts";
 import { rich } from "../../ui/rich.tsx";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";

@@ -2,7 +2,7 @@
 import { t } from "../../language/t.ts";
 import { photoLocationSetting } from "../../model/settings/photo-location.ts";
 import type { App } from "../../runtime/api/app.ts";
-import type { Work } from "../../runtime/api/work.ts";
+import type { Work } from "../../engine/api/work.ts";
 import { ChosenFiles } from "../files/chosen-files.ts";
 import { largestOf, largestSetting } from "../files/sizes.ts";
 

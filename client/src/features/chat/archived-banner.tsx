@@ -4,7 +4,7 @@
  */
 import type { ReactNode } from "react";
 import { t } from "../../language/t.ts";
-import type { ChannelRow } from "../../runtime/api/chat.ts";
+import type { ChannelRow } from "../../runtime/chat/api.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
 import { useApp, useSpace } from "../common/app-context.ts";

@@ -3,7 +3,7 @@ import { memo, useCallback, useEffect, useMemo, useState } from "react";
 import { Hash, Megaphone, Paperclip, Users } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
-import type { Message, OpenChannel } from "../../runtime/api/chat.ts";
+import type { Message, OpenChannel } from "../../runtime/chat/api.ts";
 import { BackArrow } from "../common/back-arrow.tsx";
 import { isArchivedOrLeft } from "../common/archived-or-left.ts";
 import { ConversationIcon } from "../channels/channel-item.tsx";
@@ -41,7 +41,7 @@ import { useBlocked, useMayPost } from "../common/moderating.tsx";
 import { useIsUnlisted } from "../common/unlisted.ts";
 import { useParts } from "../common/use-parts.ts";
 import { derived } from "../../platform/observable.ts";
-import { type ChannelPart, openTimeline } from "../../runtime/api/conversations.ts";
+import { type ChannelPart, openTimeline } from "../../runtime/conversations/api.ts";
 import "./channel-view.css";
 
 const PinnedMessages = later(async () => (await import("./pinned-messages.tsx")).PinnedMessages);

@@ -3,7 +3,7 @@ import { X } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { MessageLine } from "../common/message-line.tsx";
-import type { Message } from "../../runtime/api/chat.ts";
+import type { Message } from "../../runtime/chat/api.ts";
 import { rich } from "../../ui/rich.tsx";
 import { IconButton } from "../../ui/button.tsx";
 import { MissingMessageText } from "./channel-retention.tsx";

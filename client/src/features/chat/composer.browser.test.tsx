@@ -25,7 +25,7 @@ import { ChannelView } from "./channel-view.tsx";
 import { ThreadPanel } from "./thread-panel.tsx";
 import { choose } from "./choosing.ts";
 import { messageJumpRequest } from "../common/message-jump.ts";
-import type { FilePlace } from "../../runtime/api/files.ts";
+import type { FilePlace } from "../../runtime/files/api.ts";
 
 // The first test loads most of the app, one module at a time.
 vi.setConfig({ testTimeout: 60_000 });

@@ -1,7 +1,7 @@
 /** Takes the place of the composer in a direct conversation that everyone else has left. */
 import type { ReactNode } from "react";
 import { t } from "../../language/t.ts";
-import { formatNames } from "../../model/text/formatting.ts";
+import { formatNames } from "../../language/formatting.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";

@@ -5,7 +5,7 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { Cell } from "../../platform/observable.ts";
-import type { MessageChannel, OpenChannel, OpenThread, Receipt } from "../../runtime/api/chat.ts";
+import type { MessageChannel, OpenChannel, OpenThread, Receipt } from "../../runtime/chat/api.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { attempt } from "../../ui/attempt.ts";
 

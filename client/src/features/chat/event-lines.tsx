@@ -2,8 +2,8 @@
 import { type ReactNode, useEffect, useMemo, useState } from "react";
 import { t } from "../../language/t.ts";
 import { placeEvents, type SpaceEvent } from "../../model/chat/space-events.ts";
-import { formatNames } from "../../model/text/formatting.ts";
-import { type OpenChannel, stampOfName } from "../../runtime/api/chat.ts";
+import { formatNames } from "../../language/formatting.ts";
+import { type OpenChannel, stampOfName } from "../../runtime/chat/api.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { useObservable, useShown } from "../../ui/observable.ts";
 import { formatDay, sameDay } from "../../ui/time-text.ts";

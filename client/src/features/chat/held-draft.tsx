@@ -1,7 +1,7 @@
 /** Shows the draft and the unfinished edit of a channel in which the user can no longer post. */
 import { type ReactNode, useEffect } from "react";
 import { t } from "../../language/t.ts";
-import type { Draft, OpenChannel } from "../../runtime/api/chat.ts";
+import type { Draft, OpenChannel } from "../../runtime/chat/api.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
 import { copyText } from "../../ui/clipboard.ts";

@@ -5,7 +5,7 @@
 import { t } from "../../language/t.ts";
 import type { Place } from "../../model/places/place.ts";
 import type { App } from "../../runtime/api/app.ts";
-import type { OpenChannel } from "../../runtime/api/chat.ts";
+import type { OpenChannel } from "../../runtime/chat/api.ts";
 import { showNotice } from "../../ui/notices.tsx";
 
 const waitMs = 10_000;

@@ -5,7 +5,7 @@
 import type { ReactNode } from "react";
 import { Ellipsis, Reply } from "lucide-react";
 import { t } from "../../language/t.ts";
-import type { Message, MessageChannel } from "../../runtime/api/chat.ts";
+import type { Message, MessageChannel } from "../../runtime/chat/api.ts";
 import { IconButton } from "../../ui/button.tsx";
 import { Menu } from "../../ui/menu.tsx";
 import { Toolbar } from "../../ui/toolbar.tsx";

@@ -2,7 +2,7 @@
 import { type ComponentType, type ReactNode, useCallback } from "react";
 import { t } from "../../language/t.ts";
 import type { MessagePlace } from "../../model/settings/bookmarks.ts";
-import type { Message, OpenThread } from "../../runtime/api/chat.ts";
+import type { Message, OpenThread } from "../../runtime/chat/api.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { Dialog } from "../../ui/dialog.tsx";
 import { useMaybeObservable } from "../../ui/observable.ts";

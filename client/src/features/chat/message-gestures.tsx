@@ -2,7 +2,7 @@
 import { type ReactNode, type RefObject, useEffect, useEffectEvent, useState } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
-import { partsOf } from "../../runtime/api/conversations.ts";
+import { partsOf } from "../../runtime/conversations/api.ts";
 import { Failure } from "../../ui/failure.tsx";
 import { later, Meanwhile } from "../../ui/later.tsx";
 import { SpaceContext, useApp, useSpace } from "../common/app-context.ts";

@@ -1,6 +1,6 @@
 /** The keyboard shortcuts of a focused message, in a channel or a thread. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { Message, MessageChannel } from "../../runtime/api/chat.ts";
+import type { Message, MessageChannel } from "../../runtime/chat/api.ts";
 import { isDelete, letterOf } from "../../ui/keys.ts";
 import { useMayWrite } from "../common/may-write.ts";
 import { useMayModerate, useMayPost } from "../common/moderating.tsx";

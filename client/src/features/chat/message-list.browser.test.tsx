@@ -7,7 +7,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { userEvent } from "vitest/browser";
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import type { App } from "../../runtime/api/app.ts";
-import type { ChannelRow, Message, OpenChannel, Receipt } from "../../runtime/api/chat.ts";
+import type { ChannelRow, Message, OpenChannel, Receipt } from "../../runtime/chat/api.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { Cell } from "../../platform/observable.ts";
 import {

@@ -18,7 +18,7 @@ import {
   type ConversationRow,
   loadedMessagesMax,
   type OpenChannel,
-} from "../../runtime/api/chat.ts";
+} from "../../runtime/chat/api.ts";
 import { announce } from "../../ui/announce.tsx";
 import { SpaceContext, useSpace, useAppNavigation } from "../common/app-context.ts";
 import { attention } from "../../ui/attention.ts";
@@ -26,7 +26,7 @@ import { attempt } from "../../ui/attempt.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { Button } from "../../ui/button.tsx";
 import { letterOf } from "../../ui/keys.ts";
-import { formatNames } from "../../model/text/formatting.ts";
+import { formatNames } from "../../language/formatting.ts";
 import { useMayWrite } from "../common/may-write.ts";
 import { useLate, useNow, useObservable } from "../../ui/observable.ts";
 import { formatDay } from "../../ui/time-text.ts";
@@ -43,7 +43,7 @@ import { useUnreadLine } from "./unread-line.ts";
 import { useReadWatch } from "./use-read-watch.ts";
 import { useConversing } from "../common/writing.ts";
 import { afterFrames } from "../../ui/frames.ts";
-import { partsOf } from "../../runtime/api/conversations.ts";
+import { partsOf } from "../../runtime/conversations/api.ts";
 import "./message-list.css";
 
 export interface MessageListProps {

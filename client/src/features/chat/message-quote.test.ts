@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { Message } from "../../runtime/api/chat.ts";
+import type { Message } from "../../runtime/chat/api.ts";
 import { excerpt, textOrFileNames } from "./message-quote.tsx";
 
 it("a quoted file name has its bidirectional override characters removed", () => {

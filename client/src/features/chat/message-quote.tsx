@@ -4,7 +4,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { MessageLine } from "../common/message-line.tsx";
 import { fileLabel } from "../../model/files/file-label.ts";
-import type { Message, Quote } from "../../runtime/api/chat.ts";
+import type { Message, Quote } from "../../runtime/chat/api.ts";
 import { MissingMessageText } from "./channel-retention.tsx";
 import { messagePlainText } from "../../model/chat/markdown.ts";
 import { useConversing } from "../common/writing.ts";

@@ -1,10 +1,10 @@
 /** The reactions below a message. Pressing one adds or removes the user's own reaction. */
 import { t } from "../../language/t.ts";
-import type { Message, MessageChannel, Reaction } from "../../runtime/api/chat.ts";
+import type { Message, MessageChannel, Reaction } from "../../runtime/chat/api.ts";
 import { useAppNavigation } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
-import { formatNames } from "../../model/text/formatting.ts";
+import { formatNames } from "../../language/formatting.ts";
 import { useMayWrite } from "../common/may-write.ts";
 import "./message-reactions.css";
 

@@ -3,7 +3,7 @@ import { memo, useContext, useEffect, useId, useMemo, useRef, useState } from "r
 import { t } from "../../language/t.ts";
 import { isCallMessage } from "../../model/chat/call-messages.ts";
 import { reactionsBesideVotes } from "../../model/chat/reactions.ts";
-import type { Message, MessageChannel } from "../../runtime/api/chat.ts";
+import type { Message, MessageChannel } from "../../runtime/chat/api.ts";
 import { useAppNavigation } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { BareButton } from "../../ui/bare-button.tsx";

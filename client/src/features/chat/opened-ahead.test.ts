@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
-import type { OpenChannel } from "../../runtime/api/chat.ts";
+import type { OpenChannel } from "../../runtime/chat/api.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { openAhead, takeAhead } from "./opened-ahead.ts";
 

@@ -3,7 +3,7 @@
  * messages, and the app renders once instead of twice.
  */
 import type { App } from "../../runtime/api/app.ts";
-import type { OpenChannel } from "../../runtime/api/chat.ts";
+import type { OpenChannel } from "../../runtime/chat/api.ts";
 import { placeOf } from "../../model/places/place.ts";
 
 /** After this time, the app is rendered without waiting for the messages. */

@@ -2,7 +2,7 @@
 import { Pin } from "lucide-react";
 import { t } from "../../language/t.ts";
 import { MessageLine } from "../common/message-line.tsx";
-import type { OpenChannel } from "../../runtime/api/chat.ts";
+import type { OpenChannel } from "../../runtime/chat/api.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { IconButton } from "../../ui/button.tsx";
 import { useNow, useObservable } from "../../ui/observable.ts";

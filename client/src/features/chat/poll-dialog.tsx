@@ -2,7 +2,7 @@
 import { type ReactNode, useState } from "react";
 import { pollOptionsMax, pollText } from "@skein/shared/chat/poll.ts";
 import { t } from "../../language/t.ts";
-import type { OpenChannel } from "../../runtime/api/chat.ts";
+import type { OpenChannel } from "../../runtime/chat/api.ts";
 import { SubmitAction } from "../../ui/dialog-actions.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Switch, TextField } from "../../ui/field.tsx";

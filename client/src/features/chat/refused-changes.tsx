@@ -1,9 +1,9 @@
 /** Lists a member's changes to a channel that failed because it had become announcement-only. */
 import { type ReactNode, useEffect, useState } from "react";
 import { t } from "../../language/t.ts";
-import { formatNames } from "../../model/text/formatting.ts";
-import type { ChannelRow } from "../../runtime/api/chat.ts";
-import type { RefusedChange } from "../../runtime/api/moderation.ts";
+import { formatNames } from "../../language/formatting.ts";
+import type { ChannelRow } from "../../runtime/chat/api.ts";
+import type { RefusedChange } from "../../runtime/moderation/api.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
 import { useObservable } from "../../ui/observable.ts";

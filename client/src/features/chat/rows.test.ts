@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { MemberId } from "@skein/shared/id/id.ts";
-import type { Message } from "../../runtime/api/chat.ts";
+import type { Message } from "../../runtime/chat/api.ts";
 import { rowsOf, groupPauseMsMax, type Row } from "./rows.ts";
 
 const noon = new Date(2026, 10, 18, 12, 0).getTime();

@@ -3,7 +3,7 @@
  * consecutive messages by one author, which show the name only once. Messages stay in causal order.
  * Authors' clocks affect only the separators.
  */
-import type { Message } from "../../runtime/api/chat.ts";
+import type { Message } from "../../runtime/chat/api.ts";
 import { sameDay } from "../../ui/time-text.ts";
 
 export type Row =

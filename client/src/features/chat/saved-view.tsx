@@ -4,7 +4,7 @@ import { Bookmark, BookmarkX } from "lucide-react";
 import { t } from "../../language/t.ts";
 import { MessageLine } from "../common/message-line.tsx";
 import { bookmarkKey } from "../../model/settings/bookmarks.ts";
-import type { SavedList } from "../../runtime/api/chat.ts";
+import type { SavedList } from "../../runtime/chat/api.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { BareButton } from "../../ui/bare-button.tsx";

@@ -5,7 +5,7 @@ import { t } from "../../language/t.ts";
 import { pathOf } from "../../model/places/place.ts";
 import { bookmarkKey, bookmarkValue } from "../../model/settings/bookmarks.ts";
 import { clock } from "../../platform/clock.ts";
-import type { Message, MessageChannel } from "../../runtime/api/chat.ts";
+import type { Message, MessageChannel } from "../../runtime/chat/api.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { copyText } from "../../ui/clipboard.ts";
 import type { MenuEntry } from "../../ui/menu.tsx";

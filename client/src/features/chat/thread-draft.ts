@@ -1,6 +1,6 @@
 /** Splits a channel's stored draft between the channel's composer and that of an open thread. */
 import { Cell, derived } from "../../platform/observable.ts";
-import type { Draft, Message, OpenChannel, OpenThread } from "../../runtime/api/chat.ts";
+import type { Draft, Message, OpenChannel, OpenThread } from "../../runtime/chat/api.ts";
 import { startReplyOrEdit } from "../common/writing.ts";
 
 export type Drafting = Pick<OpenChannel, "draft" | "draftAbout" | "changeDraft">;

@@ -1,7 +1,7 @@
 /** A thread's messages, as the same rows that the channel shows. Arrow keys move between them. */
 import { memo, type ReactNode, type RefObject, useMemo, useState } from "react";
 import { t } from "../../language/t.ts";
-import type { Message, MessageChannel, OpenChannel, OpenThread } from "../../runtime/api/chat.ts";
+import type { Message, MessageChannel, OpenChannel, OpenThread } from "../../runtime/chat/api.ts";
 import { attention, attentionInSheet } from "../../ui/attention.ts";
 import { letterOf } from "../../ui/keys.ts";
 import { useNarrow } from "../../ui/media.ts";

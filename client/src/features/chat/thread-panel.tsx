@@ -3,7 +3,7 @@ import { type ReactNode, useCallback, useEffect, useMemo, useRef, useState } fro
 import { Reply } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
-import type { Message, OpenThread } from "../../runtime/api/chat.ts";
+import type { Message, OpenThread } from "../../runtime/chat/api.ts";
 import {
   type AppNavigation,
   AppNavigationContext,

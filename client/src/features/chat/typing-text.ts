@@ -1,6 +1,6 @@
 /** Returns the one-line text of the typing indicator. */
 import { t } from "../../language/t.ts";
-import { formatNames } from "../../model/text/formatting.ts";
+import { formatNames } from "../../language/formatting.ts";
 
 export function typingText(names: readonly string[]): string {
   if (names.length === 0) return "";

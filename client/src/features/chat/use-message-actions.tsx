@@ -13,7 +13,7 @@ import {
 } from "lucide-react";
 import { bareEmoji } from "@skein/shared/crdt/op/amendment.ts";
 import { t } from "../../language/t.ts";
-import type { Message, MessageChannel } from "../../runtime/api/chat.ts";
+import type { Message, MessageChannel } from "../../runtime/chat/api.ts";
 import { useApp, useAppNavigation } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { useMayWrite } from "../common/may-write.ts";

@@ -1,6 +1,6 @@
 /** Marks messages as read when the user looks at them in a list. */
 import { useEffect, useState } from "react";
-import type { ChannelNews, OpenChannel } from "../../runtime/api/chat.ts";
+import type { ChannelNews, OpenChannel } from "../../runtime/chat/api.ts";
 import type { Observable } from "../../platform/observable.ts";
 import { useSpace } from "../common/app-context.ts";
 import type { ReadMarker } from "../unread/read-marker.ts";

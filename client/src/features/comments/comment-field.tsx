@@ -7,7 +7,7 @@ import { t } from "../../language/t.ts";
 import { MemberNames, nameId, pressInNames } from "../chat/member-names.tsx";
 import { type Completion, completed, completionAt } from "../../model/chat/mentions.ts";
 import { MentionContext } from "../chat/message-content.tsx";
-import type { PostResult } from "../../runtime/api/chat.ts";
+import type { PostResult } from "../../runtime/chat/api.ts";
 import { troubleWords } from "../../runtime/api/problem-text.ts";
 import { Button } from "../../ui/button.tsx";
 import { useGrowing } from "../../ui/growing.ts";

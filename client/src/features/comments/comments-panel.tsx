@@ -7,7 +7,7 @@ import { isolate, t } from "../../language/t.ts";
 import { MentionContext, MessageText, useMentionable } from "../chat/message-content.tsx";
 import type { ReadWatch } from "../chat/read-watch.ts";
 import { useReadWatch } from "../chat/use-read-watch.ts";
-import type { Message } from "../../runtime/api/chat.ts";
+import type { Message } from "../../runtime/chat/api.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { attention, attentionInSheet } from "../../ui/attention.ts";
 import { attempt } from "../../ui/attempt.ts";
@@ -30,7 +30,7 @@ import {
 } from "../common/comment-requests.ts";
 import { CommentField } from "./comment-field.tsx";
 import { GuestComments, useEditLinks } from "./guest-comments.tsx";
-import { type CommentThread, type NoteComments, draftName } from "../../runtime/api/comments.ts";
+import { type CommentThread, type NoteComments, draftName } from "../../runtime/comments/api.ts";
 import { PanelHead } from "../common/panel-head.tsx";
 import { editableText } from "../../model/chat/member-mentions.ts";
 import { deletedText, UnlessBlocked, useMayModerate } from "../common/moderating.tsx";

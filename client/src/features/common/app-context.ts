@@ -2,7 +2,7 @@
 import { createContext, useContext } from "react";
 import type { BlobId, DeviceId, DocumentId, MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { App } from "../../runtime/api/app.ts";
-import type { OwnDevice } from "../../runtime/api/devices.ts";
+import type { OwnDevice } from "../../engine/api/devices.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import type { Place } from "../../model/places/place.ts";
 import type { MessagePlace } from "../../model/settings/bookmarks.ts";

@@ -1,5 +1,5 @@
 /** Decides which channels and conversations are listed under *Archived*, not in the sidebar. */
-import type { ChannelRow, ConversationRow } from "../../runtime/api/chat.ts";
+import type { ChannelRow, ConversationRow } from "../../runtime/chat/api.ts";
 
 type Row = Pick<ConversationRow, "archived"> & Partial<Pick<ChannelRow, "notify">>;
 

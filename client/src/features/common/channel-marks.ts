@@ -1,14 +1,14 @@
 /** Marks a channel as read or unread without showing it. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
-import type { OpenChannel } from "../../runtime/api/chat.ts";
+import type { OpenChannel } from "../../runtime/chat/api.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { announce } from "../../ui/announce.tsx";
 import { attempt } from "../../ui/attempt.ts";
 import { showNotice } from "../../ui/notices.tsx";
 import { openChannels } from "./open-channels.ts";
 import { forgetPlace } from "./reading-place.ts";
-import { type ChannelPart, openTimeline } from "../../runtime/api/conversations.ts";
+import { type ChannelPart, openTimeline } from "../../runtime/conversations/api.ts";
 
 /** Marks a channel, open or not, unread from the newest message by another member. */
 export function markNewestUnread(

@@ -1,5 +1,5 @@
 /** The members of the current space without device details, which most views do not need. */
-import type { MemberRow } from "../../runtime/api/members.ts";
+import type { MemberRow } from "../../engine/api/members.ts";
 import { useSpace } from "./app-context.ts";
 import { useShown } from "../../ui/observable.ts";
 

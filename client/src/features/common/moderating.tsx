@@ -2,7 +2,7 @@
 import { type ReactNode, useState } from "react";
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
-import type { Message } from "../../runtime/api/chat.ts";
+import type { Message } from "../../runtime/chat/api.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { useObservable, useShown } from "../../ui/observable.ts";

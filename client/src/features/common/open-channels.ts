@@ -1,5 +1,5 @@
 /** The displayed channels, in which the side panel looks up the details of a message. */
-import type { OpenChannel } from "../../runtime/api/chat.ts";
+import type { OpenChannel } from "../../runtime/chat/api.ts";
 import { Cell } from "../../platform/observable.ts";
 
 class OpenChannels extends Cell<readonly OpenChannel[]> {

@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from "vitest";
-import type { OpenChannel } from "../../runtime/api/chat.ts";
+import type { OpenChannel } from "../../runtime/chat/api.ts";
 import { forgetPlace, placeIn, watchPlace } from "./reading-place.ts";
 
 const channel = { id: "00", nameOf: (key: string) => `name of ${key}` } as OpenChannel;

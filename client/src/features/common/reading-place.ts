@@ -3,7 +3,7 @@
  * their phone. Positions are local to the tab.
  */
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { OpenChannel } from "../../runtime/api/chat.ts";
+import type { OpenChannel } from "../../runtime/chat/api.ts";
 
 export interface ReadingPlace {
   /** The name (stable id) of the topmost visible message. */

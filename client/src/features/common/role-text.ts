@@ -1,6 +1,6 @@
 /** The display names of member roles. */
 import { t } from "../../language/t.ts";
-import type { Role } from "../../runtime/api/members.ts";
+import type { Role } from "../../engine/api/members.ts";
 
 const words: Readonly<Record<Role, string>> = {
   owner: t("Owner"),

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { Receipt } from "../../runtime/api/chat.ts";
+import type { Receipt } from "../../runtime/chat/api.ts";
 import { tickOf } from "./tick.ts";
 
 const receipt = (level: Receipt["level"], delivered = 0, read = 0, of = 5): Receipt => ({

@@ -3,7 +3,7 @@
  * The levels and their order follow docs/guide.md.
  */
 import { t } from "../../language/t.ts";
-import type { Receipt } from "../../runtime/api/chat.ts";
+import type { Receipt } from "../../runtime/chat/api.ts";
 import { faultWords } from "../../runtime/api/problem-text.ts";
 import type { Glyph } from "../../ui/shape.tsx";
 

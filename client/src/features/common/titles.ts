@@ -4,7 +4,7 @@ import { t } from "../../language/t.ts";
 import { shownTitle } from "../../model/note/note-labels.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { useObservable } from "../../ui/observable.ts";
-import { audienceWith } from "../../runtime/api/audiences.ts";
+import { audienceWith } from "../../runtime/audiences/api.ts";
 
 export function useTitles(space: Space, other = t("This space")): (document: DocumentId) => string {
   const channels = useObservable(space.channels);

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { Cell } from "../../platform/observable.ts";
-import type { Trouble } from "../../runtime/api/app.ts";
+import type { Trouble } from "../../engine/api/trouble.ts";
 import { guardUnsaved } from "./unsaved.ts";
 import { takeUpdateOnReload, waitingUpdate, watchUpdates } from "./updates.ts";
 

@@ -3,7 +3,7 @@
  * its own version until the user reloads. Only an app that a relay refuses as outdated loads the
  * update by itself, as soon as that interrupts nobody.
  */
-import type { Trouble } from "../../runtime/api/app.ts";
+import type { Trouble } from "../../engine/api/trouble.ts";
 import { scriptUrl } from "../../platform/trusted-types.ts";
 import { watchInput } from "../../platform/last-input.ts";
 import { Cell, type Observable } from "../../platform/observable.ts";

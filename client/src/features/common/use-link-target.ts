@@ -2,7 +2,7 @@
 import { useMemo } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { derived, sameValue } from "../../platform/observable.ts";
-import { everyNote, linkTarget } from "../../runtime/api/audiences.ts";
+import { everyNote, linkTarget } from "../../runtime/audiences/api.ts";
 import { spaceOfNotes } from "../../runtime/api/note-links.ts";
 import { useObservable } from "../../ui/observable.ts";
 import { useApp, useSpace } from "./app-context.ts";

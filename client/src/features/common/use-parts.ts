@@ -1,6 +1,6 @@
 import { useMemo } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { type ChannelPart, partsOf } from "../../runtime/api/conversations.ts";
+import { type ChannelPart, partsOf } from "../../runtime/conversations/api.ts";
 import { useShown } from "../../ui/observable.ts";
 import { useApp, useSpace } from "./app-context.ts";
 

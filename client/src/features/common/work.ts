@@ -5,7 +5,7 @@
 import { Cell } from "../../platform/observable.ts";
 import type { App } from "../../runtime/api/app.ts";
 import type { Space } from "../../runtime/api/space.ts";
-import type { Work } from "../../runtime/api/work.ts";
+import type { Work } from "../../engine/api/work.ts";
 import { showNotice } from "../../ui/notices.tsx";
 import { guardUnsaved } from "./unsaved.ts";
 

@@ -3,7 +3,7 @@ import { createContext, useContext } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { isCallMessage } from "../../model/chat/call-messages.ts";
-import type { Message, MessageChannel, OpenChannel } from "../../runtime/api/chat.ts";
+import type { Message, MessageChannel, OpenChannel } from "../../runtime/chat/api.ts";
 import { Cell } from "../../platform/observable.ts";
 import type { Side } from "./app-context.ts";
 import { announce } from "../../ui/announce.tsx";

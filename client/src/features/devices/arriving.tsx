@@ -5,7 +5,7 @@ import type { Observable } from "../../platform/observable.ts";
 import { useAppNavigation } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { useMaybeObservable, useObservable } from "../../ui/observable.ts";
-import type { Arrival } from "../../runtime/api/devices.ts";
+import type { Arrival } from "../../engine/api/devices.ts";
 
 export interface ArrivingProps {
   /** Called if the user chooses to start fresh instead of waiting. */

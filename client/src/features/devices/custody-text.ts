@@ -1,6 +1,6 @@
 /** Explains whether a device can be fully revoked, given its access to the recovery words. */
 import { t } from "../../language/t.ts";
-import type { Custody, OwnDevice } from "../../runtime/api/devices.ts";
+import type { Custody, OwnDevice } from "../../engine/api/devices.ts";
 
 const byCustody: Readonly<Record<Custody | "older", string>> = {
   none: t("Can be fully revoked"),

@@ -3,7 +3,7 @@ import { useEffect, useState } from "react";
 import { X } from "lucide-react";
 import { t } from "../../language/t.ts";
 import type { Observable } from "../../platform/observable.ts";
-import type { OwnDevice } from "../../runtime/api/devices.ts";
+import type { OwnDevice } from "../../engine/api/devices.ts";
 import { rich } from "../../ui/rich.tsx";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { useMaybeObservable } from "../../ui/observable.ts";

@@ -1,7 +1,7 @@
 /** Revoked devices with their progress, and signed-out devices, which can still be revoked. */
 import { type ReactNode, useEffect, useState } from "react";
 import { t } from "../../language/t.ts";
-import type { DeviceManager, FormerDevice, RevokedState } from "../../runtime/api/devices.ts";
+import type { DeviceManager, FormerDevice, RevokedState } from "../../engine/api/devices.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
 import { useMaybeObservable } from "../../ui/observable.ts";

@@ -24,7 +24,7 @@ import {
   mixUpText,
   oneTimeCode,
 } from "./linking-text.ts";
-import type { Linking } from "../../runtime/api/devices.ts";
+import type { Linking } from "../../engine/api/devices.ts";
 import { outdatedText } from "../../runtime/api/problem-text.ts";
 import { Form, FormError } from "../../ui/form.tsx";
 import { DoneAction } from "../../ui/dialog-actions.tsx";

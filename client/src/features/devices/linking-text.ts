@@ -2,7 +2,7 @@
 import type { WhyEnded } from "@skein/shared/space/linking.ts";
 import { parseCarried } from "@skein/shared/space/linking-secret.ts";
 import { t } from "../../language/t.ts";
-import type { LinkingRefusal } from "../../runtime/api/devices.ts";
+import type { LinkingRefusal } from "../../engine/api/devices.ts";
 
 export const linkingEndedMessages: Readonly<Record<WhyEnded, string>> = {
   stopped: t("Linking was cancelled. Nothing was shared."),

@@ -10,7 +10,7 @@ import { Disclosure } from "../../ui/disclosure.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { useMaybeObservable, useNow, useObservable } from "../../ui/observable.ts";
 import { formatTimeAgo } from "../../ui/time-text.ts";
-import { outKey, deviceNameKey, type OwnDevice } from "../../runtime/api/devices.ts";
+import { outKey, deviceNameKey, type OwnDevice } from "../../engine/api/devices.ts";
 import { Form } from "../../ui/form.tsx";
 import { later, Meanwhile } from "../../ui/later.tsx";
 import { custodyText } from "./custody-text.ts";

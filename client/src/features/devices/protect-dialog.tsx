@@ -4,7 +4,7 @@
  */
 import { type ReactNode, useState } from "react";
 import { t } from "../../language/t.ts";
-import type { Protection } from "../../runtime/api/devices.ts";
+import type { Protection } from "../../engine/api/devices.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Choice, Switch, TextField } from "../../ui/field.tsx";

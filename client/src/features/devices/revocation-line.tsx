@@ -2,7 +2,7 @@
 import { type ReactNode, useMemo, useState } from "react";
 import { X } from "lucide-react";
 import { t } from "../../language/t.ts";
-import { formatNames } from "../../model/text/formatting.ts";
+import { formatNames } from "../../language/formatting.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { rich } from "../../ui/rich.tsx";
 import { IconButton } from "../../ui/button.tsx";

@@ -2,7 +2,7 @@
 import { type ReactNode, useEffect, useMemo, useState } from "react";
 import type { DeviceId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
-import type { DeviceAct } from "../../runtime/api/revocation.ts";
+import type { DeviceAct } from "../../engine/api/revocation.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Switch } from "../../ui/field.tsx";
 import { useMaybeObservable, useNow } from "../../ui/observable.ts";

@@ -1,7 +1,7 @@
 /** Interface text for device revocation. */
 import { t } from "../../language/t.ts";
-import { formatNames } from "../../model/text/formatting.ts";
-import type { DeviceAct, RevocationRow, RevocationState } from "../../runtime/api/revocation.ts";
+import { formatNames } from "../../language/formatting.ts";
+import type { DeviceAct, RevocationRow, RevocationState } from "../../engine/api/revocation.ts";
 
 /**
  * Returns the rows of the revocation progress list. Finished spaces other than workspaces are

@@ -1,6 +1,6 @@
 import { useEffect, useState } from "react";
 import { t } from "../../language/t.ts";
-import type { Revocations } from "../../runtime/api/revocation.ts";
+import type { Revocations } from "../../engine/api/revocation.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { useApp } from "../common/app-context.ts";
 

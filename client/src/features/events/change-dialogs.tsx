@@ -6,7 +6,7 @@ import type { CalendarEvent, Occurrence, Scope } from "../../model/events/event.
 import { dayOf, onDay } from "../../model/events/event-time.ts";
 import { firstKey, isSeries, partAt, partsOf, placeAt } from "../../model/events/occurrences.ts";
 import { sameValue } from "../../platform/observable.ts";
-import type { ChannelRow } from "../../runtime/api/chat.ts";
+import type { ChannelRow } from "../../runtime/chat/api.ts";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/confirm-dialog.tsx";
 import { Dialog } from "../../ui/dialog.tsx";

@@ -16,8 +16,8 @@ import {
 import { hasConflictAt } from "../../model/events/series-facts.ts";
 import { shownTitle } from "../../model/note/note-labels.ts";
 import { pathOf } from "../../model/places/place.ts";
-import { formatNames } from "../../model/text/formatting.ts";
-import type { Message, MessageChannel } from "../../runtime/api/chat.ts";
+import { formatNames } from "../../language/formatting.ts";
+import type { Message, MessageChannel } from "../../runtime/chat/api.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { BareButton } from "../../ui/bare-button.tsx";

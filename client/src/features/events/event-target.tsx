@@ -4,7 +4,7 @@ import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import type { App } from "../../runtime/api/app.ts";
 import type { Space } from "../../runtime/api/space.ts";
-import { readersInWords } from "../../runtime/api/space-text.ts";
+import { readersInWords } from "../../engine/api/space-text.ts";
 import { useMaybeObservable } from "../../ui/observable.ts";
 import { useApp } from "../common/app-context.ts";
 

@@ -6,7 +6,7 @@ import { useApp, useSpace } from "../common/app-context.ts";
 import { rich } from "../../ui/rich.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
-import { formatNames } from "../../model/text/formatting.ts";
+import { formatNames } from "../../language/formatting.ts";
 import { useObservable } from "../../ui/observable.ts";
 import { saveBlob } from "../files/save-file.ts";
 import { createFileDownloader } from "../../runtime/api/file-downloader.ts";

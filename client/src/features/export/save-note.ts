@@ -16,7 +16,7 @@ import { noteFileText } from "../../model/export/note-head.ts";
 import { documentOf, noteMarkdown, noteNodes } from "../../model/export/note-markdown.ts";
 import type { Addresses } from "../../model/export/write-source.ts";
 import { nodesOf, type SavedNode } from "../../model/export/space-file.ts";
-import type { SpaceFiles } from "../../runtime/api/files.ts";
+import type { SpaceFiles } from "../../runtime/files/api.ts";
 import { withPlainMentions } from "../../model/export/plain-mentions.ts";
 import { rosterOf } from "../../runtime/api/roster.ts";
 

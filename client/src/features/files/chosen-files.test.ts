@@ -2,8 +2,8 @@ import { expect, it, vi } from "vitest";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { ChosenFiles } from "./chosen-files.ts";
-import type { PostResult } from "../../runtime/api/chat.ts";
-import type { SpaceFiles } from "../../runtime/api/files.ts";
+import type { PostResult } from "../../runtime/chat/api.ts";
+import type { SpaceFiles } from "../../runtime/files/api.ts";
 
 const million = 1_000_000;
 const fileOf = (name: string, size: number): File => {

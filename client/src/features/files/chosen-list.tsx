@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { FileText, X } from "lucide-react";
 import { t } from "../../language/t.ts";
 import { IconButton } from "../../ui/button.tsx";
-import { formatBytes } from "../../model/text/formatting.ts";
+import { formatBytes } from "../../language/formatting.ts";
 import { useObservable } from "../../ui/observable.ts";
 import type { ChosenFile, ChosenFiles } from "./chosen-files.ts";
 import { fileLabel } from "../../model/files/file-label.ts";

@@ -1,7 +1,7 @@
 import { t } from "../../language/t.ts";
-import type { ListedFile } from "../../runtime/api/files.ts";
+import type { ListedFile } from "../../runtime/files/api.ts";
 import type { Space } from "../../runtime/api/space.ts";
-import { spaceTitle } from "../../runtime/api/space-text.ts";
+import { spaceTitle } from "../../engine/api/space-text.ts";
 import { shownTitle } from "../../model/note/note-labels.ts";
 
 /** The name of the note, channel or conversation that contains the file. */

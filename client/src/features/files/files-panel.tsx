@@ -13,7 +13,7 @@ import { useNow, useObservable } from "../../ui/observable.ts";
 import { formatDay } from "../../ui/time-text.ts";
 import { FileCard, Picture } from "./message-files.tsx";
 import { useSpaceFiles } from "./use-space-files.ts";
-import type { SpaceFiles, FilePage, ListedFile } from "../../runtime/api/files.ts";
+import type { SpaceFiles, FilePage, ListedFile } from "../../runtime/files/api.ts";
 import { PanelHead } from "../common/panel-head.tsx";
 import { useParts } from "../common/use-parts.ts";
 import { useBlocked } from "../common/moderating.tsx";

@@ -2,8 +2,8 @@
 import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import type { BlobId, SpaceTag } from "@skein/shared/id/id.ts";
 import { isPicture } from "../../model/files/voice.ts";
-import type { ChannelPart } from "../../runtime/api/conversations.ts";
-import type { FilePage, ListedFile, SpaceFiles } from "../../runtime/api/files.ts";
+import type { ChannelPart } from "../../runtime/conversations/api.ts";
+import type { FilePage, ListedFile, SpaceFiles } from "../../runtime/files/api.ts";
 
 export interface ListedPicture extends ListedFile {
   readonly space: SpaceTag;

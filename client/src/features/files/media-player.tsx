@@ -4,7 +4,7 @@ import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import { t } from "../../language/t.ts";
 import { fileLabel } from "../../model/files/file-label.ts";
 import { hasVideoName, mediaHeadBytes, mediaType } from "../../model/files/media-kind.ts";
-import type { SpaceFiles } from "../../runtime/api/files.ts";
+import type { SpaceFiles } from "../../runtime/files/api.ts";
 import { useDownload } from "./use-download.ts";
 import { playAlone } from "./playback.ts";
 

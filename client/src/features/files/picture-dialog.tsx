@@ -17,7 +17,7 @@ import { PictureState } from "./picture-state.tsx";
 import { saveFile } from "./save-file.ts";
 import { useDownload } from "./use-download.ts";
 import { usePicture } from "./use-picture.ts";
-import type { SpaceFiles } from "../../runtime/api/files.ts";
+import type { SpaceFiles } from "../../runtime/files/api.ts";
 import "yet-another-react-lightbox/styles.css";
 import "./picture-dialog.css";
 

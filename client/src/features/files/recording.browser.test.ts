@@ -1,6 +1,6 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { expect, it, vi } from "vitest";
-import type { SpaceFiles } from "../../runtime/api/files.ts";
+import type { SpaceFiles } from "../../runtime/files/api.ts";
 import { ChosenFiles } from "./chosen-files.ts";
 import { Recording } from "./record-voice.ts";
 

@@ -11,8 +11,8 @@ import {
   quotaLabels,
   quotaText,
 } from "../../model/files/quota.ts";
-import { formatBytes } from "../../model/text/formatting.ts";
-import type { ListedFile } from "../../runtime/api/files.ts";
+import { formatBytes } from "../../language/formatting.ts";
+import type { ListedFile } from "../../runtime/files/api.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";

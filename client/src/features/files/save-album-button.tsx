@@ -3,7 +3,7 @@ import { type ReactNode, useState } from "react";
 import { Download } from "lucide-react";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import { t } from "../../language/t.ts";
-import type { SpaceFiles } from "../../runtime/api/files.ts";
+import type { SpaceFiles } from "../../runtime/files/api.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 

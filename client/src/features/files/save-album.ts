@@ -4,9 +4,9 @@ import { t } from "../../language/t.ts";
 import { fileNames, splitName } from "../../model/export/file-names.ts";
 import { createZip } from "../../model/export/zip-writer.ts";
 import { plainName } from "../../model/files/file-label.ts";
-import { formatNames } from "../../model/text/formatting.ts";
+import { formatNames } from "../../language/formatting.ts";
 import { createFileDownloader } from "../../runtime/api/file-downloader.ts";
-import type { SpaceFiles } from "../../runtime/api/files.ts";
+import type { SpaceFiles } from "../../runtime/files/api.ts";
 import { showNotice } from "../../ui/notices.tsx";
 import { saveBlob } from "./save-file.ts";
 

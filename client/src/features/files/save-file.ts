@@ -9,7 +9,7 @@ import { t } from "../../language/t.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { showNotice } from "../../ui/notices.tsx";
 import { plainName } from "../../model/files/file-label.ts";
-import type { SpaceFiles } from "../../runtime/api/files.ts";
+import type { SpaceFiles } from "../../runtime/files/api.ts";
 
 /** The delay before the object URL is revoked, since a download starts asynchronously. */
 const freeAfterMs = 60_000;

@@ -9,11 +9,11 @@ import { useApp, useSpace } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
-import { formatBytes } from "../../model/text/formatting.ts";
+import { formatBytes } from "../../language/formatting.ts";
 import { showNotice } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { plainName } from "../../model/files/file-label.ts";
-import { type SpaceFiles, type ListedFile, roomOf } from "../../runtime/api/files.ts";
+import { type SpaceFiles, type ListedFile, roomOf } from "../../runtime/files/api.ts";
 import { placeOfFile } from "./file-place.ts";
 import "./storage-dialog.css";
 

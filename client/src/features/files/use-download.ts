@@ -1,6 +1,6 @@
 import { useEffect, useMemo } from "react";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
-import type { FilePlace, SpaceFiles } from "../../runtime/api/files.ts";
+import type { FilePlace, SpaceFiles } from "../../runtime/files/api.ts";
 import { useObservable } from "../../ui/observable.ts";
 
 /** Downloads a file if it is not on this device, and returns the progress. */

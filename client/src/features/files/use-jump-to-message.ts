@@ -1,5 +1,5 @@
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import type { ListedFile } from "../../runtime/api/files.ts";
+import type { ListedFile } from "../../runtime/files/api.ts";
 import { useNarrow } from "../../ui/media.ts";
 import { useAppNavigation } from "../common/app-context.ts";
 import { messageJumpRequest } from "../common/message-jump.ts";

@@ -4,7 +4,7 @@ import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import { useDownload } from "./use-download.ts";
 import { readPictureKind } from "../../model/files/picture-format.ts";
 import { type PreviewMarks, readMarks } from "../../model/files/preview-marks.ts";
-import type { FilePlace, SpaceFiles } from "../../runtime/api/files.ts";
+import type { FilePlace, SpaceFiles } from "../../runtime/files/api.ts";
 
 export interface Shown extends PreviewMarks {
   readonly place: FilePlace;

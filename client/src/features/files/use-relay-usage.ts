@@ -1,6 +1,6 @@
 /** Follows a space's storage usage at its relay. */
 import { useEffect, useState } from "react";
-import type { RelayUsage } from "../../runtime/api/files.ts";
+import type { RelayUsage } from "../../engine/api/relay.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { useNow, useShown } from "../../ui/observable.ts";
 

@@ -1,7 +1,7 @@
 /** Records a voice message. Closing the dialog, except by Discard, attaches it to the draft. */
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import { t } from "../../language/t.ts";
-import type { Work } from "../../runtime/api/work.ts";
+import type { Work } from "../../engine/api/work.ts";
 import { formatSeconds } from "../../model/files/voice.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";

@@ -5,7 +5,7 @@ import { page, userEvent } from "vitest/browser";
 import { nameOfObject, type ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import type { BlobId } from "@skein/shared/id/id.ts";
 import { Cell, Events } from "../../platform/observable.ts";
-import type { FilePlace, SpaceFiles } from "../../runtime/api/files.ts";
+import type { FilePlace, SpaceFiles } from "../../runtime/files/api.ts";
 import { VoiceBar } from "./voice-bar.tsx";
 import { type Voice, VoicePlayback, voicePlayback } from "./voice-playback.ts";
 

@@ -6,7 +6,7 @@ import { nameOfObject, type ObjectRef } from "@skein/shared/crypto/sealed-object
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { formatSeconds, waveformBars } from "../../model/files/voice.ts";
-import type { SpaceFiles } from "../../runtime/api/files.ts";
+import type { SpaceFiles } from "../../runtime/files/api.ts";
 import { IconButton } from "../../ui/button.tsx";
 import { useShown } from "../../ui/observable.ts";
 import { useApp, useSpace } from "../common/app-context.ts";

@@ -3,8 +3,8 @@ import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import type { BlobId, DocumentId } from "@skein/shared/id/id.ts";
 import { derived, type Observable } from "../../platform/observable.ts";
 import type { App } from "../../runtime/api/app.ts";
-import { isOnDevice } from "../../runtime/api/audiences.ts";
-import type { FilePage, SpaceFiles } from "../../runtime/api/files.ts";
+import { isOnDevice } from "../../runtime/audiences/api.ts";
+import type { FilePage, SpaceFiles } from "../../runtime/files/api.ts";
 import type { Space } from "../../runtime/api/space.ts";
 
 export interface VoiceSource {

@@ -2,7 +2,7 @@
 import { type ReactNode, useEffect, useState } from "react";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import { waveformBars, waveformPeak } from "../../model/files/voice.ts";
-import type { SpaceFiles } from "../../runtime/api/files.ts";
+import type { SpaceFiles } from "../../runtime/files/api.ts";
 import { useDownload } from "./use-download.ts";
 
 export function Waveform({ files, object }: { files: SpaceFiles; object: ObjectRef }): ReactNode {

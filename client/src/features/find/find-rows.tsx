@@ -7,7 +7,7 @@ import { noteLabel } from "../../model/note/note-labels.ts";
 import type { Place } from "../../model/places/place.ts";
 import type { Findable } from "../../model/search/palette-search.ts";
 import { derived, each, type Observable } from "../../platform/observable.ts";
-import { audienceWith, everyNote } from "../../runtime/api/audiences.ts";
+import { audienceWith, everyNote } from "../../runtime/audiences/api.ts";
 import type { SpacesSearch, TextInSpace } from "../../runtime/api/search-spaces.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { useNow, useObservable } from "../../ui/observable.ts";

@@ -2,7 +2,7 @@
 import { CalendarDays, FileText, type LucideIcon } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
-import type { NoteAudience } from "../../runtime/api/audiences.ts";
+import type { NoteAudience } from "../../runtime/audiences/api.ts";
 
 export interface NoteLook {
   readonly Icon: LucideIcon;

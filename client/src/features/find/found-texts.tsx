@@ -3,12 +3,13 @@ import { type ReactNode, useEffect, useMemo, useState } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { shownTitle } from "../../model/note/note-labels.ts";
-import type { FoundTexts, Space } from "../../runtime/api/space.ts";
+import type { Space } from "../../runtime/api/space.ts";
+import type { FoundTexts } from "../../runtime/search/api.ts";
 import { searchSpaces, type SpacesSearch } from "../../runtime/api/search-spaces.ts";
 import { marked } from "../../model/text/words.ts";
 import { useSpace } from "../common/app-context.ts";
 import { rich } from "../../ui/rich.tsx";
-import { formatNames } from "../../model/text/formatting.ts";
+import { formatNames } from "../../language/formatting.ts";
 import { useBlocked } from "../common/moderating.tsx";
 import { withOrderedDigits } from "../../model/text/digit-groups.ts";
 

@@ -7,13 +7,13 @@ import { useSpace } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { Button } from "../../ui/button.tsx";
-import { formatNames } from "../../model/text/formatting.ts";
+import { formatNames } from "../../language/formatting.ts";
 import { useNow, useObservable } from "../../ui/observable.ts";
 import { formatDay, sameDay } from "../../ui/time-text.ts";
 import { useOpen } from "../../ui/use-open.ts";
 import { UnseenChangesView, VersionView } from "./version-view.tsx";
 import { authorsText, versionTimeText } from "./version-text.ts";
-import type { NoteHistory, NoteVersion } from "../../runtime/api/history.ts";
+import type { NoteHistory, NoteVersion } from "../../runtime/history/api.ts";
 import { PanelHead } from "../common/panel-head.tsx";
 import "./history-panel.css";
 

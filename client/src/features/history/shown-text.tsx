@@ -6,7 +6,7 @@ import { isEventBlock } from "../../model/events/event-content.ts";
 import { isAllowedAttribute } from "../../model/note/attributes.ts";
 import { hueClass } from "../../ui/hue.ts";
 import { type Change, isChanged, type Shown } from "../../model/history/compare.ts";
-import type { Author } from "../../runtime/api/history.ts";
+import type { Author } from "../../runtime/history/api.ts";
 import { OrderedDigits } from "../common/ordered-digits.tsx";
 import { ShownEvent } from "./shown-event.tsx";
 import "../notes/editor/editor.css";

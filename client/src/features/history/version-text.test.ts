@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { clockTime } from "../../ui/time-text.ts";
 import { authorsText, versionTimeText } from "./version-text.ts";
-import type { NoteVersion } from "../../runtime/api/history.ts";
+import type { NoteVersion } from "../../runtime/history/api.ts";
 
 const at = (day: number, hour: number, minute = 0) =>
   new Date(2026, 11, day, hour, minute).getTime();

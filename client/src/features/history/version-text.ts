@@ -1,8 +1,8 @@
 /** Interface text for the time and authors of a note version. */
 import { t } from "../../language/t.ts";
-import { formatNames } from "../../model/text/formatting.ts";
+import { formatNames } from "../../language/formatting.ts";
 import { clockTime, formatDateTime, sameDay } from "../../ui/time-text.ts";
-import type { Author, NoteVersion } from "../../runtime/api/history.ts";
+import type { Author, NoteVersion } from "../../runtime/history/api.ts";
 
 export const authorsText = (people: readonly Author[]): string =>
   formatNames(people.map(({ name }) => name || t("somebody")));

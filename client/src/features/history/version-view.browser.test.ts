@@ -4,7 +4,7 @@ import { expect, it, onTestFinished } from "vitest";
 import { Element, Text } from "../../model/content/content.ts";
 import { noteSizeMax } from "../../model/note/note-size.ts";
 import { Cell } from "../../platform/observable.ts";
-import type { NoteHistory, VersionContent } from "../../runtime/api/history.ts";
+import type { NoteHistory, VersionContent } from "../../runtime/history/api.ts";
 import { UnseenChangesView } from "./version-view.tsx";
 
 const eventually = { timeout: 20_000 };

@@ -17,7 +17,7 @@ import type {
   NoteHistory,
   NoteVersion,
   VersionContent,
-} from "../../runtime/api/history.ts";
+} from "../../runtime/history/api.ts";
 import { Form } from "../../ui/form.tsx";
 import { sizeOf } from "../../model/content/content.ts";
 import { growsPastLimit } from "../../model/note/note-size.ts";

@@ -10,7 +10,7 @@ import { memoryFile } from "../../model/import/note-source.ts";
 import { notesOfSpace } from "../../model/import/space-export.ts";
 import { keepNoteOf } from "../../model/import/sources/keep.ts";
 import { Unreadable, type Vault } from "../../model/import/vault-file.ts";
-import { formatBytes } from "../../model/text/formatting.ts";
+import { formatBytes } from "../../language/formatting.ts";
 import { Cell } from "../../platform/observable.ts";
 import { photoLocationSetting } from "../../model/settings/photo-location.ts";
 import type { App } from "../../runtime/api/app.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { InviteRow } from "../../runtime/api/invites.ts";
+import type { InviteRow } from "../../engine/api/invites.ts";
 import { inviteState, inviteSummary, inviteUses, reusableInvite } from "./invite-text.ts";
 
 const now = 1_000_000;

@@ -1,6 +1,6 @@
 /** The status of an invite, and interface text for it. */
 import { t } from "../../language/t.ts";
-import type { InviteRow } from "../../runtime/api/invites.ts";
+import type { InviteRow } from "../../engine/api/invites.ts";
 import { formatInviteExpiry } from "../../ui/deadline-text.ts";
 
 export type InviteState = "open" | "revoked" | "expired" | "used up";

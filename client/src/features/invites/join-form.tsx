@@ -8,15 +8,15 @@ import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import type { Place } from "../../model/places/place.ts";
 import { usePhone } from "../../ui/media.ts";
-import { retryWhileBusy } from "../../runtime/api/invite-retry.ts";
-import type { InvitePreview, InviteRefusal } from "../../runtime/api/invites.ts";
+import { retryWhileBusy } from "../../engine/api/invite-retry.ts";
+import type { InvitePreview, InviteRefusal } from "../../engine/api/invites.ts";
 import { useAppNavigation } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { OwnJoinRequests } from "./own-join-requests.tsx";
 import { JoinPreview } from "./join-preview.tsx";
 import { JoinWait } from "./join-wait.tsx";
-import { refusalWords } from "../../runtime/api/refusal-text.ts";
+import { refusalWords } from "../../engine/api/refusal-text.ts";
 import { Form } from "../../ui/form.tsx";
 import "./join-form.css";
 

@@ -2,7 +2,7 @@
 import { type ReactNode, useState } from "react";
 import { t } from "../../language/t.ts";
 import { parseUrl } from "../../platform/parse-url.ts";
-import type { InvitePreview } from "../../runtime/api/invites.ts";
+import type { InvitePreview } from "../../engine/api/invites.ts";
 import { rich } from "../../ui/rich.tsx";
 import { Avatar } from "../../ui/avatar.tsx";
 import { Button } from "../../ui/button.tsx";

@@ -1,6 +1,6 @@
 /** Lists the user's requests to join spaces, with the status of each. */
 import { t } from "../../language/t.ts";
-import type { AskedRow } from "../../runtime/api/invites.ts";
+import type { AskedRow } from "../../engine/api/invites.ts";
 import { useApp } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";

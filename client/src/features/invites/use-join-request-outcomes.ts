@@ -3,7 +3,7 @@ import { useEffect, useRef } from "react";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import type { App } from "../../runtime/api/app.ts";
-import type { AskedRow } from "../../runtime/api/invites.ts";
+import type { AskedRow } from "../../engine/api/invites.ts";
 import { showNotice } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";
 

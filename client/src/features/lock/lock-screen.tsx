@@ -4,7 +4,7 @@ import { t } from "../../language/t.ts";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { Mark } from "../../ui/mark.tsx";
-import type { LockedDoor } from "../../runtime/api/devices.ts";
+import type { LockedDoor } from "../../engine/api/devices.ts";
 import { Form } from "../../ui/form.tsx";
 import "./lock-screen.css";
 

@@ -6,7 +6,7 @@ import { type ReactNode, useCallback, useState } from "react";
 import { FileText, Link2 } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
-import type { NoteMention, NoteMentions } from "../../runtime/api/notes.ts";
+import type { NoteMention, NoteMentions } from "../../runtime/notes/api.ts";
 import { titlePattern } from "../../model/text/words.ts";
 import { SpaceContext, useSpace, useAppNavigation } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";

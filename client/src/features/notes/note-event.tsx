@@ -5,7 +5,7 @@ import { t } from "../../language/t.ts";
 import { hasEventTime } from "../../model/events/event-syntax.ts";
 import { propertiesBlocks, yamlIn } from "../../model/note/properties-blocks.ts";
 import { Cell, type Observable } from "../../platform/observable.ts";
-import type { OpenNote } from "../../runtime/api/notes.ts";
+import type { OpenNote } from "../../runtime/notes/api.ts";
 import { Failure } from "../../ui/failure.tsx";
 import { later, Meanwhile } from "../../ui/later.tsx";
 import { useObservable } from "../../ui/observable.ts";

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { MemberId } from "@skein/shared/id/id.ts";
-import type { NoteLevel } from "../../runtime/api/notes.ts";
+import type { NoteLevel } from "../../runtime/notes/api.ts";
 import { type Steady, steady } from "../common/steady.ts";
 import { noteStatusRules, noteStatusLabel } from "./note-status-label.ts";
 

@@ -1,8 +1,8 @@
 /** The sync status of the user's latest edit, as shown in the note's header. */
 import type { MemberId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
-import type { NoteLevel } from "../../runtime/api/notes.ts";
-import { formatNames } from "../../model/text/formatting.ts";
+import type { NoteLevel } from "../../runtime/notes/api.ts";
+import { formatNames } from "../../language/formatting.ts";
 import type { SteadyRules } from "../common/steady.ts";
 import type { Glyph } from "../../ui/shape.tsx";
 

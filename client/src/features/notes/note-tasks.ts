@@ -1,5 +1,5 @@
 import { Cell } from "../../platform/observable.ts";
-import type { OpenNote } from "../../runtime/api/notes.ts";
+import type { OpenNote } from "../../runtime/notes/api.ts";
 
 const counts = new WeakMap<OpenNote["doc"], Cell<number>>();
 

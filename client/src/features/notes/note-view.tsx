@@ -17,7 +17,7 @@ import {
 } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
-import type { NoteLevel, NoteRow, OpenNote, PublishedNote } from "../../runtime/api/notes.ts";
+import type { NoteLevel, NoteRow, OpenNote, PublishedNote } from "../../runtime/notes/api.ts";
 import { troubleWords } from "../../runtime/api/problem-text.ts";
 import { BackArrow } from "../common/back-arrow.tsx";
 import { heldSteady } from "../common/held-steady.ts";
@@ -30,7 +30,7 @@ import { Button, IconButton } from "../../ui/button.tsx";
 import { useMayWrite } from "../common/may-write.ts";
 import { useMembers } from "../common/members.ts";
 import { usePhone } from "../../ui/media.ts";
-import { formatNames } from "../../model/text/formatting.ts";
+import { formatNames } from "../../language/formatting.ts";
 import { useLate, useObservable } from "../../ui/observable.ts";
 import { Menu } from "../../ui/menu.tsx";
 import { later, Meanwhile } from "../../ui/later.tsx";

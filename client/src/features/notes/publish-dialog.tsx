@@ -7,7 +7,7 @@ import { useCallback, useState } from "react";
 import { Copy, Globe } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
-import type { PublishedNote, RoomAddress, RoomOffer } from "../../runtime/api/notes.ts";
+import type { PublishedNote, RoomAddress, RoomOffer } from "../../runtime/notes/api.ts";
 import { useSpace } from "../common/app-context.ts";
 import { rich } from "../../ui/rich.tsx";
 import { attempt } from "../../ui/attempt.ts";

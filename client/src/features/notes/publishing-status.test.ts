@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
-import type { DeviceRow, MemberRow } from "../../runtime/api/members.ts";
-import type { CarrierState } from "../../runtime/api/notes.ts";
+import type { DeviceRow, MemberRow } from "../../engine/api/members.ts";
+import type { CarrierState } from "../../runtime/notes/api.ts";
 import { connectionExample, publishingStatus } from "./publishing-status.ts";
 import { trashedMessage } from "./trashed-message.ts";
 

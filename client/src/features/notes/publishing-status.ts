@@ -1,7 +1,7 @@
 /** Status messages and connection instructions for a note published to external Yjs editors. */
 import { t } from "../../language/t.ts";
-import type { MemberRow } from "../../runtime/api/members.ts";
-import type { CarrierState, PublishedNote, RoomAddress } from "../../runtime/api/notes.ts";
+import type { MemberRow } from "../../engine/api/members.ts";
+import type { CarrierState, PublishedNote, RoomAddress } from "../../runtime/notes/api.ts";
 import type { ShapeName } from "../../ui/shape.tsx";
 
 export interface PublishingStatus {

@@ -1,5 +1,5 @@
 import { t } from "../../language/t.ts";
-import type { PublishedNote } from "../../runtime/api/notes.ts";
+import type { PublishedNote } from "../../runtime/notes/api.ts";
 
 /** Warns about a published copy, because a user may assume that nobody can read a trashed note. */
 export function trashedMessage(

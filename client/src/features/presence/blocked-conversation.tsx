@@ -1,7 +1,7 @@
 /** Shown instead of the messages and notes of a conversation that a block hides. */
 import { type ReactNode, useEffect } from "react";
 import { t } from "../../language/t.ts";
-import { readersInWords, spaceTitle } from "../../runtime/api/space-text.ts";
+import { readersInWords, spaceTitle } from "../../engine/api/space-text.ts";
 import { rich } from "../../ui/rich.tsx";
 import { Button } from "../../ui/button.tsx";
 import { useObservable } from "../../ui/observable.ts";

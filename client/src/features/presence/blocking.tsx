@@ -2,7 +2,7 @@
 import { Ban } from "lucide-react";
 import type { ReactNode } from "react";
 import { t } from "../../language/t.ts";
-import type { MemberRow } from "../../runtime/api/members.ts";
+import type { MemberRow } from "../../engine/api/members.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";

@@ -1,7 +1,7 @@
 /** The list of pending join requests, which owners can approve or decline. */
 import { useState } from "react";
 import { t } from "../../language/t.ts";
-import type { AskerRow } from "../../runtime/api/invites.ts";
+import type { AskerRow } from "../../engine/api/invites.ts";
 import { useSpace } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { Button } from "../../ui/button.tsx";

@@ -3,7 +3,7 @@ import { UserMinus } from "lucide-react";
 import { useState } from "react";
 import type { MemberId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
-import type { MemberRow, Role } from "../../runtime/api/members.ts";
+import type { MemberRow, Role } from "../../engine/api/members.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { EndLinksOption } from "./end-links-option.tsx";
 import { rich } from "../../ui/rich.tsx";

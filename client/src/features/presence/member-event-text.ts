@@ -1,7 +1,7 @@
 /** Interface text for the member history. */
 import { t, withoutIsolates } from "../../language/t.ts";
 import { formatList } from "../../language/format.ts";
-import type { MemberEvent, PlaceTrace } from "../../runtime/api/members.ts";
+import type { MemberEvent, PlaceTrace } from "../../engine/api/members.ts";
 
 /** `linkDay` says when the invite link was created, such as "yesterday". */
 type DatedEvent = MemberEvent & { readonly linkDay?: string | undefined };

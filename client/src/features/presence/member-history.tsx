@@ -6,7 +6,7 @@ import type {
   MemberEvent,
   MemberHistory,
   MemberTrace,
-} from "../../runtime/api/members.ts";
+} from "../../engine/api/members.ts";
 import { roleWords } from "../common/role-text.ts";
 import { useSpace } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";

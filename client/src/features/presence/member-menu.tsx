@@ -1,7 +1,7 @@
 /** The menu of actions on a member. */
 import { MoreHorizontal, ShieldCheck } from "lucide-react";
 import { t } from "../../language/t.ts";
-import type { MemberRow } from "../../runtime/api/members.ts";
+import type { MemberRow } from "../../engine/api/members.ts";
 import { useAppNavigation } from "../common/app-context.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { Menu } from "../../ui/menu.tsx";

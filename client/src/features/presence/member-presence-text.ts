@@ -1,6 +1,6 @@
 /** The presence text that the first paint needs. The rest is in presence-text.ts. */
 import { t } from "../../language/t.ts";
-import type { MemberRow } from "../../runtime/api/members.ts";
+import type { MemberRow } from "../../engine/api/members.ts";
 import { formatTimeAgo } from "../../ui/time-text.ts";
 
 export function presenceText(

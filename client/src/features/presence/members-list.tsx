@@ -10,7 +10,7 @@ import { later, Meanwhile } from "../../ui/later.tsx";
 import { useNow } from "../../ui/observable.ts";
 import { JoinRequestsRow } from "./join-requests-row.tsx";
 import { presenceText } from "./member-presence-text.ts";
-import { disambiguatedName } from "../../runtime/api/members.ts";
+import { disambiguatedName } from "../../engine/api/members.ts";
 import "./members-list.css";
 
 const RemovedMembers = later(async () => (await import("./managing.tsx")).RemovedMembers);

@@ -1,8 +1,8 @@
 /** The side panel that lists a space's members with their roles, presence and devices. */
 import { MessageSquare, ShieldCheck } from "lucide-react";
 import { t } from "../../language/t.ts";
-import type { ConversationRow } from "../../runtime/api/chat.ts";
-import type { MemberRow } from "../../runtime/api/members.ts";
+import type { ConversationRow } from "../../runtime/chat/api.ts";
+import type { MemberRow } from "../../engine/api/members.ts";
 import { InviteButton } from "../invites/invite-button.tsx";
 import { roleWords } from "../common/role-text.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
@@ -20,7 +20,7 @@ import { PrimaryOwner } from "./primary-owner.tsx";
 import { PanelHead } from "../common/panel-head.tsx";
 import { BlockedMembers } from "./blocking.tsx";
 import { useDirectMessage } from "./use-direct-message.ts";
-import { hasGuests } from "../../runtime/api/audiences.ts";
+import { hasGuests } from "../../runtime/audiences/api.ts";
 import { shownTitle } from "../../model/note/note-labels.ts";
 import "./members-panel.css";
 

@@ -1,7 +1,7 @@
 /** Interface text for the presence and sync status of members and devices. */
 import { formatList } from "../../language/format.ts";
 import { language, t } from "../../language/t.ts";
-import type { DeviceRow } from "../../runtime/api/members.ts";
+import type { DeviceRow } from "../../engine/api/members.ts";
 import { formatTimeAgo } from "../../ui/time-text.ts";
 import { presenceText } from "./member-presence-text.ts";
 

@@ -4,7 +4,7 @@ import { AlarmClock, X } from "lucide-react";
 import { t } from "../../language/t.ts";
 import { placeOf } from "../../model/places/place.ts";
 import { withOrderedDigits } from "../../model/text/digit-groups.ts";
-import type { ReminderNotice } from "../../runtime/api/reminders.ts";
+import type { ReminderNotice } from "../../runtime/reminders/api.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { useMaybeObservable } from "../../ui/observable.ts";
 import { useAppNavigation } from "../common/app-context.ts";

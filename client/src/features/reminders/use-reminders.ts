@@ -1,5 +1,5 @@
 import { useCallback } from "react";
-import type { Reminders } from "../../runtime/api/reminders.ts";
+import type { Reminders } from "../../runtime/reminders/api.ts";
 import { useOpen } from "../../ui/use-open.ts";
 import { useApp } from "../common/app-context.ts";
 

@@ -6,7 +6,7 @@ import { useCallback, useState } from "react";
 import { ShieldCheck } from "lucide-react";
 import type { MemberId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
-import type { MemberRow } from "../../runtime/api/members.ts";
+import type { MemberRow } from "../../engine/api/members.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { rich } from "../../ui/rich.tsx";
 import { QrCode } from "../../ui/qr-code.tsx";

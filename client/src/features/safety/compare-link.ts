@@ -4,7 +4,7 @@
  */
 import type { MemberId } from "@skein/shared/id/id.ts";
 import type { App } from "../../runtime/api/app.ts";
-import type { MemberRow } from "../../runtime/api/members.ts";
+import type { MemberRow } from "../../engine/api/members.ts";
 import type { Space } from "../../runtime/api/space.ts";
 
 export const compareLink = (origin: string, me: MemberId, digits: string): string =>

@@ -1,6 +1,6 @@
 /** Read receipts, presence, direct connections, spell checking and the device lock. */
 import { t } from "../../language/t.ts";
-import { hideLocationKey } from "../../model/settings/blocking.ts";
+import { hideLocationKey } from "../../engine/api/blocking.ts";
 import { LockSettings } from "../lock/lock-settings.tsx";
 import { useApp } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { page } from "vitest/browser";
 import { Cell } from "../../platform/observable.ts";
-import type { MemberRow } from "../../runtime/api/members.ts";
+import type { MemberRow } from "../../engine/api/members.ts";
 import type { LiveSpace } from "../../runtime/compose/space.ts";
 import "../../ui/theme.css";
 import "../../ui/base.css";

@@ -5,7 +5,7 @@
 import { useState } from "react";
 import { t } from "../../language/t.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
-import { SharingRefused } from "../../runtime/api/note-sharing.ts";
+import { SharingRefused } from "../../runtime/audiences/sharing-api.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { showNotice } from "../../ui/notices.tsx";

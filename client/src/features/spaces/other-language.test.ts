@@ -27,7 +27,7 @@ it("the sample checklist in a German Welcome note is not listed among open tasks
 
 it("formats dates, lists and sizes in German, and tolerates an invalid time", async () => {
   const { formatDay } = await import("../../ui/time-text.ts");
-  const { formatBytes, formatNames } = await import("../../model/text/formatting.ts");
+  const { formatBytes, formatNames } = await import("../../language/formatting.ts");
   const nowMs = new Date(2026, 5, 1).getTime();
   expect(formatDay(new Date(2024, 2, 3).getTime(), nowMs)).toBe("3. März 2024");
   expect(() => formatDay(Number.MAX_SAFE_INTEGER, nowMs)).not.toThrow();

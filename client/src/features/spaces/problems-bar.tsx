@@ -2,7 +2,7 @@
 import { useEffect, useState, type ReactNode } from "react";
 import { X } from "lucide-react";
 import { t } from "../../language/t.ts";
-import type { Trouble } from "../../runtime/api/app.ts";
+import type { Trouble } from "../../engine/api/trouble.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { mayOfferNotifications } from "../common/notification-offer.ts";
 import { useApp, useSpace, useAppNavigation } from "../common/app-context.ts";

@@ -12,7 +12,7 @@ import {
   Users,
 } from "lucide-react";
 import { t } from "../../language/t.ts";
-import type { SpacePutAway } from "../../runtime/api/app.ts";
+import type { SpacePutAway } from "../../engine/api/app.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { useObservable } from "../../ui/observable.ts";

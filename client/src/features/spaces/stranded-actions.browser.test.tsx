@@ -1,7 +1,7 @@
 /** The warning of a device whose fork cannot heal. Conformance tests cover the sync behind it. */
 import { expect, it, onTestFinished, vi } from "vitest";
 import { page } from "vitest/browser";
-import { LogDamage } from "../../runtime/spaces/log-damage.ts";
+import { LogDamage } from "../../engine/spaces/log-damage.ts";
 import "../../ui/theme.css";
 import "../../ui/base.css";
 import { openOfflineApp } from "../common/offline-app.contract.ts";

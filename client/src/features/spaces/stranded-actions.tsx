@@ -9,7 +9,7 @@ import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
 import { SpaceContext, useApp } from "../common/app-context.ts";
 import { ExportDialog } from "../export/export-dialog.tsx";
-import type { KindOfSpace } from "../../runtime/api/space-kind.ts";
+import type { KindOfSpace } from "../../engine/api/space-kind.ts";
 
 export function StrandedActions({ tag }: { readonly tag: SpaceTag }): ReactNode {
   const app = useApp();

@@ -2,7 +2,7 @@
 import { useState } from "react";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
-import type { TokenAnswer } from "../../runtime/api/app.ts";
+import type { TokenAnswer } from "../../engine/api/app.ts";
 import { announce } from "../../ui/announce.tsx";
 import { useApp } from "../common/app-context.ts";
 import { TextField } from "../../ui/field.tsx";

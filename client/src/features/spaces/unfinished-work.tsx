@@ -2,7 +2,7 @@
 import { type ReactNode, useEffect, useState } from "react";
 import { X } from "lucide-react";
 import { t } from "../../language/t.ts";
-import type { WorkJournal } from "../../runtime/api/work.ts";
+import type { WorkJournal } from "../../engine/api/work.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { useMaybeObservable } from "../../ui/observable.ts";
 import { Shape } from "../../ui/shape.tsx";

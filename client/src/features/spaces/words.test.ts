@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import type { ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
-import type { Trouble } from "../../runtime/api/app.ts";
-import type { InviteRefusal } from "../../runtime/api/invites.ts";
-import { refusalWords } from "../../runtime/api/refusal-text.ts";
+import type { Trouble } from "../../engine/api/trouble.ts";
+import type { InviteRefusal } from "../../engine/api/invites.ts";
+import { refusalWords } from "../../engine/api/refusal-text.ts";
 import { storageCaution, troubleWords } from "../../runtime/api/problem-text.ts";
 
 const space = "00" as SpaceTag;

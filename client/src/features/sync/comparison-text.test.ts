@@ -1,6 +1,6 @@
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { describe, expect, it } from "vitest";
-import type { ComparedDevice, Comparison } from "../../runtime/api/sync.ts";
+import type { ComparedDevice, Comparison } from "../../engine/api/sync.ts";
 import { comparisonReport, comparisonSummary } from "./comparison-text.ts";
 
 const compared = (...verdicts: readonly ComparedDevice["verdict"][]): Comparison => ({

@@ -1,7 +1,7 @@
 /** Formats a comparison of devices as a sentence, and a report without content, names or keys. */
 import { t } from "../../language/t.ts";
-import type { Comparison } from "../../runtime/api/sync.ts";
-import { counted } from "../../model/text/formatting.ts";
+import type { Comparison } from "../../engine/api/sync.ts";
+import { counted } from "../../language/formatting.ts";
 
 export function comparisonSummary({ devices, isOver, documents, notAsked }: Comparison): string {
   if (devices.length === 0) return t("No other device is online to compare with.");

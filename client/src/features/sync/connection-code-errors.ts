@@ -1,6 +1,6 @@
 /** Interface text that explains why a manual connection code was rejected and what to do. */
 import { t } from "../../language/t.ts";
-import type { HandRefusal } from "../../runtime/api/sync.ts";
+import type { HandRefusal } from "../../engine/api/sync.ts";
 
 const begin = t("Start over: one of you creates a code and the other enters it.");
 

@@ -1,7 +1,7 @@
 import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import { describe, expect, it } from "vitest";
-import type { MemberRow } from "../../runtime/api/members.ts";
-import type { DeviceConnections } from "../../runtime/api/sync.ts";
+import type { MemberRow } from "../../engine/api/members.ts";
+import type { DeviceConnections } from "../../engine/api/sync.ts";
 import { connectionGraph, expectedConnections } from "./connection-graph.ts";
 
 /** One device per name, starting with the local device. A repeated name adds a second device. */

@@ -4,9 +4,9 @@
  */
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
-import { type MemberRow, disambiguatedName } from "../../runtime/api/members.ts";
-import type { DeviceConnections } from "../../runtime/api/sync.ts";
-import { formatNames } from "../../model/text/formatting.ts";
+import { type MemberRow, disambiguatedName } from "../../engine/api/members.ts";
+import type { DeviceConnections } from "../../engine/api/sync.ts";
+import { formatNames } from "../../language/formatting.ts";
 
 /** A position in pixels from the top left corner. */
 export interface Point {

@@ -16,7 +16,7 @@ import {
   nameOfDevice,
   type Point,
 } from "./connection-graph.ts";
-import { disambiguatedName } from "../../runtime/api/members.ts";
+import { disambiguatedName } from "../../engine/api/members.ts";
 import "../../ui/graph.css";
 import "./connection-picture.css";
 

@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, it } from "vitest";
 import { page } from "vitest/browser";
 import type { App } from "../../runtime/api/app.ts";
 import type { Space } from "../../runtime/api/space.ts";
-import type { Network } from "../../runtime/api/sync.ts";
+import type { Network } from "../../engine/api/sync.ts";
 import { Cell } from "../../platform/observable.ts";
 import { SpaceContext, type AppNavigation, AppNavigationContext } from "../common/app-context.ts";
 import { Connection } from "./connection.tsx";

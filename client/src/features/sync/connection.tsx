@@ -2,7 +2,7 @@
 import { t } from "../../language/t.ts";
 import { parseUrl } from "../../platform/parse-url.ts";
 import { outdatedText } from "../../runtime/api/problem-text.ts";
-import type { Network } from "../../runtime/api/sync.ts";
+import type { Network } from "../../engine/api/sync.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";

@@ -8,7 +8,7 @@ import { Copy } from "lucide-react";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import type { Space } from "../../runtime/api/space.ts";
-import type { HandAnswer } from "../../runtime/api/sync.ts";
+import type { HandAnswer } from "../../engine/api/sync.ts";
 import { QrCode } from "../../ui/qr-code.tsx";
 import { useApp } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";

@@ -2,7 +2,7 @@
 import { type ReactNode, useMemo } from "react";
 import { t } from "../../language/t.ts";
 import { derived, sameValue } from "../../platform/observable.ts";
-import type { SpaceSummary } from "../../runtime/api/app.ts";
+import type { SpaceSummary } from "../../engine/api/app.ts";
 import { Button } from "../../ui/button.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { Shape } from "../../ui/shape.tsx";

@@ -1,6 +1,6 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { expect, it } from "vitest";
-import type { OutboxItem } from "../../runtime/api/sync.ts";
+import type { OutboxItem } from "../../runtime/outbox/api.ts";
 import {
   asideOf,
   groupsOf,

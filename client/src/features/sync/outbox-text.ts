@@ -2,9 +2,10 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { plainName } from "../../model/files/file-label.ts";
-import type { Network, OutboxItem } from "../../runtime/api/sync.ts";
+import type { Network } from "../../engine/api/sync.ts";
+import type { OutboxItem } from "../../runtime/outbox/api.ts";
 import { faultWords, outdatedText } from "../../runtime/api/problem-text.ts";
-import { formatNames } from "../../model/text/formatting.ts";
+import { formatNames } from "../../language/formatting.ts";
 import { formatTimeAgo, formatTimeUntil } from "../../ui/time-text.ts";
 
 /** The label for each kind of item, shown under the name of its conversation or note. */

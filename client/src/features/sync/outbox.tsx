@@ -10,7 +10,7 @@ import { t } from "../../language/t.ts";
 import { describeStall } from "../../model/files/transfer-text.ts";
 import { useTryNow } from "../files/use-try-now.ts";
 import type { Space } from "../../runtime/api/space.ts";
-import type { OutboxItem, TakenBack } from "../../runtime/api/sync.ts";
+import type { OutboxItem, TakenBack } from "../../runtime/outbox/api.ts";
 import { faultWords, storageCaution } from "../../runtime/api/problem-text.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { useIsRevoked } from "../common/use-is-revoked.ts";

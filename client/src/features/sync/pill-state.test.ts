@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import type { ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
-import type { Trouble } from "../../runtime/api/app.ts";
-import type { Network, SyncState } from "../../runtime/api/sync.ts";
+import type { Trouble } from "../../engine/api/trouble.ts";
+import type { Network, SyncState } from "../../engine/api/sync.ts";
 import {
   pillAside,
   pillRules,

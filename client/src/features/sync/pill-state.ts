@@ -5,8 +5,8 @@
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { t } from "../../language/t.ts";
-import type { Trouble } from "../../runtime/api/app.ts";
-import type { Network, SyncState } from "../../runtime/api/sync.ts";
+import type { Trouble } from "../../engine/api/trouble.ts";
+import type { Network, SyncState } from "../../engine/api/sync.ts";
 import { formatTimeUntil } from "../../ui/time-text.ts";
 import type { SteadyRules } from "../common/steady.ts";
 

@@ -2,7 +2,7 @@
 import { type ComponentType, useEffect, useState } from "react";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
-import type { SpaceRelay } from "../../runtime/api/relay.ts";
+import type { SpaceRelay } from "../../engine/api/relay.ts";
 import { outdatedText } from "../../runtime/api/problem-text.ts";
 import { rich } from "../../ui/rich.tsx";
 import { Button } from "../../ui/button.tsx";

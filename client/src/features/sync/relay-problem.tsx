@@ -2,7 +2,7 @@
 import { useEffect, useState } from "react";
 import type { ConnectionProblem } from "@skein/shared/protocol/relay-reports.ts";
 import { t } from "../../language/t.ts";
-import type { Network } from "../../runtime/api/sync.ts";
+import type { Network } from "../../engine/api/sync.ts";
 import { useSpace } from "../common/app-context.ts";
 import { FormError } from "../../ui/form.tsx";
 

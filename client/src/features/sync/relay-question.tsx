@@ -1,7 +1,7 @@
 /** Asks whether a restored space has moved to this address, or its members are still at the old one. */
 import { type ReactNode, useState } from "react";
 import { t } from "../../language/t.ts";
-import type { Trouble } from "../../runtime/api/app.ts";
+import type { Trouble } from "../../engine/api/trouble.ts";
 import { troubleWords } from "../../runtime/api/problem-text.ts";
 import { rich } from "../../ui/rich.tsx";
 import { Button } from "../../ui/button.tsx";

@@ -5,11 +5,11 @@
 import { useEffect, useRef } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
-import type { ComparedDevice, Comparison } from "../../runtime/api/sync.ts";
+import type { ComparedDevice, Comparison } from "../../engine/api/sync.ts";
 import { useSpace } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { copyText } from "../../ui/clipboard.ts";
-import { formatNames } from "../../model/text/formatting.ts";
+import { formatNames } from "../../language/formatting.ts";
 import { showNotice } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { Shape, type ShapeName } from "../../ui/shape.tsx";

@@ -13,7 +13,7 @@ import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { Button } from "../../ui/button.tsx";
 import { copyText } from "../../ui/clipboard.ts";
-import { formatBytes } from "../../model/text/formatting.ts";
+import { formatBytes } from "../../language/formatting.ts";
 import { later, Meanwhile } from "../../ui/later.tsx";
 import { showNotice } from "../../ui/notices.tsx";
 import { useNow, useObservable } from "../../ui/observable.ts";

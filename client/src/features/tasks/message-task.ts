@@ -9,9 +9,9 @@ import { bindAssignees } from "../../model/tasks/bind-assignees.ts";
 import { dueText } from "../../model/tasks/due-date.ts";
 import { repeatText } from "../../model/tasks/repeat-field.ts";
 import { assigneesOf } from "../../model/tasks/task.ts";
-import { formatNames } from "../../model/text/formatting.ts";
+import { formatNames } from "../../language/formatting.ts";
 import type { App } from "../../runtime/api/app.ts";
-import { hasGuests } from "../../runtime/api/audiences.ts";
+import { hasGuests } from "../../runtime/audiences/api.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { audienceSuffix, outsidersOf } from "../notes/sharing/audience-text.ts";
 

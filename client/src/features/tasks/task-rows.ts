@@ -5,8 +5,8 @@ import type { Roster } from "../../model/chat/roster.ts";
 import { localDay } from "../../model/tasks/due-date.ts";
 import { assigneesOf, type Task } from "../../model/tasks/task.ts";
 import { derived, type Observable } from "../../platform/observable.ts";
-import type { NoteAudience } from "../../runtime/api/audiences.ts";
-import type { TaskList } from "../../runtime/api/tasks.ts";
+import type { NoteAudience } from "../../runtime/audiences/api.ts";
+import type { TaskList } from "../../runtime/tasks/api.ts";
 
 export interface TaskRow {
   readonly key: string;

@@ -4,7 +4,7 @@ import { ListChecks, Plus } from "lucide-react";
 import { t } from "../../language/t.ts";
 import { unknownRuleWarning } from "../../model/tasks/task.ts";
 import { Cell } from "../../platform/observable.ts";
-import type { TaskChange } from "../../runtime/api/tasks.ts";
+import type { TaskChange } from "../../runtime/tasks/api.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { Button } from "../../ui/button.tsx";

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { MemberId } from "@skein/shared/id/id.ts";
-import type { ChannelNews } from "../../runtime/api/chat.ts";
+import type { ChannelNews } from "../../runtime/chat/api.ts";
 import { mentionsInOrder, mentionLocationText } from "./inbox.ts";
 
 /** Each argument lists the times of one channel's mentions, in that channel's order. */

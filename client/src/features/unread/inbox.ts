@@ -1,6 +1,6 @@
 /** Orders the mentions of the user and describes where each was written. */
 import { t } from "../../language/t.ts";
-import type { ChannelNews, ConversationRow, Mention } from "../../runtime/api/chat.ts";
+import type { ChannelNews, ConversationRow, Mention } from "../../runtime/chat/api.ts";
 
 /**
  * Sorts mentions oldest first, because reading one also marks its author's earlier messages as

@@ -1,4 +1,4 @@
-import type { ChannelNews, ConversationRow } from "../../runtime/api/chat.ts";
+import type { ChannelNews, ConversationRow } from "../../runtime/chat/api.ts";
 
 /** Combines the unread summaries of duplicate conversations into one. Mentions stay separate. */
 export function mergeNews(

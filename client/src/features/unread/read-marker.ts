@@ -5,7 +5,7 @@ import {
   type Mention,
   type OpenChannel,
   stampOfName,
-} from "../../runtime/api/chat.ts";
+} from "../../runtime/chat/api.ts";
 import type { Observable } from "../../platform/observable.ts";
 
 /**

@@ -5,7 +5,7 @@
 import { mkdirSync } from "node:fs";
 import type { Kv } from "@skein/shared/device/kv.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { steadyRead } from "../../runtime/core/steady-reads.ts";
+import { steadyRead } from "../../engine/core/steady-reads.ts";
 import { SkeinError } from "../../sdk/errors.ts";
 import { attempt, commit, type Context, type SyncOptions } from "./context.ts";
 import { keepUnrecorded, recoverWrite } from "./displaced.ts";

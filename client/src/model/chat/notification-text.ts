@@ -5,7 +5,7 @@
  */
 import { english, t as translate } from "../../language/t.ts";
 import type { Translator } from "../../language/translator.ts";
-import { formatNames } from "../text/formatting.ts";
+import { formatNames } from "../../language/formatting.ts";
 import { assignedTask } from "./assignment.ts";
 import { messagePlainText } from "./markdown.ts";
 import { translateMarkers } from "./markers.ts";

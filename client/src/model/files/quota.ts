@@ -1,7 +1,7 @@
 /** Describes a relay's quotas and expiry policy to members. */
 import type { Quota, StorageUsage } from "@skein/shared/protocol/relay-storage.ts";
 import { t } from "../../language/t.ts";
-import { formatBytes } from "../text/formatting.ts";
+import { formatBytes } from "../../language/formatting.ts";
 
 /** Highest first. A dismissed warning returns at the next level. */
 const warningPercents = [95, 80];

@@ -1,7 +1,7 @@
 /** Status messages for file transfers that are running or stalled. */
 import type { StallReason, Transfer } from "@skein/shared/device/file-transfers.ts";
 import { t } from "../../language/t.ts";
-import { formatBytes } from "../text/formatting.ts";
+import { formatBytes } from "../../language/formatting.ts";
 
 export function describeTransfer({ way, bytes, size, stands }: Transfer): string {
   if (stands !== undefined) return describeStall(stands, way);

@@ -1,6 +1,6 @@
 /** Tells the sender about attachments that could not be processed. */
 import { t } from "../../language/t.ts";
-import { formatNames } from "../text/formatting.ts";
+import { formatNames } from "../../language/formatting.ts";
 import { plainName } from "./file-label.ts";
 
 export type FileWarning = "location stays" | "not a picture" | "canvas blocked";

@@ -4,15 +4,15 @@
  * the runtime runs and is tested without React. This interface returns facts; the views choose the
  * wording.
  */
-import type { DeviceId, DocumentId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
+import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { Observable } from "../../platform/observable.ts";
-import type { NewConversation, SavedList } from "./chat.ts";
-import type { ChatList, ChatScope } from "./chat-list.ts";
-import type { AskedRow, InvitePreview, InviteRefusal } from "./invites.ts";
+import type { NewConversation, SavedList } from "../chat/api.ts";
+import type { ChatList, ChatScope } from "../conversations/chat-list-api.ts";
+import type { AskedRow, InvitePreview, InviteRefusal } from "../../engine/api/invites.ts";
 import type { Space } from "./space.ts";
-import type { Network } from "./sync.ts";
+import type { Network } from "../../engine/api/sync.ts";
 import type { NotifyPermission } from "../../platform/ports.ts";
-import type { Backup, BackupOptions } from "./transfer.ts";
+import type { Backup, BackupOptions, CopiedSpace } from "./transfer.ts";
 import type {
   OwnDevice,
   Linking,
@@ -21,15 +21,24 @@ import type {
   Arrival,
   Custody,
   DeviceManager,
-} from "./devices.ts";
-import type { WorkJournal } from "./work.ts";
+} from "../../engine/api/devices.ts";
+import type { WorkJournal } from "../../engine/api/work.ts";
 import type { MessagePlace } from "../../model/settings/bookmarks.ts";
-import type { Revocations } from "./revocation.ts";
-import type { DeletionPlan, NotePlace, NoteSharing } from "./note-sharing.ts";
-import type { FileCopyProblems } from "./files.ts";
-import type { Profiles } from "./profiles.ts";
-import type { Calls } from "./calls.ts";
-import type { Reminders } from "./reminders.ts";
+import type { Revocations } from "../../engine/api/revocation.ts";
+import type { DeletionPlan, NotePlace, NoteSharing } from "../audiences/sharing-api.ts";
+import type { FileCopyProblems } from "../files/api.ts";
+import type { Profiles } from "../profiles/api.ts";
+import type { Calls } from "../calls/api.ts";
+import type { Reminders } from "../reminders/api.ts";
+import type { Trouble } from "../../engine/api/trouble.ts";
+import type {
+  TokenAnswer,
+  Me,
+  SpacePutAway,
+  SpaceSummary,
+  StorageState,
+} from "../../engine/api/app.ts";
+import type { Lock } from "../lock/api.ts";
 
 /** The root object of a tab. It is created once from IndexedDB, before the first paint. */
 export interface App {
@@ -167,149 +176,4 @@ export interface App {
   countTabs(): Promise<number>;
   /** Version, storage and connection details for a bug report. Contains no content and no keys. */
   diagnostics(): Promise<string>;
-}
-
-export interface Lock {
-  readonly state: Observable<{
-    readonly hasPassphrase: boolean;
-    /** The device locks after this many minutes without input. Undefined disables that. */
-    readonly idleMinutes: number | undefined;
-  }>;
-  /** Sets or changes the passphrase. Resolves once all stored data is encrypted. */
-  setPassphrase(passphrase: string): Promise<void>;
-  isPassphrase(passphrase: string): Promise<boolean>;
-  removePassphrase(): Promise<void>;
-  setIdleMinutes(minutes: number | undefined): Promise<void>;
-  /** Locks all tabs and reloads the page. */
-  lockNow(): Promise<void>;
-  /** Deletes all data on this device, including the identity, and reloads the page. */
-  erase(): Promise<void>;
-}
-
-export type TokenAnswer = "taken" | "wrong token" | "too fast" | "relay unreachable";
-
-export interface Me {
-  readonly name: string;
-  readonly member: MemberId;
-  readonly device: DeviceId;
-  /** This is not the user's first device, so existing data may still be arriving. */
-  readonly isFurther: boolean;
-}
-
-export interface SpacePutAway {
-  readonly tag: SpaceTag;
-  readonly name: string;
-}
-
-export interface SpaceSummary {
-  readonly tag: SpaceTag;
-  readonly name: string;
-  /** Filtered by the user's notification levels. Comments count only if they mention the user. */
-  readonly unread: number;
-}
-
-export interface StorageState {
-  readonly usedBytes: number | undefined;
-  readonly quotaBytes: number | undefined;
-  readonly persistent: boolean;
-  /** Whether this appears to be a private window, whose storage is deleted when it closes. */
-  readonly isPrivate: boolean;
-}
-
-export type Trouble =
-  | { readonly kind: "storage full"; readonly atMs: number }
-  | { readonly kind: "storage failed"; readonly atMs: number; readonly detail: string }
-  /** A single change to a note was too large to sync and was reverted. */
-  | { readonly kind: "left out"; readonly atMs: number; readonly detail: string }
-  /** The local copy of a note cannot be read or edited. Its log entries are not affected. */
-  | { readonly kind: "note damaged"; readonly atMs: number; readonly detail: string }
-  /** A stored conversation failed to open. Everything else still works. */
-  | {
-      readonly kind: "not opened";
-      readonly atMs: number;
-      readonly space: SpaceTag;
-      readonly detail: string;
-    }
-  /** The browser erased some or all of this device's data. */
-  | { readonly kind: "storage evicted"; readonly atMs: number }
-  /** Another of the user's devices signed this one out, and its data was erased. */
-  | { readonly kind: "signed out"; readonly atMs: number }
-  /** A newer version of the app wrote the database, or is waiting to activate. */
-  | { readonly kind: "update needed"; readonly atMs: number }
-  /** A space's relay speaks a newer or an older protocol version. The space is offline meanwhile. */
-  | {
-      readonly kind: "app outdated" | "relay outdated";
-      readonly atMs: number;
-      readonly space: SpaceTag;
-      readonly relay: string;
-    }
-  | { readonly kind: "update ready"; readonly atMs: number; readonly reload: () => void }
-  | {
-      readonly kind: "access ended";
-      readonly atMs: number;
-      readonly space: SpaceTag;
-      readonly code: number;
-      readonly detail: string;
-      /**
-       * `removed`: an owner removed the user (`by`, if known). `new keys`: this device lacks the
-       * current keys. `revoked`: this device was revoked.
-       */
-      readonly why?: "removed" | "new keys" | "revoked";
-      readonly by?: string;
-    }
-  /** `token needed`: the relay accepts this new space only with its operator's token. */
-  | {
-      /**
-       * `relay moved`: an owner has moved the space to `relay`, which this device cannot reach.
-       * `relay elsewhere`: the space came with the address `relay`, which this device cannot reach. If it has
-       * moved, `SpaceRelay.adopt` ends this.
-       */
-      readonly kind: "token needed" | "relay moved" | "relay elsewhere";
-      readonly atMs: number;
-      readonly space: SpaceTag;
-      readonly relay: string;
-    }
-  | {
-      readonly kind: "fork";
-      readonly atMs: number;
-      readonly space: SpaceTag;
-      readonly replica: ReplicaId;
-      /** A fork: copies of a device wrote conflicting entries. Undefined if it is this device. */
-      readonly author: string | undefined;
-      /** This device stores both branches, and both sync to everyone. */
-      readonly healed: boolean;
-      /** The relay has pruned the entries needed to heal this device's own fork. */
-      readonly isStranded?: boolean;
-      /** The fork is in the hidden space that holds the user's settings. */
-      readonly isPersonal?: boolean;
-    }
-  /** Another device published a snapshot that does not match the entries stored here. */
-  | {
-      readonly kind: "snapshot disputed";
-      readonly atMs: number;
-      readonly space: SpaceTag;
-      readonly replica: ReplicaId;
-      readonly author: string;
-    }
-  /** Stored entries are corrupted, and no reachable peer has supplied replacements. */
-  | {
-      readonly kind: "damaged";
-      readonly atMs: number;
-      readonly space: SpaceTag;
-      readonly replica: ReplicaId;
-      readonly changes: number;
-      /** Undefined if this device wrote them. */
-      readonly author: string | undefined;
-      /** Their content is still displayed. */
-      readonly shown: boolean;
-      /** A relay or device with durable storage is known to have received them. */
-      readonly sent: boolean;
-    };
-
-export interface CopiedSpace {
-  readonly tag: SpaceTag;
-  /** Files that could not be downloaded. */
-  readonly missing: number;
-  /** Some changes had not arrived. */
-  readonly isBehind: boolean;
 }

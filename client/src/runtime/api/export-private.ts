@@ -6,7 +6,7 @@ import { until } from "../../platform/observable.ts";
 import type { App } from "./app.ts";
 import type { Space } from "./space.ts";
 import { type Exported, type ExportOptions, ExportRefused, type ExportTarget } from "./transfer.ts";
-import type { KindOfSpace, SpaceDescription } from "./space-kind.ts";
+import type { KindOfSpace, SpaceDescription } from "../../engine/api/space-kind.ts";
 
 export interface ExportedWithPrivate extends Exported {
   /** The names of conversations that have not finished syncing, and were left out. */

@@ -1,6 +1,6 @@
 /** Downloads missing attachments one at a time, for a caller that is about to read them. */
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
-import type { SpaceFiles } from "./files.ts";
+import type { SpaceFiles } from "../files/api.ts";
 import { Scheduler } from "../../platform/scheduler.ts";
 
 const lookEveryMs = 50;

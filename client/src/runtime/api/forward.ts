@@ -6,8 +6,8 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { forwardedText } from "../../model/chat/forwarded.ts";
 import { textWithResults } from "../../model/chat/poll-results.ts";
 import { createFileDownloader } from "./file-downloader.ts";
-import type { Message } from "./chat.ts";
-import type { SpaceFiles } from "./files.ts";
+import type { Message } from "../chat/api.ts";
+import type { SpaceFiles } from "../files/api.ts";
 import { withoutNoteLinks } from "./note-links.ts";
 import type { Space } from "./space.ts";
 

@@ -2,7 +2,7 @@
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { derived, each, type Observable } from "../../platform/observable.ts";
 import type { App } from "./app.ts";
-import type { ChannelNews } from "./chat.ts";
+import type { ChannelNews } from "../chat/api.ts";
 import type { Space } from "./space.ts";
 
 /** The parts of a space that tell whether the user still takes part in its chats. */

@@ -5,7 +5,7 @@
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
-import type { Draft, Message, MessageInfo, OpenChannel, PostResult, Receipt } from "./chat.ts";
+import type { Draft, Message, MessageInfo, OpenChannel, PostResult, Receipt } from "../chat/api.ts";
 import { MergedWindow } from "./merged-window.ts";
 
 export class MergedChannel implements OpenChannel {

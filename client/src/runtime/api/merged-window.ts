@@ -1,6 +1,6 @@
 /** Interleaves the loaded messages of several channels, and pages through them without gaps. */
 import { Cell, derived, type Observable } from "../../platform/observable.ts";
-import type { Message, OpenChannel } from "./chat.ts";
+import type { Message, OpenChannel } from "../chat/api.ts";
 
 export class MergedWindow {
   readonly messages: Observable<readonly Message[]>;

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { NoteRow } from "./notes.ts";
+import type { NoteRow } from "../notes/api.ts";
 import type { Space } from "./space.ts";
 import {
   remapNoteLinks,

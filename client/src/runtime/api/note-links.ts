@@ -5,7 +5,7 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { parseUrl } from "../../platform/parse-url.ts";
 import type { App } from "./app.ts";
-import type { NoteRow } from "./notes.ts";
+import type { NoteRow } from "../notes/api.ts";
 import type { Space } from "./space.ts";
 import { placeOf } from "../../model/places/place.ts";
 import { notesIn } from "../../model/chat/markdown.ts";

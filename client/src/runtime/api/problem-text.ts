@@ -2,11 +2,11 @@
 import { codes } from "@skein/shared/protocol/codes.ts";
 import type { OutdatedSide } from "@skein/shared/protocol/version.ts";
 import { locale, t } from "../../language/t.ts";
-import type { KindOfSpace } from "./space-kind.ts";
-import type { Trouble } from "./app.ts";
-import type { SendingFault } from "./chat.ts";
-import type { FurtherDevice } from "./members.ts";
-import { formatNames } from "../../model/text/formatting.ts";
+import type { KindOfSpace } from "../../engine/api/space-kind.ts";
+import type { Trouble } from "../../engine/api/trouble.ts";
+import type { SendingFault } from "../chat/api.ts";
+import type { FurtherDevice } from "../../engine/api/members.ts";
+import { formatNames } from "../../language/formatting.ts";
 
 export interface TroubleWords {
   readonly title: string;

@@ -1,6 +1,7 @@
 /** Runs one full-text search in several spaces, and merges the results. */
 import { foundMax, type Names, textQuery } from "../../model/search/text-query.ts";
-import type { FoundText, FoundTexts, Space } from "./space.ts";
+import type { Space } from "./space.ts";
+import type { FoundText, FoundTexts } from "../search/api.ts";
 
 export type TextInSpace = FoundText & { readonly space: Space };
 

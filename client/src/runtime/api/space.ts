@@ -1,5 +1,4 @@
 /** The views' interface to one space: its state and its commands. */
-import type { Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { Place, TagChange } from "@skein/shared/catalog/catalog.ts";
 import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
@@ -7,8 +6,14 @@ import type { Vault } from "../../model/import/vault-file.ts";
 import type { TextQuery } from "../../model/search/text-query.ts";
 import type { NoteSort } from "../../model/note/note-sort.ts";
 import type { Observable } from "../../platform/observable.ts";
-import type { ChannelNews, ChannelRow, ConversationRow, OpenChannel, OpenThread } from "./chat.ts";
-import type { AskerRow, InviteLink, InviteOptions, InviteRow } from "./invites.ts";
+import type {
+  ChannelNews,
+  ChannelRow,
+  ConversationRow,
+  OpenChannel,
+  OpenThread,
+} from "../chat/api.ts";
+import type { AskerRow, InviteLink, InviteOptions, InviteRow } from "../../engine/api/invites.ts";
 import type {
   DeviceTrace,
   FurtherDevice,
@@ -18,20 +23,19 @@ import type {
   RemovedMember,
   RemovalOptions,
   Role,
-} from "./members.ts";
-import type { NoteMentions, NoteActivity, NoteRow, OpenNote, Publishing } from "./notes.ts";
+} from "../../engine/api/members.ts";
+import type { NoteMentions, NoteActivity, NoteRow, OpenNote, Publishing } from "../notes/api.ts";
 import type {
   Comparison,
   DeviceConnections,
   HandAnswer,
-  OutboxItem,
   SyncState,
-  TakenBack,
-} from "./sync.ts";
-import type { NoteComments } from "./comments.ts";
-import type { SpaceEvents } from "./events.ts";
-import type { SpaceTasks } from "./tasks.ts";
-import type { SpaceFiles } from "./files.ts";
+} from "../../engine/api/sync.ts";
+import type { OutboxItem, TakenBack } from "../outbox/api.ts";
+import type { NoteComments } from "../comments/api.ts";
+import type { SpaceEvents } from "../events/api.ts";
+import type { SpaceTasks } from "../tasks/api.ts";
+import type { SpaceFiles } from "../files/api.ts";
 import type {
   ImportOptions,
   ImportReport,
@@ -40,25 +44,15 @@ import type {
   ExportOptions,
   ExportTarget,
 } from "./transfer.ts";
-import type { LiveAuthors, NoteHistory } from "./history.ts";
-import type { SpaceRelay } from "./relay.ts";
-import type { Moderation } from "./moderation.ts";
-import type { ConversationRequests } from "./conversations.ts";
-import type { KindOfSpace, SpaceDescription } from "./space-kind.ts";
-import type { NoteAudience } from "./audiences.ts";
-import type { NoteGuestLink } from "./note-sharing.ts";
-
-export interface SpaceEnding {
-  readonly by: string;
-  readonly atMs: number;
-}
-
-export interface SpaceRename extends Stamp {
-  readonly by: MemberId;
-  readonly name: string;
-  /** By the owner's clock. Undefined until the entry after the rename has arrived. */
-  readonly atMs: number | undefined;
-}
+import type { LiveAuthors, NoteHistory } from "../history/api.ts";
+import type { SpaceRelay } from "../../engine/api/relay.ts";
+import type { Moderation } from "../moderation/api.ts";
+import type { ConversationRequests } from "../conversations/api.ts";
+import type { KindOfSpace, SpaceDescription, SpaceEnding } from "../../engine/api/space-kind.ts";
+import type { NoteAudience } from "../audiences/api.ts";
+import type { NoteGuestLink } from "../audiences/sharing-api.ts";
+import type { FoundTexts } from "../search/api.ts";
+import type { SpaceRename } from "../profiles/api.ts";
 
 export interface Space {
   readonly tag: SpaceTag;
@@ -316,37 +310,3 @@ export interface Space {
   /** Sets the document shown in the user's presence. Undefined for a hidden tab or other space. */
   setFocus(document: DocumentId | undefined): void;
 }
-
-export interface FoundTexts {
-  /** Notes by relevance, then messages, newest first. */
-  readonly texts: readonly FoundText[];
-  /** The result limit was reached, so there may be more matches. */
-  readonly isCut: boolean;
-  /** Older content is still being indexed, so a later query may find more. */
-  readonly isReading: boolean;
-  /** While `isReading`: the share that has been searched, from 0 to 1. Of several spaces, the smallest. */
-  readonly progress?: number;
-  /** Documents that have not fully synced to this device. */
-  readonly partial: readonly DocumentId[];
-  /** Channels of conversations that could not be searched this time. */
-  readonly failed?: readonly DocumentId[];
-}
-
-export type FoundText =
-  | {
-      readonly kind: "message";
-      readonly document: DocumentId;
-      /** The message reference for `OpenChannel.reach`. */
-      readonly message: string;
-      readonly authorName: string;
-      readonly atMs: number;
-      /** The line that contains the match. */
-      readonly excerpt: string;
-    }
-  | {
-      readonly kind: "note";
-      readonly document: DocumentId;
-      readonly excerpt: string;
-      /** Its front matter, if it has any. */
-      readonly properties?: string;
-    };

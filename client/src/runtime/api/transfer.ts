@@ -1,10 +1,10 @@
 /** Backup, export and import, as views and the SDK see them. */
 import type { ChatSource } from "../../model/chat/imported.ts";
 import type { SavedFile, SavedMessage } from "../../model/export/space-file.ts";
-import type { Cost } from "../../model/backup/sealed-file.ts";
+import type { Cost } from "@skein/shared/crypto/sealed-file.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
-import type { SpaceFiles } from "./files.ts";
-import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { SpaceFiles } from "../files/api.ts";
+import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { HiddenComments } from "../../model/import/hidden-comments.ts";
 import type { Remark } from "../../model/import/remarks.ts";
 import type { SpaceKind } from "@skein/shared/space/membership-operation.ts";
@@ -111,4 +111,12 @@ interface MessageOverlap {
   readonly isOwn: boolean;
   /** How many of the messages are new. */
   readonly added: number;
+}
+
+export interface CopiedSpace {
+  readonly tag: SpaceTag;
+  /** Files that could not be downloaded. */
+  readonly missing: number;
+  /** Some changes had not arrived. */
+  readonly isBehind: boolean;
 }

@@ -1,10 +1,10 @@
 /** The app's connection to the leader tab: the engine's, with the requests of search. */
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { TextQuery } from "../../model/search/text-query.ts";
-import type { FoundMentions } from "../api/notes.ts";
-import type { FoundTexts } from "../api/space.ts";
-import { EngineLink } from "../core/engine-link.ts";
-import { engineRequests, type LeaderRequests, request } from "../core/leader-requests.ts";
+import type { FoundMentions } from "../notes/api.ts";
+import type { FoundTexts } from "../search/api.ts";
+import { EngineLink } from "../../engine/core/engine-link.ts";
+import { engineRequests, type LeaderRequests, request } from "../../engine/core/leader-requests.ts";
 
 const appRequests = {
   /** Full-text search. Only the leader has an index. `found` is undefined if it could not run. */
@@ -18,7 +18,7 @@ const appRequests = {
   >({ isIdempotent: true }),
 };
 
-declare module "../core/leader-requests.ts" {
+declare module "../../engine/core/leader-requests.ts" {
   interface LeaderRequests extends Readonly<typeof appRequests> {}
 }
 

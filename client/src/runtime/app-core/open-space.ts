@@ -2,8 +2,8 @@ import type { Space } from "../api/space.ts";
 import type { SpaceCore } from "./space-core.ts";
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { SpaceSummary } from "../api/app.ts";
-import type { ConversationRow, OpenChannel } from "../api/chat.ts";
+import type { SpaceSummary } from "../../engine/api/app.ts";
+import type { ConversationRow, OpenChannel } from "../chat/api.ts";
 import type { Cell, Observable } from "../../platform/observable.ts";
 
 /**

@@ -2,11 +2,11 @@
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import { Events } from "../../platform/observable.ts";
-import { EngineCore } from "../core/engine-core.ts";
-import type { EngineDevice } from "../core/engine-device.ts";
-import type { OwnIdentity } from "../core/identity.ts";
-import type { SpaceRecord } from "../core/space-records.ts";
-import { ChannelRules } from "./channel-rules.ts";
+import { EngineCore } from "../../engine/core/engine-core.ts";
+import type { EngineDevice } from "../../engine/core/engine-device.ts";
+import type { OwnIdentity } from "../../engine/core/identity.ts";
+import type { SpaceRecord } from "../../engine/core/space-records.ts";
+import { ChannelRules } from "../rules/channel-rules.ts";
 import type { Device } from "./device.ts";
 
 /** The part of a space that erasing needs. `skein/browser` has it too, without the app's queries. */

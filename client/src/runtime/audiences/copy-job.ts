@@ -4,11 +4,11 @@
  */
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { Observable } from "../../platform/observable.ts";
-import { SharingRefused } from "../api/note-sharing.ts";
-import type { LeaderStatus } from "../core/status.ts";
+import { SharingRefused } from "./sharing-api.ts";
+import type { LeaderStatus } from "../../engine/core/status.ts";
 import type { NoteSpace } from "./note-ref.ts";
 import { backoffMs } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/engine-device.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 /** Batches typing, and lets the presence of the user's other devices arrive. */
 const runAfterMs = 400;

@@ -4,7 +4,7 @@
  */
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
-import { type DeletionPlan, type PlannedOriginal, SharingRefused } from "../api/note-sharing.ts";
+import { type DeletionPlan, type PlannedOriginal, SharingRefused } from "./sharing-api.ts";
 import type { IdleConversations } from "../conversations/idle-conversations.ts";
 import { type NoteRef, type NoteSpace, type NoteSpaces, siblingsOf } from "./note-ref.ts";
 import { type Trace, traceOriginals } from "./originals.ts";

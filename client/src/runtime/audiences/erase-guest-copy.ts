@@ -4,7 +4,7 @@
  */
 import { dueRelayErasures } from "@skein/shared/read-models/expiry-queue.ts";
 import { guestNoteId } from "../../model/note/derived-ids.ts";
-import { schedulerOf } from "../core/engine-device.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
 import { erasedOnDevice } from "../erasure/erase-notes.ts";
 import type { NoteSpace } from "./note-ref.ts";
 

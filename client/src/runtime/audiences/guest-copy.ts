@@ -10,7 +10,7 @@ import { merge } from "../../model/content/merge.ts";
 import { NoteSchemaFilter } from "../../model/content/note-schema-filter.ts";
 import { GuestRedaction } from "../../model/content/redact.ts";
 import { guestNoteId } from "../../model/note/derived-ids.ts";
-import type { GuestRole } from "../api/note-sharing.ts";
+import type { GuestRole } from "./sharing-api.ts";
 import { NoteFiles } from "../files/note-files.ts";
 import { copyFiles, fileNamesIn } from "./copy-files.ts";
 import { awaitsOtherHalf, countMerge } from "./merge-counts.ts";

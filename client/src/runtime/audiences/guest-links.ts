@@ -7,11 +7,11 @@ import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { guestNoteId } from "../../model/note/derived-ids.ts";
 import { until } from "../../platform/observable.ts";
-import { type GuestLink, type GuestRole, SharingRefused } from "../api/note-sharing.ts";
+import { type GuestLink, type GuestRole, SharingRefused } from "./sharing-api.ts";
 import type { CatalogNote } from "@skein/shared/catalog/catalog-view.ts";
-import { hostsGuests } from "../core/space-kind.ts";
-import { awaitRevocations } from "../devices/await-revocations.ts";
-import { changeMember } from "../keys/key-change.ts";
+import { hostsGuests } from "../../engine/core/space-kind.ts";
+import { awaitRevocations } from "../../engine/devices/await-revocations.ts";
+import { changeMember } from "../../engine/keys/key-change.ts";
 import { nameForTitle } from "./guest-name.ts";
 import {
   type NoteRef,
@@ -35,8 +35,8 @@ import {
 } from "./records.ts";
 import { recordInvite } from "./removed-guests.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
-import { schedulerOf } from "../core/engine-device.ts";
-import { readerEndings } from "../core/reader-endings.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
+import { readerEndings } from "../../engine/core/reader-endings.ts";
 
 const connectMsMax = 20_000;
 const closeMsMax = 20_000;

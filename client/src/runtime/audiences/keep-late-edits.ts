@@ -10,7 +10,7 @@ import type { Stamp } from "@skein/shared/crdt/crdt.ts";
 import { bytesOfId, type DocumentId, type SpaceTag } from "@skein/shared/id/id.ts";
 import { movedHeader } from "../../model/chat/imported.ts";
 import { isSame } from "../../model/content/content.ts";
-import { kindOf } from "../core/space-kind.ts";
+import { kindOf } from "../../engine/core/space-kind.ts";
 import { lastComments } from "../erasure/note-writers.ts";
 import { copyComments } from "./copy-comments.ts";
 import { copyFiles } from "./copy-files.ts";

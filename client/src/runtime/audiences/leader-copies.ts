@@ -6,9 +6,9 @@
 import { guestNoteId } from "../../model/note/derived-ids.ts";
 import { Cell, derived, type Observable } from "../../platform/observable.ts";
 import type { Device } from "../app-core/device.ts";
-import { schedulerOf } from "../core/engine-device.ts";
-import { hostsGuests } from "../core/space-kind.ts";
-import type { LeaderStatus } from "../core/status.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
+import { hostsGuests } from "../../engine/core/space-kind.ts";
+import type { LeaderStatus } from "../../engine/core/status.ts";
 import { startCopyJob } from "./copy-job.ts";
 import { closeLink, dismissGuests, endExposedInvites } from "./guest-links.ts";
 import {

@@ -3,7 +3,7 @@ import * as Y from "yjs";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
-import { SharingRefused } from "../api/note-sharing.ts";
+import { SharingRefused } from "./sharing-api.ts";
 import type { NoteRef } from "./note-ref.ts";
 import { untilReadable } from "./records.ts";
 

@@ -5,12 +5,12 @@
 import type { DocumentId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
-import { hostsGuests } from "../core/space-kind.ts";
+import { hostsGuests } from "../../engine/core/space-kind.ts";
 import type { OpenSpace } from "../app-core/open-space.ts";
-import type { SpaceDirectory } from "../core/space-directory.ts";
+import type { SpaceDirectory } from "../../engine/core/space-directory.ts";
 import { lastEdits } from "../erasure/note-writers.ts";
 import type { OpenNotes } from "../notes/open-notes.ts";
-import { SharingRefused } from "../api/note-sharing.ts";
+import { SharingRefused } from "./sharing-api.ts";
 import type { CatalogNote } from "@skein/shared/catalog/catalog-view.ts";
 
 export interface NoteSpace extends OpenSpace {

@@ -12,7 +12,7 @@ import {
   type NotePlace,
   type NoteSharing,
   SharingRefused,
-} from "../api/note-sharing.ts";
+} from "./sharing-api.ts";
 import {
   isUnambiguous,
   type NoteRef,
@@ -31,8 +31,8 @@ import {
 } from "./records.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
 import { movedHeader } from "../../model/chat/imported.ts";
-import { kindOf } from "../core/space-kind.ts";
-import { schedulerOf } from "../core/engine-device.ts";
+import { kindOf } from "../../engine/core/space-kind.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 /**
  * Longer than an automatic merge takes, so that the user is not asked about edits that are about to

@@ -6,7 +6,7 @@ import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import { compareStamps, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import { encodeSetting, understandSetting } from "@skein/shared/space/setting.ts";
-import type { GuestRole, NoteGuestLink } from "../api/note-sharing.ts";
+import type { GuestRole, NoteGuestLink } from "./sharing-api.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { canEdit } from "./note-ref.ts";
 

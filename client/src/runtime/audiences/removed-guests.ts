@@ -5,7 +5,7 @@
 import { covers } from "@skein/shared/clock/version-vector.ts";
 import type { OpId } from "@skein/shared/crdt/crdt.ts";
 import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
-import { changeMember } from "../keys/key-change.ts";
+import { changeMember } from "../../engine/keys/key-change.ts";
 import type { NoteSpace } from "./note-ref.ts";
 import { readKnownRemovals, recordKnownRemovals, untilReadable } from "./records.ts";
 

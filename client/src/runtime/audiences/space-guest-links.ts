@@ -1,9 +1,9 @@
 /** Implements `Space.guestLinks`. The records are read on first use, and followed from then on. */
 import { Cell, derived, type Observable, sameValue } from "../../platform/observable.ts";
-import type { NoteGuestLink } from "../api/note-sharing.ts";
+import type { NoteGuestLink } from "./sharing-api.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/engine-device.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 const refreshAfterMs = 50;
 

@@ -7,8 +7,8 @@ import { t, withoutIsolates } from "../../language/t.ts";
 import type { Content } from "../../model/content/content.ts";
 import { NoteSchemaFilter } from "../../model/content/note-schema-filter.ts";
 import { emptyRoom } from "../bridge/empty-room.ts";
-import { schedulerOf } from "../core/engine-device.ts";
-import type { StoppedRoom } from "../core/space-records.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
+import type { StoppedRoom } from "../../engine/core/space-records.ts";
 import type { NoteSpace, NoteSpaces } from "./note-ref.ts";
 import { savePrivately } from "./save-privately.ts";
 

@@ -1,6 +1,6 @@
 /** Follows a note forwards through its moves, in the audiences that this device has. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { kindOf } from "../core/space-kind.ts";
+import { kindOf } from "../../engine/core/space-kind.ts";
 import { type NoteRef, type NoteSpace, type NoteSpaces, siblingsOf } from "./note-ref.ts";
 import { readRecords } from "./records.ts";
 

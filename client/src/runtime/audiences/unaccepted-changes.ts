@@ -20,7 +20,7 @@ import { t, withoutIsolates } from "../../language/t.ts";
 import { movedHeader } from "../../model/chat/imported.ts";
 import { shownTitle } from "../../model/note/note-labels.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import { besideDatabase } from "../core/beside-database.ts";
+import { besideDatabase } from "../../engine/core/beside-database.ts";
 import { openOwn } from "../outbox/own-entries.ts";
 import { copyComments } from "./copy-comments.ts";
 import { copyFiles } from "./copy-files.ts";

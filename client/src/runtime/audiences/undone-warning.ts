@@ -1,6 +1,6 @@
 /** The stored warning that a new reader's changes were undone (devices/work-journal.ts shows it). */
-import { forgetBeside } from "../core/beside-database.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import { forgetBeside } from "../../engine/core/beside-database.ts";
+import type { EngineCore } from "../../engine/core/engine-core.ts";
 
 export const undoneWarningName = (undoneTo: number): string => `work/undone${undoneTo}/0`;
 

@@ -1,9 +1,9 @@
 /** In the leader tab, notices that the user was made a reader before their changes were accepted. */
 import type { SpaceCore } from "../app-core/space-core.ts";
-import { isCutOff } from "../core/cut-off.ts";
-import { schedulerOf } from "../core/engine-device.ts";
-import { kindOf } from "../core/space-kind.ts";
-import { addUpkeep, finishUpkeep } from "../core/upkeep.ts";
+import { isCutOff } from "../../engine/core/cut-off.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
+import { kindOf } from "../../engine/core/space-kind.ts";
+import { addUpkeep, finishUpkeep } from "../../engine/core/upkeep.ts";
 import type { NoteSpaces } from "./note-ref.ts";
 import { forgetOutdatedWarning } from "./undone-warning.ts";
 

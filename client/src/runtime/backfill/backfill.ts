@@ -9,7 +9,7 @@ import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { ownFirst } from "@skein/shared/log/branch.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { longestLifetimeDays } from "../catalog/longest-lifetime.ts";
-import { lacksOldKeys } from "../core/key-record.ts";
+import { lacksOldKeys } from "../../engine/core/key-record.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import { applyCovered, type ApplyOptions } from "./apply-covered.ts";
 import {

@@ -5,12 +5,12 @@
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import type { Exchange } from "@skein/shared/sync/exchange.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
-import type { LeaderService } from "../core/leader-service.ts";
+import type { LeaderService } from "../../engine/core/leader-service.ts";
 import type { ApplyOptions } from "./apply-covered.ts";
 import { hasBase, logsToRescan, readBackfillState } from "./backfill-state.ts";
 import type { Backfill, Outcome } from "./backfill.ts";
 import { backoffMs } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/engine-device.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 /** Long enough for the relay to list its logs again. Doubles with each failure. */
 const retryMs = 6_000;

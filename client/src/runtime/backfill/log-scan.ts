@@ -13,9 +13,9 @@ import { chainHashes, zeroHash } from "@skein/shared/log/chain.ts";
 import { lastSeq, type Run, runEntriesMax } from "@skein/shared/log/entry.ts";
 import type { LogHead } from "@skein/shared/log/store.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { EngineCore } from "../../engine/core/engine-core.ts";
 import { fetchEntries, fetchHash } from "./relay-reads.ts";
-import { schedulerOf } from "../core/engine-device.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 export interface ScanResult {
   /** Entries before this seq were not read. */

@@ -14,18 +14,18 @@ import { decodeKeys, encodeKeys } from "@skein/shared/space/invite-bundle.ts";
 import type { SpaceKind } from "@skein/shared/space/membership-operation.ts";
 import { isDeletedLocally } from "@skein/shared/space/parting.ts";
 import { t } from "../../language/t.ts";
-import { newPerson } from "../devices/first-setup.ts";
+import { newPerson } from "../../engine/devices/first-setup.ts";
 import type { Device } from "../app-core/device.ts";
-import { identityRecords, type OwnIdentity, restoreIdentity } from "../core/identity.ts";
-import { keysOf, openedBy } from "../devices/space-list.ts";
-import { newReplica, type SpaceRecord, spaceRecords } from "../core/space-records.ts";
+import { identityRecords, type OwnIdentity, restoreIdentity } from "../../engine/core/identity.ts";
+import { keysOf, openedBy } from "../../engine/devices/space-list.ts";
+import { newReplica, type SpaceRecord, spaceRecords } from "../../engine/core/space-records.ts";
 import { databaseVersion } from "../../storage/schema.ts";
 import { isIntactOrRepaired, type LogRepairer } from "../../model/backup/log-repairer.ts";
-import { CannotOpen, openSealedFile, SealingFile } from "../../model/backup/sealed-file.ts";
+import { CannotOpen, openSealedFile, SealingFile } from "@skein/shared/crypto/sealed-file.ts";
 import { readValue, writeValue } from "@skein/shared/device/value-bytes.ts";
 import type { Backup, BackupOptions } from "../api/transfer.ts";
-import { shownKeys } from "../core/key-record.ts";
-import { onlyMeName } from "../core/space-kind.ts";
+import { shownKeys } from "../../engine/core/key-record.ts";
+import { onlyMeName } from "../../engine/core/space-kind.ts";
 
 /** Stores that are not backed up, because they are specific to this device or can be rebuilt. */
 const unbackedStores: readonly string[] = [

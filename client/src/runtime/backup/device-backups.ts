@@ -3,9 +3,9 @@ import type { Backup, BackupOptions } from "../api/transfer.ts";
 import type { IdleConversations } from "../conversations/idle-conversations.ts";
 import type { Device } from "../app-core/device.ts";
 import type { LeaderLink } from "../app-core/leader-link.ts";
-import type { NetworkSettings } from "../core/network-settings.ts";
-import type { SpaceDirectory } from "../core/space-directory.ts";
-import type { Account } from "../devices/account.ts";
+import type { NetworkSettings } from "../../engine/core/network-settings.ts";
+import type { SpaceDirectory } from "../../engine/core/space-directory.ts";
+import type { Account } from "../../engine/devices/account.ts";
 import type { DeviceLock } from "../lock/device-lock.ts";
 import type { OpenSpace } from "../app-core/open-space.ts";
 

@@ -19,7 +19,7 @@
  * 3. Nothing is deleted from the note because a note or an external editor does not support it.
  */
 import type * as Y from "yjs";
-import type { Loss } from "../api/notes.ts";
+import type { Loss } from "../notes/api.ts";
 import { type Content, sizeOf } from "../../model/content/content.ts";
 import { isMassDeletion } from "../../model/content/mass-deletion.ts";
 import { LiveContent } from "../../model/content/live-content.ts";

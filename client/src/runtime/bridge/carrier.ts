@@ -22,7 +22,7 @@ import type * as Y from "yjs";
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { newDocument } from "@skein/shared/crdt/engine/yjs-document.ts";
 import type { Env } from "@skein/shared/env.ts";
-import type { CarrierState, Loss, RoomAddress } from "../api/notes.ts";
+import type { CarrierState, Loss, RoomAddress } from "../notes/api.ts";
 import { Cell, type Observable } from "../../platform/observable.ts";
 import { Bridge, bridgeOrigin } from "./bridge.ts";
 import { bridgesOf, carrierKey, connectRoom, noCarrier } from "./room.ts";

@@ -3,7 +3,7 @@ import type * as Y from "yjs";
 import { newDocument } from "@skein/shared/crdt/engine/yjs-document.ts";
 import { type Content, isSame } from "../../model/content/content.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
-import type { RoomAddress } from "../api/notes.ts";
+import type { RoomAddress } from "../notes/api.ts";
 import { bridgesOf, carrierKey, commonOf, connectRoom, contentOf, noCarrier } from "./room.ts";
 import { Scheduler } from "../../platform/scheduler.ts";
 

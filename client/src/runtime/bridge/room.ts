@@ -5,7 +5,7 @@
  */
 import { WebsocketProvider } from "y-websocket";
 import type * as Y from "yjs";
-import type { RoomAddress } from "../api/notes.ts";
+import type { RoomAddress } from "../notes/api.ts";
 
 /** Uses Tiptap's default fragment name, so that Tiptap editors need no configuration. */
 export const contentOf = (room: Y.Doc): Y.XmlFragment => room.getXmlFragment("default");

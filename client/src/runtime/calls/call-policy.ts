@@ -6,7 +6,7 @@ import { quietKey } from "../../model/settings/notify-settings.ts";
 import { isQuietIn } from "../../model/settings/push-preferences.ts";
 import type { OpenSpace } from "../app-core/open-space.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import { replicasWithTrait } from "../core/features.ts";
+import { replicasWithTrait } from "../../engine/core/features.ts";
 import type { CallTab } from "./tab-calls.ts";
 
 /** Guest copies and private notes have no calls. */

@@ -6,10 +6,10 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { participantExpiresMs } from "../../model/calls/call-limits.ts";
 import { type CallOutcome, callText } from "../../model/calls/call-text.ts";
 import { isCallMessage } from "../../model/chat/call-messages.ts";
-import type { CallEnd } from "../api/calls.ts";
+import type { CallEnd } from "./api.ts";
 import type { OpenSpace } from "../app-core/open-space.ts";
 import { mayPost, postSaved } from "../chat/service-posts.ts";
-import { besideDatabase, forgetBeside } from "../core/beside-database.ts";
+import { besideDatabase, forgetBeside } from "../../engine/core/beside-database.ts";
 import { recordName } from "./record-keys.ts";
 
 export class CallRecord {

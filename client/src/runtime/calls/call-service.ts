@@ -14,8 +14,8 @@ import {
 } from "../../platform/call-port.ts";
 import { type Cell, sameValue } from "../../platform/observable.ts";
 import type { CoalescedTask, Timer } from "../../platform/scheduler.ts";
-import type { CallControls, CallEnd, CallPlace } from "../api/calls.ts";
-import { schedulerOf } from "../core/engine-device.ts";
+import type { CallControls, CallEnd, CallPlace } from "./api.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
 import { ActiveCall, type JoinOptions } from "./active-call.ts";
 import { hasCalls, isExcluded } from "./call-policy.ts";
 import { finishStoredRecord } from "./call-record.ts";

@@ -9,11 +9,11 @@ import {
 } from "@skein/shared/protocol/call-signal.ts";
 import { CallRoom } from "../../model/calls/call-room.ts";
 import type { CallPolicy, OutgoingSignal } from "../../model/calls/call-session.ts";
-import type { CallMember, CallPlace, LiveCall } from "../api/calls.ts";
-import { disambiguatedName } from "../api/members.ts";
+import type { CallMember, CallPlace, LiveCall } from "./api.ts";
+import { disambiguatedName } from "../../engine/api/members.ts";
 import type { OpenSpace } from "../app-core/open-space.ts";
-import { schedulerOf } from "../core/engine-device.ts";
-import type { SpaceStatus } from "../core/status.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
+import type { SpaceStatus } from "../../engine/core/status.ts";
 import { callPolicy } from "./call-policy.ts";
 import { CallRecord, markCallRead } from "./call-record.ts";
 import { IceServers } from "./ice-servers.ts";

@@ -2,9 +2,9 @@
 import type { TurnOffer } from "@skein/shared/protocol/turn.ts";
 import type { IceSettings } from "../../platform/call-port.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import { schedulerOf } from "../core/engine-device.ts";
-import { readStunServers } from "../peers/stun-servers.ts";
-import { requestWithPass } from "../relays/request-with-pass.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
+import { readStunServers } from "../../engine/peers/stun-servers.ts";
+import { requestWithPass } from "../../engine/relays/request-with-pass.ts";
 
 /** Devices on one network can connect without the relay, so it must not hold them up for long. */
 const answerWithinMs = 3_000;

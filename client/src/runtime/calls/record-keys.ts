@@ -1,8 +1,8 @@
 /** Finds the outcomes of calls that a closed tab has not written to the chat (call-record.ts). */
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
-import type { CallPlace } from "../api/calls.ts";
-import { besidePlaceOf, keysOf } from "../core/beside-database.ts";
-import type { EngineDevice } from "../core/engine-device.ts";
+import type { CallPlace } from "./api.ts";
+import { besidePlaceOf, keysOf } from "../../engine/core/beside-database.ts";
+import type { EngineDevice } from "../../engine/core/engine-device.ts";
 
 export const recordName = (channel: DocumentId): string => `call/${channel}`;
 

@@ -2,14 +2,14 @@
 import type { ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { CaptureState } from "../../platform/call-port.ts";
 import { Cell, Events, type Observable } from "../../platform/observable.ts";
-import type { CallEnd, Calls, CurrentCall, LiveCall } from "../api/calls.ts";
+import type { CallEnd, Calls, CurrentCall, LiveCall } from "./api.ts";
 import type { Device } from "../app-core/device.ts";
 import type { OpenSpace } from "../app-core/open-space.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import { schedulerOf } from "../core/engine-device.ts";
-import type { EngineLink } from "../core/engine-link.ts";
-import type { NetworkSettings } from "../core/network-settings.ts";
-import type { PersonalSettings } from "../core/settings.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
+import type { EngineLink } from "../../engine/core/engine-link.ts";
+import type { NetworkSettings } from "../../engine/core/network-settings.ts";
+import type { PersonalSettings } from "../../engine/core/settings.ts";
 import type { CallService } from "./call-service.ts";
 import { unfinishedRecordKeys } from "./record-keys.ts";
 

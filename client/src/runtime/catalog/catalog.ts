@@ -30,16 +30,16 @@ import {
 import { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import { type DocumentId, documentId, idBytes } from "@skein/shared/id/id.ts";
 import { type RelayOrigin, roomServer } from "../../transport/address.ts";
-import type { NoteRow, PublishedNote, NoteActivity } from "../api/notes.ts";
+import type { NoteRow, PublishedNote, NoteActivity } from "../notes/api.ts";
 import { numberedNames } from "../../model/chat/channel-names.ts";
 import { catalogProgress } from "./catalog-progress.ts";
 import { type CatalogRow, viewInRow } from "./catalog-row.ts";
 import type { CatalogEngine, ChannelWrite, CatalogEditFn } from "./catalog-engine.ts";
 import { Cell, derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import { shownMs } from "../core/shown-ms.ts";
+import { shownMs } from "../../engine/core/shown-ms.ts";
 import { backoffMs, type CoalescedTask, type Timer } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/engine-device.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
 import { newRoom } from "./room-names.ts";
 
 /** Changes within this interval are shown and stored as one batch. */

@@ -8,7 +8,7 @@ import { stores } from "@skein/shared/device/stores.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { NoteGesture } from "@skein/shared/catalog/catalog-history.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import type { NoteActivity } from "../api/notes.ts";
+import type { NoteActivity } from "../notes/api.ts";
 
 /**
  * The number of Automerge actor ids to try per tab. A tab uses one, and another only if that one is

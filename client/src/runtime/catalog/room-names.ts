@@ -5,8 +5,8 @@
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { yjsRoomBytes } from "@skein/shared/catalog/note-view.ts";
 import { sha256 } from "@skein/shared/crypto/sha256.ts";
-import type { EngineCore } from "../core/engine-core.ts";
-import { addressEndings } from "../core/reader-endings.ts";
+import type { EngineCore } from "../../engine/core/engine-core.ts";
+import { addressEndings } from "../../engine/core/reader-endings.ts";
 
 const checksumDigits = 4;
 

@@ -4,7 +4,7 @@
  */
 import type { BodyDropsOptions } from "@skein/shared/read-models/body-drops.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { EngineCore } from "../../engine/core/engine-core.ts";
 
 const isOwn = (core: EngineCore, log: ReplicaId): boolean => core.signerOf(log) === core.replica;
 

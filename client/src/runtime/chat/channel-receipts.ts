@@ -14,14 +14,14 @@ import {
   type ProgressCache,
 } from "@skein/shared/receipt/receipt.ts";
 import { membersAt } from "@skein/shared/space/member.ts";
-import type { MessageInfo, Receipt } from "../api/chat.ts";
+import type { MessageInfo, Receipt } from "./api.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { SendingFaults } from "../outbox/sending-faults.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import { awaitingPush } from "../receipts/awaiting-push.ts";
-import { isBeyondCut } from "../core/cut-off.ts";
+import { awaitingPush } from "../../engine/receipts/awaiting-push.ts";
+import { isBeyondCut } from "../../engine/core/cut-off.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
-import { isDeserted } from "../receipts/deserted.ts";
+import { isDeserted } from "../../engine/receipts/deserted.ts";
 
 export interface ChannelReceiptsOptions {
   readonly core: SpaceCore;

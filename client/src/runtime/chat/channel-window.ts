@@ -16,7 +16,7 @@ import { type OrderKey, orderKey } from "@skein/shared/crdt/order-key.ts";
 import { compareStamps, keyOfId } from "@skein/shared/crdt/crdt.ts";
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
-import { loadedMessagesMax } from "../api/chat.ts";
+import { loadedMessagesMax } from "./api.ts";
 import type { WindowRow } from "../messages/message-views.ts";
 
 interface Page {

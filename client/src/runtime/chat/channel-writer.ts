@@ -15,14 +15,14 @@ import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts"
 import { movedStamp } from "@skein/shared/device/snapshot/unsent.ts";
 import { withMessagesMoved } from "@skein/shared/read-models/moved-messages.ts";
 import type { RawOperation, Stamp } from "@skein/shared/crdt/crdt.ts";
-import { type Draft, type PostResult, stampOfName } from "../api/chat.ts";
+import { type Draft, type PostResult, stampOfName } from "./api.ts";
 import { authorsIn, type ChannelAmendments } from "../messages/channel-amendments.ts";
 import type { ChannelWindow } from "./channel-window.ts";
 import type { StoredDraft } from "./draft.ts";
 import { forgetRemoval, noteRemoval, noteUndoable } from "./left-removals.ts";
 import { type MessageViews, nameOfStamp } from "../messages/message-views.ts";
-import { unsentWarning, warnIfInterrupted } from "../core/interrupted-write.ts";
-import { copiedPosts, watchMoves } from "../core/rebased.ts";
+import { unsentWarning, warnIfInterrupted } from "../../engine/core/interrupted-write.ts";
+import { copiedPosts, watchMoves } from "../../engine/core/rebased.ts";
 import { deletionOf } from "../messages/deletion.ts";
 import { holdSending } from "../outbox/deletion-hold.ts";
 import { textToStore } from "../messages/mention-text.ts";

@@ -20,7 +20,7 @@ import {
   type PostResult,
   type Receipt,
   stampOfName,
-} from "../api/chat.ts";
+} from "./api.ts";
 import { ChannelAmendments } from "../messages/channel-amendments.ts";
 import { ChannelPages, firstPage } from "./channel-pages.ts";
 import { ChannelReceipts } from "./channel-receipts.ts";
@@ -34,7 +34,7 @@ import { type WindowRow, expiresMs, MessageViews, nameOfStamp } from "../message
 import type { Removals } from "./removals.ts";
 import type { SendingFaults } from "../outbox/sending-faults.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import { schedulerOf } from "../core/engine-device.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 /** The number of read messages that are loaded above the first unread one. */
 const unreadContext = 20;

@@ -2,7 +2,7 @@
  * The stored form of a channel's drafts: a list of *parts*, newest first. A part is what one tab
  * has typed in one field, so tabs that type in the same field do not overwrite each other.
  */
-import type { Draft } from "../api/chat.ts";
+import type { Draft } from "./api.ts";
 
 export interface DraftPart {
   readonly id: string;

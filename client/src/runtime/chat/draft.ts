@@ -10,8 +10,8 @@
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { type Draft, stampOfName } from "../api/chat.ts";
-import { besideDatabase, forgetBeside } from "../core/beside-database.ts";
+import { type Draft, stampOfName } from "./api.ts";
+import { besideDatabase, forgetBeside } from "../../engine/core/beside-database.ts";
 import {
   decodeChanges,
   decodeParts,
@@ -22,11 +22,11 @@ import {
   partsOf,
   withChanges,
 } from "./draft-form.ts";
-import { TabClaims } from "../core/tab-claims.ts";
+import { TabClaims } from "../../engine/core/tab-claims.ts";
 import { Cell, derived, sameValue } from "../../platform/observable.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import type { Timer } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/engine-device.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 /** Whether the draft edits a message of that entry. */
 export const isEditOf = (

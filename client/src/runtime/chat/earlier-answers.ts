@@ -4,7 +4,7 @@
  */
 import { indexReplies } from "@skein/shared/read-models/reply-indexing.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import { schedulerOf } from "../core/engine-device.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 const retryAfterMs = 30_000;
 

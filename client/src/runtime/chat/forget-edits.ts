@@ -1,7 +1,7 @@
 /** Deletes the drafts that edit messages. */
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { besideDatabase } from "../core/beside-database.ts";
+import { besideDatabase } from "../../engine/core/beside-database.ts";
 import { decodeChanges, decodeParts, type DraftChange, encodeParts } from "./draft-form.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { isNameIn } from "./draft.ts";

@@ -21,7 +21,7 @@ import { announceErased } from "../outbox/erased-entries.ts";
 import { dropKeyIn, mayOrderDrops } from "./body-drops.ts";
 import { eraseDeleted } from "./erase-deleted.ts";
 import { RelayExpiries, type SendCommand } from "./relay-expiries.ts";
-import type { LeaderFeature } from "../core/leader-feature.ts";
+import type { LeaderFeature } from "../../engine/core/leader-feature.ts";
 import type { RuledCore } from "../app-core/space-core.ts";
 
 /** The delay before retrying after a storage or relay failure. */

@@ -4,11 +4,11 @@
  * any that are left.
  */
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { besideDatabase, forgetBeside, namesBeside } from "../core/beside-database.ts";
+import { besideDatabase, forgetBeside, namesBeside } from "../../engine/core/beside-database.ts";
 import type { Removals } from "./removals.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { deletionMark as mark, untilNoHold } from "../outbox/deletion-hold.ts";
-import { schedulerOf } from "../core/engine-device.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 /**
  * How long to leave a deletion to the tab that recorded it. Taking over too early would send a

@@ -3,7 +3,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Observable } from "../../platform/observable.ts";
 import type { Space } from "../api/space.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
-import type { AttentionReporter } from "../core/attention-reporter.ts";
+import type { AttentionReporter } from "../../engine/core/attention-reporter.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import type { SendingFaults } from "../outbox/sending-faults.ts";
 import type { ReadMarks } from "../unread/read-marks.ts";

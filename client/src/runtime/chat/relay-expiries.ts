@@ -13,8 +13,8 @@ import {
   unexpiredEntries,
 } from "@skein/shared/read-models/expiring.ts";
 import type { RetryingTask } from "../../platform/scheduler.ts";
-import type { EngineCore } from "../core/engine-core.ts";
-import { schedulerOf } from "../core/engine-device.ts";
+import type { EngineCore } from "../../engine/core/engine-core.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 /** Resolves to false if the relay did not accept the command. */
 export type SendCommand = (order: Uint8Array) => Promise<boolean>;

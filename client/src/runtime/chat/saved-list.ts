@@ -3,13 +3,13 @@ import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { bookmarkKey, type MessagePlace } from "../../model/settings/bookmarks.ts";
 import { Cell, type Observable } from "../../platform/observable.ts";
 import type { App } from "../api/app.ts";
-import { type SavedList, type SavedRow, stampOfName } from "../api/chat.ts";
+import { type SavedList, type SavedRow, stampOfName } from "./api.ts";
 import type { Space } from "../api/space.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { ChannelAmendments } from "../messages/channel-amendments.ts";
 import { MessageViews } from "../messages/message-views.ts";
 import type { Removals } from "./removals.ts";
-import { schedulerOf } from "../core/engine-device.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 interface Home extends Pick<Space, "conversations"> {
   readonly core: SpaceCore;

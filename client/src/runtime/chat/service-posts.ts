@@ -1,7 +1,7 @@
 /** Lets services post in a channel on the user's behalf. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { until } from "../../platform/observable.ts";
-import type { OpenChannel } from "../api/chat.ts";
+import type { OpenChannel } from "./api.ts";
 import type { OpenSpace } from "../app-core/open-space.ts";
 
 export function mayPost(space: OpenSpace, channel: DocumentId): boolean {

@@ -3,18 +3,18 @@ import { compareStamps, keyOfId, type OpId, type Stamp } from "@skein/shared/crd
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { type Message, type OpenThread, stampOfName } from "../api/chat.ts";
+import { type Message, type OpenThread, stampOfName } from "./api.ts";
 import { messagesOf } from "./channel.ts";
 import { ChannelAmendments } from "../messages/channel-amendments.ts";
 import type { Read } from "../messages/channel-reads.ts";
 import { MessageViews, nameOfStamp, rowOf } from "../messages/message-views.ts";
 import { Cell, derived, type Observable } from "../../platform/observable.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import { partsEveryMs } from "../core/engine-core.ts";
+import { partsEveryMs } from "../../engine/core/engine-core.ts";
 import { ThreadSearch } from "./thread-search.ts";
 import { type ReadServices, ThreadReads } from "../unread/thread-reads.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/engine-device.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 export class LiveThread implements OpenThread {
   readonly messages: Observable<readonly Message[]>;

@@ -2,7 +2,7 @@
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import { besideDatabase, namesBeside } from "../core/beside-database.ts";
+import { besideDatabase, namesBeside } from "../../engine/core/beside-database.ts";
 
 /** A name continues with `note head random`, and its value is the comment. */
 export const assignmentMark = "assigning ";

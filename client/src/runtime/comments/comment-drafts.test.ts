@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import type { Draft } from "../api/chat.ts";
+import type { Draft } from "../chat/api.ts";
 import { Cell } from "../../platform/observable.ts";
 import { CommentDrafts } from "./comment-drafts.ts";
-import { draftName } from "../api/comments.ts";
+import { draftName } from "./api.ts";
 
 it("typing one comment draft preserves another tab's changes to other drafts", () => {
   const draft = new Cell<Draft>({ text: "" });

@@ -4,9 +4,9 @@
  */
 import { fromHex } from "@skein/shared/bytes/bytes.ts";
 import type { CommentPlace } from "@skein/shared/note/comment-places.ts";
-import type { OpenChannel } from "../api/chat.ts";
+import type { OpenChannel } from "../chat/api.ts";
 import { Cell, type Observable } from "../../platform/observable.ts";
-import type { DraftName, CommentDrafts as CommentDraftsApi } from "../api/comments.ts";
+import type { DraftName, CommentDrafts as CommentDraftsApi } from "./api.ts";
 
 interface FieldDraft {
   readonly text: string;

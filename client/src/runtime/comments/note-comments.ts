@@ -12,8 +12,8 @@ import {
   resolveComment,
   watchComments,
 } from "@skein/shared/note/comment-places.ts";
-import type { Message, OpenChannel, PostResult } from "../api/chat.ts";
-import type { OpenNote } from "../api/notes.ts";
+import type { Message, OpenChannel, PostResult } from "../chat/api.ts";
+import type { OpenNote } from "../notes/api.ts";
 import { Cell, derived, type Observable } from "../../platform/observable.ts";
 import { CommentDrafts } from "./comment-drafts.ts";
 import {
@@ -21,7 +21,7 @@ import {
   type NoteComments as NoteCommentsApi,
   type DraftName,
   draftName,
-} from "../api/comments.ts";
+} from "./api.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 
 /** The note's document. Opening it for comments does not count as viewing the note. */

@@ -2,10 +2,10 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { commentsOn } from "@skein/shared/note/comments-channel.ts";
 import { assignedTask } from "../../model/chat/assignment.ts";
-import type { PostResult } from "../api/chat.ts";
+import type { PostResult } from "../chat/api.ts";
 import type { Space } from "../api/space.ts";
 import type { OpenSpace } from "../app-core/open-space.ts";
-import { besideDatabase, forgetBeside } from "../core/beside-database.ts";
+import { besideDatabase, forgetBeside } from "../../engine/core/beside-database.ts";
 import { textToShow } from "../messages/mention-text.ts";
 import { assignmentMark, recordedAssignments } from "./assignment-records.ts";
 

@@ -1,8 +1,8 @@
 /** Answers the requests that the app's tabs send to the leader, in addition to the engine's. */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import type { HandAnswer } from "../api/sync.ts";
-import { makeCode, takeCode } from "../peers/hand-codes.ts";
-import { engineHandlers, type Handlers } from "../leader/answers.ts";
+import type { HandAnswer } from "../../engine/api/sync.ts";
+import { makeCode, takeCode } from "../../engine/peers/hand-codes.ts";
+import { engineHandlers, type Handlers } from "../../engine/leader/answers.ts";
 import type { LeaderTabServices } from "./leader-tab-services.ts";
 
 export const appHandlers: Handlers<LeaderTabServices> = {

@@ -8,7 +8,7 @@ import { checkSignOutOnReturn } from "../lock/sign-out-check.ts";
 import { HeldSpaces } from "./held-spaces.ts";
 import { LiveSpace } from "./space.ts";
 import { TabRole } from "./tab-role.ts";
-import { EngineTab } from "../leader/engine-tab.ts";
+import { EngineTab } from "../../engine/leader/engine-tab.ts";
 import { LeaderLink } from "../app-core/leader-link.ts";
 
 export class AppServices extends EngineTab<HeldSpaces, LeaderLink> {

@@ -9,17 +9,12 @@ import {
   sameValue,
 } from "../../platform/observable.ts";
 import type { NotifyPermission } from "../../platform/ports.ts";
-import type {
-  App,
-  CopiedSpace,
-  Me,
-  SpacePutAway,
-  SpaceSummary,
-  StorageState,
-  Trouble,
-} from "../api/app.ts";
-import type { NewConversation, SavedList } from "../api/chat.ts";
-import type { ChatList, ChatScope } from "../api/chat-list.ts";
+import type { App } from "../api/app.ts";
+import type { CopiedSpace, Backup, BackupOptions } from "../api/transfer.ts";
+import type { Me, SpacePutAway, SpaceSummary, StorageState } from "../../engine/api/app.ts";
+import type { Trouble } from "../../engine/api/trouble.ts";
+import type { NewConversation, SavedList } from "../chat/api.ts";
+import type { ChatList, ChatScope } from "../conversations/chat-list-api.ts";
 import type {
   LockedDoor,
   OwnDevice,
@@ -29,30 +24,29 @@ import type {
   Arrival,
   Custody,
   DeviceManager,
-} from "../api/devices.ts";
+} from "../../engine/api/devices.ts";
 import type { Space } from "../api/space.ts";
-import type { AskedRow, InviteRefusal } from "../api/invites.ts";
-import type { Revocations } from "../api/revocation.ts";
-import type { Network } from "../api/sync.ts";
-import type { Backup, BackupOptions } from "../api/transfer.ts";
-import type { WorkJournal } from "../api/work.ts";
+import type { AskedRow, InviteRefusal } from "../../engine/api/invites.ts";
+import type { Revocations } from "../../engine/api/revocation.ts";
+import type { Network } from "../../engine/api/sync.ts";
+import type { WorkJournal } from "../../engine/api/work.ts";
 import type { Device } from "../app-core/device.ts";
-import { type Platform, schedulerOf } from "../core/engine-device.ts";
-import { personalSpace } from "../core/space-directory.ts";
-import { untilWritten } from "../core/until-written.ts";
-import { askedRows } from "../invites/asked-rows.ts";
+import { type Platform, schedulerOf } from "../../engine/core/engine-device.ts";
+import { personalSpace } from "../../engine/core/space-directory.ts";
+import { untilWritten } from "../../engine/core/until-written.ts";
+import { askedRows } from "../../engine/invites/asked-rows.ts";
 import type { DeviceLock } from "../lock/device-lock.ts";
 import { checkReopened } from "../lock/sign-out-check.ts";
 import { AppServices } from "./app-services.ts";
 import { openDevice } from "./open-device.ts";
 import type { LiveSpace } from "./space.ts";
 import { bookmarksIn, type MessagePlace } from "../../model/settings/bookmarks.ts";
-import type { DeletionPlan, NotePlace, NoteSharing } from "../api/note-sharing.ts";
-import type { FileCopyProblems } from "../api/files.ts";
-import type { Profiles } from "../api/profiles.ts";
+import type { DeletionPlan, NotePlace, NoteSharing } from "../audiences/sharing-api.ts";
+import type { FileCopyProblems } from "../files/api.ts";
+import type { Profiles } from "../profiles/api.ts";
 import type { TabCalls } from "../calls/tab-calls.ts";
 import type { TabReminders } from "../reminders/tab-reminders.ts";
-import { EngineApp } from "../leader/engine-app.ts";
+import { EngineApp } from "../../engine/leader/engine-app.ts";
 
 const writtenWithinMs = 3_000;
 
@@ -158,12 +152,12 @@ export class LiveApp extends EngineApp<LiveSpace> implements App {
   }
 
   async workJournal(): Promise<WorkJournal> {
-    const { openWorkJournal } = await import("../devices/work-journal.ts");
+    const { openWorkJournal } = await import("../../engine/devices/work-journal.ts");
     return (this.#workJournal ??= openWorkJournal(this.#services.device));
   }
 
   async diagnostics(): Promise<string> {
-    const { diagnose } = await import("../spaces/diagnostics.ts");
+    const { diagnose } = await import("../../engine/spaces/diagnostics.ts");
     await this.#services.storage.look();
     return diagnose({
       device: this.#services.device,
@@ -194,7 +188,7 @@ export class LiveApp extends EngineApp<LiveSpace> implements App {
   }
 
   async ownDevices(): Promise<Observable<readonly OwnDevice[]>> {
-    const { ownDevices } = await import("../devices/own-devices.ts");
+    const { ownDevices } = await import("../../engine/devices/own-devices.ts");
     return ownDevices(...personalSpace(this.#services.held), this.#services.link.status);
   }
 
@@ -205,12 +199,12 @@ export class LiveApp extends EngineApp<LiveSpace> implements App {
   }
 
   async revocations(): Promise<Revocations> {
-    const { LiveRevocations } = await import("../keys/revocations.ts");
+    const { LiveRevocations } = await import("../../engine/keys/revocations.ts");
     return LiveRevocations.open(this.#services.held);
   }
 
   async arrival(): Promise<Observable<Arrival>> {
-    const { arrivalOf } = await import("../devices/arrival.ts");
+    const { arrivalOf } = await import("../../engine/devices/arrival.ts");
     return arrivalOf(...personalSpace(this.#services.held), this.#services.link.status);
   }
 

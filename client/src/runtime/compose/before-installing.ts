@@ -1,5 +1,5 @@
 import type { Installation } from "@skein/shared/device/snapshot/installation.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { EngineCore } from "../../engine/core/engine-core.ts";
 
 /** Stores own late edits of the programs' documents that the snapshot has deleted. */
 export async function keepLateDocuments(

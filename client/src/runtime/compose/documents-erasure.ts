@@ -7,16 +7,16 @@ import type { DoneErasure, ErasedDocuments } from "@skein/shared/device/snapshot
 import { KvDeviceStore } from "@skein/shared/read-models/device-store.ts";
 import { readErasures } from "@skein/shared/read-models/erasing.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
-import { ChannelRules } from "../app-core/channel-rules.ts";
+import { ChannelRules } from "../rules/channel-rules.ts";
 import type { RuledCore } from "../app-core/space-core.ts";
 import { LeaderExpiry } from "../chat/leader-expiry.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { EngineCore } from "../../engine/core/engine-core.ts";
 import { runDeletionTask, runDocumentDeletions } from "../erasure/deletion-task.ts";
 import { eraseNotes } from "../erasure/erase-notes.ts";
-import type { EngineServices } from "../leader/engine-services.ts";
-import type { EngineHost } from "../leader/engine-space.ts";
+import type { EngineServices } from "../../engine/leader/engine-services.ts";
+import type { EngineHost } from "../../engine/leader/engine-space.ts";
 import { LeaderModeration } from "../moderation/leader-moderation.ts";
-import type { EngineSnapshots } from "../spaces/engine-snapshots.ts";
+import type { EngineSnapshots } from "../../engine/spaces/engine-snapshots.ts";
 
 /** Gives the space the rules that say who is an owner. The engine keeps them current afterwards. */
 export async function addRules(core: EngineCore): Promise<RuledCore> {

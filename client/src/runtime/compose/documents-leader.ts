@@ -1,24 +1,28 @@
 /** Wires the leader tab of `skein/browser`: the engine, with snapshots and compaction of documents. */
 import { placementOf } from "@skein/shared/device/placement.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { EngineCore } from "../../engine/core/engine-core.ts";
 import { compactDocuments } from "../documents/compaction.ts";
 import { documentSnapshots } from "../documents/document-snapshots.ts";
-import { engineHandlers } from "../leader/answers.ts";
-import { EngineLeader } from "../leader/engine-leader.ts";
-import { EngineRole, type EngineRoleOptions, type NewLeader } from "../leader/engine-role.ts";
-import { type EngineHost, EngineSpace, loadEngineStart } from "../leader/engine-space.ts";
-import { LeaderTab } from "../leader/leader-tab.ts";
-import { EngineSnapshots } from "../spaces/engine-snapshots.ts";
+import { engineHandlers } from "../../engine/leader/answers.ts";
+import { EngineLeader } from "../../engine/leader/engine-leader.ts";
+import {
+  EngineRole,
+  type EngineRoleOptions,
+  type NewLeader,
+} from "../../engine/leader/engine-role.ts";
+import { type EngineHost, EngineSpace, loadEngineStart } from "../../engine/leader/engine-space.ts";
+import { LeaderTab } from "../../engine/leader/leader-tab.ts";
+import { EngineSnapshots } from "../../engine/spaces/engine-snapshots.ts";
 import { nested } from "../../platform/observable.ts";
 import type { RetryingTask } from "../../platform/scheduler.ts";
-import type { FileCommand, FileKeeper } from "../blobs/file-keeper.ts";
-import { fileOperations } from "../blobs/file-operations.ts";
-import { deletedDocuments } from "../core/deleted-documents.ts";
-import { schedulerOf } from "../core/engine-device.ts";
-import { hasOnlyDocuments } from "../core/only-documents.ts";
-import { usesRecovery } from "../devices/recovery-use.ts";
-import type { EngineTab } from "../leader/engine-tab.ts";
+import type { FileCommand, FileKeeper } from "../../engine/blobs/file-keeper.ts";
+import { fileOperations } from "../../engine/blobs/file-operations.ts";
+import { deletedDocuments } from "../../engine/core/deleted-documents.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
+import { hasOnlyDocuments } from "../../engine/core/only-documents.ts";
+import { usesRecovery } from "../../engine/devices/recovery-use.ts";
+import type { EngineTab } from "../../engine/leader/engine-tab.ts";
 import { keepLateDocuments } from "./before-installing.ts";
 import type { DocumentsErasure } from "./documents-erasure.ts";
 

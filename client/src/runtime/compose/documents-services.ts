@@ -1,11 +1,11 @@
 /** The leader's services that `skein/browser` loads on demand. */
-import { FileKeeper } from "../blobs/file-keeper.ts";
-import type { EngineCore } from "../core/engine-core.ts";
-import { OwnSpaces } from "../devices/own-spaces.ts";
-import type { EngineServices } from "../leader/engine-services.ts";
-import type { EngineHost } from "../leader/engine-space.ts";
-import type { EngineTab } from "../leader/engine-tab.ts";
-import type { EngineSnapshots } from "../spaces/engine-snapshots.ts";
+import { FileKeeper } from "../../engine/blobs/file-keeper.ts";
+import type { EngineCore } from "../../engine/core/engine-core.ts";
+import { OwnSpaces } from "../../engine/devices/own-spaces.ts";
+import type { EngineServices } from "../../engine/leader/engine-services.ts";
+import type { EngineHost } from "../../engine/leader/engine-space.ts";
+import type { EngineTab } from "../../engine/leader/engine-tab.ts";
+import type { EngineSnapshots } from "../../engine/spaces/engine-snapshots.ts";
 
 export function startFiles(
   core: EngineCore,

@@ -1,9 +1,13 @@
 /** The app's directory of spaces: the engine's, with offered and idle conversations. */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { SpaceCore } from "../app-core/space-core.ts";
-import { OpenSpaces, type OpenSpacesOptions, type StoredRecords } from "../spaces/open-spaces.ts";
+import {
+  OpenSpaces,
+  type OpenSpacesOptions,
+  type StoredRecords,
+} from "../../engine/spaces/open-spaces.ts";
 import type { LiveSpace } from "./space.ts";
-import type { Deferral, Offer } from "../devices/judge-offer.ts";
+import type { Deferral, Offer } from "../../engine/devices/judge-offer.ts";
 import type { ListedConversation } from "../conversations/conversations.ts";
 import type { IdleConversations } from "../conversations/idle-conversations.ts";
 import type { Device } from "../app-core/device.ts";

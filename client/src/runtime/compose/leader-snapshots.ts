@@ -8,15 +8,21 @@ import { LeaderBackfill } from "../backfill/leader-backfill.ts";
 import { mayOrderDrops } from "../chat/body-drops.ts";
 import { enginesOf } from "../comparison/state-comparison.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import { schedulerOf } from "../core/engine-device.ts";
-import { betweenReads } from "../core/steady-reads.ts";
-import { kindOf } from "../core/space-kind.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
+import { betweenReads } from "../../engine/core/steady-reads.ts";
+import { kindOf } from "../../engine/core/space-kind.ts";
 import { saveFirstCatalog } from "../erasure/first-catalog.ts";
 import { LeaderHistories } from "../history/leader-histories.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import { hasCarriers } from "../notes/has-carriers.ts";
-import { compressMembership, decompressMembership } from "../spaces/compressed-membership.ts";
-import { EngineSnapshots, type EngineSnapshotsOptions } from "../spaces/engine-snapshots.ts";
+import {
+  compressMembership,
+  decompressMembership,
+} from "../../engine/spaces/compressed-membership.ts";
+import {
+  EngineSnapshots,
+  type EngineSnapshotsOptions,
+} from "../../engine/spaces/engine-snapshots.ts";
 import { keepLateDocuments } from "./before-installing.ts";
 
 export interface LeaderSnapshotsOptions extends EngineSnapshotsOptions {

@@ -10,19 +10,19 @@ import { forgetEdits, forgetEditsIn } from "../chat/forget-edits.ts";
 import { indexEarlierAnswers } from "../chat/earlier-answers.ts";
 import { LeaderExpiry } from "../chat/leader-expiry.ts";
 import { type StateComparison, stateComparisonOf } from "../comparison/state-comparison.ts";
-import type { LeaderFeature } from "../core/leader-feature.ts";
+import type { LeaderFeature } from "../../engine/core/leader-feature.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import type { FileCommand } from "../blobs/file-keeper.ts";
+import type { FileCommand } from "../../engine/blobs/file-keeper.ts";
 import { runDeletionTask, runDocumentDeletions } from "../erasure/deletion-task.ts";
 import type { KeepLateEdits } from "../erasure/erase-with-files.ts";
 import type { FilesInUse } from "../erasure/unused-files.ts";
 import { LeaderFiles } from "../files/leader-files.ts";
-import type { EngineStart } from "../leader/engine-services.ts";
-import { type EngineHost, EngineSpace, loadEngineStart } from "../leader/engine-space.ts";
+import type { EngineStart } from "../../engine/leader/engine-services.ts";
+import { type EngineHost, EngineSpace, loadEngineStart } from "../../engine/leader/engine-space.ts";
 import { LeaderModeration } from "../moderation/leader-moderation.ts";
 import { Handing } from "../outbox/handing.ts";
 import { LeaderOutbox } from "../outbox/leader-outbox.ts";
-import { maintainOutline } from "../spaces/leader-outline.ts";
+import { maintainOutline } from "../../engine/spaces/leader-outline.ts";
 import { LeaderSnapshots } from "./leader-snapshots.ts";
 
 export interface LeaderSpaceHost extends EngineHost {

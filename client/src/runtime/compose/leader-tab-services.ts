@@ -6,19 +6,19 @@ import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { HandingOver } from "../conversations/handing-over.ts";
 import { IdleWatches } from "../conversations/idle-watches.ts";
 import { undoVoidRemovals } from "../conversations/void-removals.ts";
-import { admit } from "../keys/member-changes.ts";
-import { schedulerOf } from "../core/engine-device.ts";
+import { admit } from "../../engine/keys/member-changes.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import { OwnSpaces } from "../devices/own-spaces.ts";
-import { JoinRequester } from "../invites/asked.ts";
-import { JoinRequestInbox } from "../invites/join-request-inbox.ts";
+import { OwnSpaces } from "../../engine/devices/own-spaces.ts";
+import { JoinRequester } from "../../engine/invites/asked.ts";
+import { JoinRequestInbox } from "../../engine/invites/join-request-inbox.ts";
 import { maintainSummary } from "../conversations/idle-summary.ts";
 import { publishPhoto } from "../profiles/publish-photo.ts";
 import { leadReminders } from "../reminders/tab-reminders.ts";
 import { Searches } from "../search/searches.ts";
 import { LeaderSpace } from "./leader-space.ts";
 import type { LeaderOptions } from "./leader.ts";
-import { LeaderTab } from "../leader/leader-tab.ts";
+import { LeaderTab } from "../../engine/leader/leader-tab.ts";
 
 export class LeaderTabServices extends LeaderTab<LeaderSpace> {
   readonly searches: Searches;
@@ -79,7 +79,7 @@ export class LeaderTabServices extends LeaderTab<LeaderSpace> {
         enter: async ({ tag, record }) => {
           const core = cores.get().find((each) => each.tag === tag);
           if (core === undefined) return ownSpaces.enter(tag, record);
-          const { rejoin } = await import("../invites/rejoin.ts");
+          const { rejoin } = await import("../../engine/invites/rejoin.ts");
           await rejoin(core, record, ownSpaces.personal.get()?.core);
         },
       }),

@@ -5,14 +5,14 @@ import { CannotOpenDatabase } from "../../storage/cannot-open.ts";
 import { databaseName } from "../../storage/idb-kv.ts";
 import { relayOrigin } from "../../transport/address.ts";
 import type { Device } from "../app-core/device.ts";
-import { Troubles } from "../core/problems.ts";
-import { lazyBulk } from "../crypto/bulk.ts";
-import { webSuite } from "../crypto/web-suite.ts";
+import { Troubles } from "../../engine/core/problems.ts";
+import { lazyBulk } from "../../engine/crypto/bulk.ts";
+import { webSuite } from "../../engine/crypto/web-suite.ts";
 import { DeviceLock } from "../lock/device-lock.ts";
 import type { AppOptions, LiveApp } from "./app.ts";
-import { trackTransactions } from "../core/pending-work.ts";
+import { trackTransactions } from "../../engine/core/pending-work.ts";
 import { Scheduler } from "../../platform/scheduler.ts";
-import { newDevice } from "../core/new-device.ts";
+import { newDevice } from "../../engine/core/new-device.ts";
 
 /** @param app undefined until the app has been created from the result. */
 export async function openDevice(

@@ -1,8 +1,8 @@
 import { webcrypto } from "node:crypto";
 import { afterEach, expect, it, vi } from "vitest";
-import { realEnv } from "../core/page-platform.ts";
+import { realEnv } from "../../engine/core/page-platform.ts";
 import { browserStorage } from "../../platform/browser-storage.ts";
-import { StorageWatch } from "../core/storage-state.ts";
+import { StorageWatch } from "../../engine/core/storage-state.ts";
 
 afterEach(() => vi.useRealTimers());
 

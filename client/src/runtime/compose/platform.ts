@@ -4,8 +4,8 @@
  */
 import { type BrowserPage, browserPage } from "../../platform/browser-page.ts";
 import { watchInput } from "../../platform/last-input.ts";
-import type { Platform } from "../core/engine-device.ts";
-import { pagePlatform } from "../core/page-platform.ts";
+import type { Platform } from "../../engine/core/engine-device.ts";
+import { pagePlatform } from "../../engine/core/page-platform.ts";
 
 export function browserPlatform(page: BrowserPage = browserPage()): Platform {
   return {

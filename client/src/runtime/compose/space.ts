@@ -7,26 +7,32 @@ import type { Vault } from "../../model/import/vault-file.ts";
 import type { NoteSort } from "../../model/note/note-sort.ts";
 import type { TextQuery } from "../../model/search/text-query.ts";
 import { Cell, derived, type Observable } from "../../platform/observable.ts";
-import type { SpaceSummary } from "../api/app.ts";
-import type { ChannelNews, ChannelRow, ConversationRow, OpenThread } from "../api/chat.ts";
-import type { NoteComments } from "../api/comments.ts";
-import type { SpaceEvents } from "../api/events.ts";
-import type { SpaceTasks } from "../api/tasks.ts";
-import type { SpaceFiles } from "../api/files.ts";
-import type { LiveAuthors, NoteHistory } from "../api/history.ts";
-import type { AskerRow, InviteRow } from "../api/invites.ts";
-import type { DeviceTrace, FurtherDevice, MemberHistory, RemovedMember } from "../api/members.ts";
-import type { NoteRow, OpenNote, NoteActivity, NoteMentions } from "../api/notes.ts";
-import type { SpaceRelay } from "../api/relay.ts";
-import type { FoundTexts, Space, SpaceRename } from "../api/space.ts";
+import type { SpaceSummary } from "../../engine/api/app.ts";
+import type { ChannelNews, ChannelRow, ConversationRow, OpenThread } from "../chat/api.ts";
+import type { NoteComments } from "../comments/api.ts";
+import type { SpaceEvents } from "../events/api.ts";
+import type { SpaceTasks } from "../tasks/api.ts";
+import type { SpaceFiles } from "../files/api.ts";
+import type { LiveAuthors, NoteHistory } from "../history/api.ts";
+import type { AskerRow, InviteRow } from "../../engine/api/invites.ts";
+import type {
+  DeviceTrace,
+  FurtherDevice,
+  MemberHistory,
+  RemovedMember,
+} from "../../engine/api/members.ts";
+import type { NoteRow, OpenNote, NoteActivity, NoteMentions } from "../notes/api.ts";
+import type { SpaceRelay } from "../../engine/api/relay.ts";
+import type { Space } from "../api/space.ts";
+import type { SpaceRename } from "../profiles/api.ts";
+import type { FoundTexts } from "../search/api.ts";
 import type {
   Comparison,
   DeviceConnections,
   HandAnswer,
-  OutboxItem,
   SyncState,
-  TakenBack,
-} from "../api/sync.ts";
+} from "../../engine/api/sync.ts";
+import type { OutboxItem, TakenBack } from "../outbox/api.ts";
 import type {
   ImportOptions,
   ImportReport,
@@ -41,40 +47,38 @@ import { openChannel } from "../chat/open-channel.ts";
 import type { Removals } from "../chat/removals.ts";
 import { recordAssignment, recordedAssignments } from "../comments/assignment-records.ts";
 import type { Conversations, ListedConversation } from "../conversations/conversations.ts";
-import type { AttentionReporter } from "../core/attention-reporter.ts";
+import type { AttentionReporter } from "../../engine/core/attention-reporter.ts";
 import type { LeaderLink } from "../app-core/leader-link.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import { askerRows, inviteRows } from "../invites/invite-rows.ts";
-import type { PersonalSettings } from "../core/settings.ts";
-import {
-  furtherDevices,
-  hasRevokedDevices,
-  acknowledgeDevices,
-} from "../members/further-devices.ts";
-import { removedMembers, removers } from "../members/members.ts";
-import { verifiedKey, verifiedValue } from "../members/safety.ts";
+import { askerRows, inviteRows } from "../../engine/invites/invite-rows.ts";
+import type { PersonalSettings } from "../../engine/core/settings.ts";
+import { furtherDevices, hasRevokedDevices } from "../people/further-devices.ts";
+import { acknowledgeDevices } from "../../engine/members/known-devices.ts";
+import { removedMembers, removers } from "../../engine/members/members.ts";
+import { verifiedKey, verifiedValue } from "../../engine/members/safety.ts";
 import { noteTimes } from "../notes/note-times.ts";
 import type { PublishedNotes } from "../notes/published-notes.ts";
-import { syncStateOf } from "../peers/sync-state.ts";
-import { setSpaceEnding } from "../spaces/ending.ts";
-import { summaryOf } from "../spaces/space-summary.ts";
+import { syncStateOf } from "../../engine/peers/sync-state.ts";
+import { setSpaceEnding } from "../../engine/spaces/ending.ts";
+import { summaryOf } from "../conversations/space-summary.ts";
 import type { Settings } from "../unread/unread-flags.ts";
 import { SpaceServices } from "./space-services.ts";
-import type { Moderation } from "../api/moderation.ts";
-import type { ConversationRequests } from "../api/conversations.ts";
+import type { Moderation } from "../moderation/api.ts";
+import type { ConversationRequests } from "../conversations/api.ts";
 import { conversationRequests } from "../conversations/requests.ts";
-import type { KindOfSpace, SpaceDescription } from "../api/space-kind.ts";
-import { descriptionOf, innerSpacesOf } from "../members/describe-space.ts";
-import { kindOf } from "../core/space-kind.ts";
-import type { NoteAudience } from "../api/audiences.ts";
+import type { KindOfSpace, SpaceDescription } from "../../engine/api/space-kind.ts";
+import { descriptionOf } from "../../engine/members/describe-space.ts";
+import { innerSpacesOf } from "../conversations/inner-spaces.ts";
+import { kindOf } from "../../engine/core/space-kind.ts";
+import type { NoteAudience } from "../audiences/api.ts";
 import type { Crossings } from "../notes/crossings.ts";
 import type { OpenNotes } from "../notes/open-notes.ts";
 import { audiencesOf, guestNoteOf } from "../conversations/note-audiences.ts";
-import type { NoteGuestLink } from "../api/note-sharing.ts";
+import type { NoteGuestLink } from "../audiences/sharing-api.ts";
 import type { FindSpace } from "../export/guest-comments.ts";
 import { SpaceGuestLinks } from "../audiences/space-guest-links.ts";
 import { renamesOf } from "../profiles/renames.ts";
-import { BaseSpace } from "../spaces/base-space.ts";
+import { BaseSpace } from "../../engine/spaces/base-space.ts";
 
 export class LiveSpace extends BaseSpace<SpaceCore> implements Space {
   readonly notes: Observable<readonly NoteRow[]>;
@@ -509,17 +513,17 @@ export class LiveSpace extends BaseSpace<SpaceCore> implements Space {
   // Members and invites
 
   async admit(members: readonly MemberId[]): Promise<void> {
-    const { admit } = await import("../keys/member-changes.ts");
+    const { admit } = await import("../../engine/keys/member-changes.ts");
     return admit(this.core, members);
   }
 
   async namePrimary(member: MemberId, secret?: string): Promise<void> {
-    const { namePrimary } = await import("../keys/ownership-changes.ts");
+    const { namePrimary } = await import("../../engine/keys/ownership-changes.ts");
     return namePrimary(this.core, member, secret);
   }
 
   async restrictInvites(ownersOnly: boolean): Promise<void> {
-    const { restrictInvites } = await import("../keys/ownership-changes.ts");
+    const { restrictInvites } = await import("../../engine/keys/ownership-changes.ts");
     return restrictInvites(this.core, ownersOnly);
   }
 
@@ -545,7 +549,7 @@ export class LiveSpace extends BaseSpace<SpaceCore> implements Space {
 
   async safetyNumber(member: MemberId | undefined): Promise<string | undefined> {
     const [{ safetyNumberOf }] = await Promise.all([
-      import("../members/safety-numbers.ts"),
+      import("../../engine/members/safety-numbers.ts"),
       this.core.ready,
     ]);
     return safetyNumberOf(this.core, member);
@@ -558,12 +562,12 @@ export class LiveSpace extends BaseSpace<SpaceCore> implements Space {
   async revokeInvite(
     invite: string,
   ): Promise<{ readonly kind: "done" } | { readonly kind: "failed"; readonly detail: string }> {
-    const { revokeInvite } = await import("../invites/revoke-invite.ts");
+    const { revokeInvite } = await import("../../engine/invites/revoke-invite.ts");
     return revokeInvite(this.core, this.#services.link, invite);
   }
 
   async inviteByHand(): Promise<HandAnswer> {
-    const { inviteByHand } = await import("../invites/invites.ts");
+    const { inviteByHand } = await import("../../engine/invites/invites.ts");
     return inviteByHand(this.core, this.#services.link);
   }
 
@@ -598,7 +602,7 @@ export class LiveSpace extends BaseSpace<SpaceCore> implements Space {
   }
 
   async relay(): Promise<SpaceRelay> {
-    const { spaceRelay } = await import("../relays/space-relay.ts");
+    const { spaceRelay } = await import("../../engine/relays/space-relay.ts");
     return spaceRelay(this.core.outer?.() ?? this.core);
   }
 

@@ -1,21 +1,21 @@
 /** Starts the app's leader, push messages and notifications when this tab wins the election. */
 import type { App } from "../api/app.ts";
 import type { Device } from "../app-core/device.ts";
-import { schedulerOf } from "../core/engine-device.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
 import type { HeldSpaces } from "./held-spaces.ts";
 import type { Leader, LeaderCopies, LeaderPush } from "./leader.ts";
 import type { RemindersHost } from "../reminders/tab-reminders.ts";
 import type { Notifier } from "../unread/notifier.ts";
 import { deviceKey, quietKey } from "../../model/settings/notify-settings.ts";
 import { nested } from "../../platform/observable.ts";
-import type { UserActivity } from "../core/user-activity.ts";
-import type { OwnSpacesHost } from "../devices/own-spaces.ts";
+import type { UserActivity } from "../../engine/core/user-activity.ts";
+import type { OwnSpacesHost } from "../../engine/devices/own-spaces.ts";
 import {
   EngineRole,
   type EngineRoleOptions,
   leadRetryMs,
   type NewLeader,
-} from "../leader/engine-role.ts";
+} from "../../engine/leader/engine-role.ts";
 
 export interface TabRoleOptions extends EngineRoleOptions {
   readonly device: Device;

@@ -3,7 +3,7 @@ import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { channelPinKey, channelPinValue } from "../../model/settings/channel-pins.ts";
 import { levelKey, levelOf } from "../../model/settings/notify-settings.ts";
 import { Cell, derived, nested, type Observable, sameValue } from "../../platform/observable.ts";
-import type { ChannelNews, ChannelRow, ConversationRow } from "../api/chat.ts";
+import type { ChannelNews, ChannelRow, ConversationRow } from "../chat/api.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import type { CommentedNotes } from "../notes/commented-notes.ts";

@@ -9,7 +9,7 @@ import type { SpaceCore } from "../app-core/space-core.ts";
 import type { Settings } from "../unread/unread-flags.ts";
 import { type ConversationPlace, placeIn, placeKey, placeValue } from "./conversation-place.ts";
 import type { Observable } from "../../platform/observable.ts";
-import type { ConversationRow } from "../api/chat.ts";
+import type { ConversationRow } from "../chat/api.ts";
 
 export class ChannelSettings {
   readonly #within: SpaceTag | undefined;

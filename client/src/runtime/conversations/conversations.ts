@@ -4,17 +4,18 @@
  */
 import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import { locale } from "../../language/t.ts";
-import type { ChannelNews, ChannelRow, ConversationRow } from "../api/chat.ts";
-import type { FoundTexts } from "../api/space.ts";
-import type { OutboxItem, SyncState } from "../api/sync.ts";
+import type { ChannelNews, ChannelRow, ConversationRow } from "../chat/api.ts";
+import type { FoundTexts } from "../search/api.ts";
+import type { SyncState } from "../../engine/api/sync.ts";
+import type { OutboxItem } from "../outbox/api.ts";
 import { numberedNames } from "../../model/chat/channel-names.ts";
 import { Cell, derived, each, type Observable, sameValue } from "../../platform/observable.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import type { OpenSpace } from "../app-core/open-space.ts";
-import { isDeserted } from "../receipts/deserted.ts";
-import { descriptionOf, isParticipant, othersIn } from "../members/describe-space.ts";
+import { isDeserted } from "../../engine/receipts/deserted.ts";
+import { descriptionOf, isParticipant, othersIn } from "../../engine/members/describe-space.ts";
 import { mergeDuplicates } from "./duplicates.ts";
-import { hostsGuests, kindOf } from "../core/space-kind.ts";
+import { hostsGuests, kindOf } from "../../engine/core/space-kind.ts";
 
 /** The cached list row of an *idle* conversation: one that this tab has not loaded. */
 export interface ListedConversation {

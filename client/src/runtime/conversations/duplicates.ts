@@ -1,6 +1,6 @@
 /** Groups the direct conversations that the same members started without knowing of each other's. */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import type { ConversationRow } from "../api/chat.ts";
+import type { ConversationRow } from "../chat/api.ts";
 
 /**
  * Returns the fields that override each duplicate's own. Sorting by tag gives the same order on

@@ -9,11 +9,11 @@ import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import { deviceKey } from "../../model/settings/notify-settings.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { OpenSpace } from "../app-core/open-space.ts";
-import type { PersonalSettings } from "../core/settings.ts";
-import type { SpaceRecord } from "../core/space-records.ts";
-import { namesakesIn } from "../members/safety.ts";
+import type { PersonalSettings } from "../../engine/core/settings.ts";
+import type { SpaceRecord } from "../../engine/core/space-records.ts";
+import { namesakesIn } from "../../engine/members/safety.ts";
 import { preferencesOf } from "../push/recipients.ts";
-import { ownRevoked } from "../devices/personal-keys.ts";
+import { ownRevoked } from "../../engine/devices/personal-keys.ts";
 
 const contexts = new WeakMap<OpenSpace, IdleContext>();
 

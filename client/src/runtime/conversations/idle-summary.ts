@@ -10,21 +10,21 @@ import type { Replica } from "@skein/shared/replica.ts";
 import { unsaidSight } from "@skein/shared/space/membership-sight.ts";
 import { type Events, sameValue } from "../../platform/observable.ts";
 import { wronglyDropped } from "./void-removals.ts";
-import { DepartedMembers } from "../members/departed-members.ts";
+import { DepartedMembers } from "../../engine/members/departed-members.ts";
 import { readLast } from "../messages/last-message.ts";
 import type { HandingOver } from "./handing-over.ts";
 import { IdleContext, isSettled } from "./idle-context.ts";
 import { type IdleSummary, putSummary, readBacklog } from "./idle-rows.ts";
-import type { PersonalSettings } from "../core/settings.ts";
+import type { PersonalSettings } from "../../engine/core/settings.ts";
 import { hasUnsentPushes } from "../push/sender.ts";
 import { readNotifiedState } from "../unread/notified-rows.ts";
 import type { OpenSpace } from "../app-core/open-space.ts";
-import { addWorkSource, namesWhere } from "../core/pending-work.ts";
+import { addWorkSource, namesWhere } from "../../engine/core/pending-work.ts";
 import { pendingReadmissions } from "./readmissions.ts";
 import { backoffMs, type Cancel } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/engine-device.ts";
-import { lacksInbox } from "../core/features.ts";
-import { usesInboxes } from "../core/inbox-use.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
+import { lacksInbox } from "../../engine/core/features.ts";
+import { usesInboxes } from "../../engine/core/inbox-use.ts";
 
 interface LedSpace {
   readonly replica: Replica;

@@ -5,7 +5,7 @@
 import type { RelayLink } from "@skein/shared/device/link.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { RelayTransport } from "../../transport/relay-transport.ts";
-import type { LeaderStatus } from "../core/status.ts";
+import type { LeaderStatus } from "../../engine/core/status.ts";
 import type { IdleConversation, IdleConversations } from "./idle-conversations.ts";
 
 export class IdleWatches {

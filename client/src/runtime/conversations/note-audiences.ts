@@ -4,11 +4,11 @@
  */
 import { locale, t } from "../../language/t.ts";
 import { derived, each, type Observable } from "../../platform/observable.ts";
-import type { NoteAudience } from "../api/audiences.ts";
+import type { NoteAudience } from "../audiences/api.ts";
 import type { OpenSpace } from "../app-core/open-space.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { guestNoteId } from "../../model/note/derived-ids.ts";
-import { isParticipant } from "../members/describe-space.ts";
+import { isParticipant } from "../../engine/members/describe-space.ts";
 
 /**
  * Includes conversations that are hidden because a member is blocked. Conversations with notes are

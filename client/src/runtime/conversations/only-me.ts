@@ -1,7 +1,7 @@
 /** Finds or creates the space that holds a user's private notes. */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import { kindOf, onlyMeName } from "../core/space-kind.ts";
-import type { SpaceDirectory } from "../core/space-directory.ts";
+import { kindOf, onlyMeName } from "../../engine/core/space-kind.ts";
+import type { SpaceDirectory } from "../../engine/core/space-directory.ts";
 import type { OpenSpace } from "../app-core/open-space.ts";
 
 export async function onlyMe(held: SpaceDirectory<OpenSpace>, within: SpaceTag): Promise<SpaceTag> {

@@ -2,7 +2,7 @@
 import { Writer } from "@skein/shared/bytes/writer.ts";
 import type { OpId } from "@skein/shared/crdt/crdt.ts";
 import { bytesOfId, type MemberId } from "@skein/shared/id/id.ts";
-import { confirmsAdmission, readmittedMembers } from "../core/readmitted.ts";
+import { confirmsAdmission, readmittedMembers } from "../../engine/core/readmitted.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 
 /** Maps each to the operation that added them. A member is back once one of their devices has applied it. */

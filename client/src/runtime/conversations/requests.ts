@@ -3,7 +3,7 @@
  * for joining automatically.
  */
 import { derived, sameValue } from "../../platform/observable.ts";
-import type { ConversationRequests } from "../api/conversations.ts";
+import type { ConversationRequests } from "./api.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 
 export const conversationRequests = (core: SpaceCore): ConversationRequests => ({

@@ -1,10 +1,10 @@
 /** Creates a private channel or direct conversation, or finds the existing direct one. */
 import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
-import type { NewConversation } from "../api/chat.ts";
-import { assertName } from "../core/assert-name.ts";
+import type { NewConversation } from "../chat/api.ts";
+import { assertName } from "../../engine/core/assert-name.ts";
 import type { OpenSpace } from "../app-core/open-space.ts";
-import type { SpaceDirectory } from "../core/space-directory.ts";
-import type { Account } from "../devices/account.ts";
+import type { SpaceDirectory } from "../../engine/core/space-directory.ts";
+import type { Account } from "../../engine/devices/account.ts";
 import type { Conversations } from "./conversations.ts";
 import type { IdleConversations } from "./idle-conversations.ts";
 

@@ -6,8 +6,8 @@ import type { MemberId } from "@skein/shared/id/id.ts";
 import type { MembershipEvent } from "@skein/shared/space/membership-events.ts";
 import { currentOwners } from "@skein/shared/space/membership.ts";
 import { actEntryOf } from "@skein/shared/space/membership-sorted.ts";
-import type { EngineCore } from "../core/engine-core.ts";
-import { schedulerOf } from "../core/engine-device.ts";
+import type { EngineCore } from "../../engine/core/engine-core.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 /** Every participant notices at once. Each waits a random time, during which another may act. */
 const waitMsMax = 3_000;

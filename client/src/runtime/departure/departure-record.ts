@@ -7,11 +7,11 @@ import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { decodeDeparture, type Departure, encodeDeparture } from "@skein/shared/space/departure.ts";
 import type { OpenSpace } from "../app-core/open-space.ts";
-import type { EngineCore } from "../core/engine-core.ts";
-import { schedulerOf } from "../core/engine-device.ts";
-import type { SpaceDirectory } from "../core/space-directory.ts";
-import { hostsGuests } from "../core/space-kind.ts";
-import { othersIn } from "../members/describe-space.ts";
+import type { EngineCore } from "../../engine/core/engine-core.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
+import type { SpaceDirectory } from "../../engine/core/space-directory.ts";
+import { hostsGuests } from "../../engine/core/space-kind.ts";
+import { othersIn } from "../../engine/members/describe-space.ts";
 
 export type Spaces = SpaceDirectory<OpenSpace>;
 

@@ -7,9 +7,9 @@ import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { Stay } from "@skein/shared/space/parting.ts";
 import { t, withoutIsolates } from "../../language/t.ts";
 import type { OpenSpace } from "../app-core/open-space.ts";
-import { onlyMeName } from "../core/space-kind.ts";
-import { detachSpace } from "../devices/detach-space.ts";
-import { listedIn } from "../devices/space-list.ts";
+import { onlyMeName } from "../../engine/core/space-kind.ts";
+import { detachSpace } from "../../engine/devices/detach-space.ts";
+import { listedIn } from "../../engine/devices/space-list.ts";
 import { loadFamily, readDeparture, type Spaces, writeDeparture } from "./departure-record.ts";
 import { emptyLastRooms } from "./last-rooms.ts";
 

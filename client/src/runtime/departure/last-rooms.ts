@@ -1,7 +1,7 @@
 /** Empties the published copies that nobody could empty once this device has given up a space. */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import type { RoomAddress } from "../api/notes.ts";
-import { kindOf } from "../core/space-kind.ts";
+import type { RoomAddress } from "../notes/api.ts";
+import { kindOf } from "../../engine/core/space-kind.ts";
 import { isUnshared, loadFamily, type Spaces } from "./departure-record.ts";
 
 /**

@@ -8,9 +8,9 @@ import { until } from "../../platform/observable.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { partingHandovers, recipientsOutside, sealKeysOf } from "../conversations/handing-over.ts";
 import { pendingReadmissions, readmissionId } from "../conversations/readmissions.ts";
-import { schedulerOf } from "../core/engine-device.ts";
-import { untilOwnApplied } from "../core/rulings.ts";
-import type { PartingHandover } from "../core/space-records.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
+import { untilOwnApplied } from "../../engine/core/rulings.ts";
+import type { PartingHandover } from "../../engine/core/space-records.ts";
 import { loadFamily, type Spaces } from "./departure-record.ts";
 
 /** Only the leader tab publishes, and there may be none. */

@@ -4,9 +4,9 @@
  */
 import { SnapshotCoordinator } from "@skein/shared/device/snapshot/coordinator.ts";
 import { advanceYjs } from "@skein/shared/device/snapshot/yjs-state.ts";
-import { hasOnlyDocuments } from "../core/only-documents.ts";
-import type { EngineCore } from "../core/engine-core.ts";
-import type { SnapshotContent } from "../spaces/engine-snapshots.ts";
+import { hasOnlyDocuments } from "../../engine/core/only-documents.ts";
+import type { EngineCore } from "../../engine/core/engine-core.ts";
+import type { SnapshotContent } from "../../engine/spaces/engine-snapshots.ts";
 
 export function documentSnapshots(core: EngineCore): SnapshotContent {
   return {

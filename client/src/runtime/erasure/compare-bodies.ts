@@ -14,7 +14,7 @@ import { disappears } from "@skein/shared/read-models/expiring.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { fetchEntries } from "../backfill/relay-reads.ts";
-import { schedulerOf } from "../core/engine-device.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 export interface ComparedEntry extends OpenedEntry, SuppliedBody {
   /** The note that it edits, names or comments on. */

@@ -7,7 +7,7 @@ import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { Observable } from "../../platform/observable.ts";
 import type { RuledCore } from "../app-core/space-core.ts";
 import type { RetryingTask } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/engine-device.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 interface TaskOptions {
   /** Defaults to being in sync with any relay or peer. */

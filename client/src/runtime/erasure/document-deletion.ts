@@ -22,11 +22,11 @@ import {
   type DeletedDocuments,
   deletedDocuments,
   nextDocument,
-} from "../core/deleted-documents.ts";
-import { deletionKeyPrefix } from "../core/deletion-key.ts";
-import type { EngineCore } from "../core/engine-core.ts";
-import { carrierOf } from "../core/read-carrier.ts";
-import { documentNamed } from "../core/stored-document.ts";
+} from "../../engine/core/deleted-documents.ts";
+import { deletionKeyPrefix } from "../../engine/core/deletion-key.ts";
+import type { EngineCore } from "../../engine/core/engine-core.ts";
+import { carrierOf } from "../../engine/core/read-carrier.ts";
+import { documentNamed } from "../../engine/core/stored-document.ts";
 import { lastEdits } from "./note-writers.ts";
 
 /** The number of log positions that fit into one setting. */

@@ -7,7 +7,7 @@ import { stores } from "@skein/shared/device/stores.ts";
 import { documentRow } from "@skein/shared/device/tail-rows.ts";
 import { Cell } from "../../platform/observable.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import { schedulerOf } from "../core/engine-device.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
 import { runDeletionTask } from "./deletion-task.ts";
 
 async function hasFirstCatalog({ device, tag, documents }: SpaceCore): Promise<boolean> {

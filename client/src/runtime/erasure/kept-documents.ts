@@ -8,9 +8,13 @@ import { decodeOperations } from "@skein/shared/device/snapshot/contents.ts";
 import type { Installation } from "@skein/shared/device/snapshot/installation.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { type DeletedDocuments, deletedDocuments, deletionsIn } from "../core/deleted-documents.ts";
-import type { EngineCore } from "../core/engine-core.ts";
-import { carrierOf } from "../core/read-carrier.ts";
+import {
+  type DeletedDocuments,
+  deletedDocuments,
+  deletionsIn,
+} from "../../engine/core/deleted-documents.ts";
+import type { EngineCore } from "../../engine/core/engine-core.ts";
+import { carrierOf } from "../../engine/core/read-carrier.ts";
 import { seenByDeleter } from "./document-deletion.ts";
 import { lastEdits } from "./note-writers.ts";
 

@@ -5,7 +5,7 @@ import { commentsOn } from "@skein/shared/note/comments-channel.ts";
 import type { Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { Message } from "@skein/shared/crdt/op/channel.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { EngineCore } from "../../engine/core/engine-core.ts";
 
 const commentsMax = 1_000_000;
 

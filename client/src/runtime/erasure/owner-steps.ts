@@ -7,7 +7,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { encodeDeletedEdits } from "@skein/shared/catalog/deleted-edits.ts";
 import { type DeletionStep, encodeNoteDeletion } from "@skein/shared/catalog/note-deletion.ts";
 import { roomServer } from "../../transport/address.ts";
-import type { Publishing } from "../api/notes.ts";
+import type { Publishing } from "../notes/api.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { confirmMoves } from "./confirm-moves.ts";

@@ -1,6 +1,6 @@
 /** The permanent deletion of a space's notes in this tab. Its steps are loaded on first use. */
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
-import type { Publishing } from "../api/notes.ts";
+import type { Publishing } from "../notes/api.ts";
 import type { Space } from "../api/space.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";

@@ -19,7 +19,7 @@ import {
   ownTime,
 } from "../../model/events/occurrences.ts";
 import { lineageOf } from "../../model/note/derived-ids.ts";
-import type { Message } from "../api/chat.ts";
+import type { Message } from "../chat/api.ts";
 import { rosterOf } from "../api/roster.ts";
 import type { OpenSpace } from "../app-core/open-space.ts";
 import { mayPost, postSaved } from "../chat/service-posts.ts";

@@ -15,7 +15,7 @@ import {
 import { dayMs, ownZone } from "../../model/events/event-time.ts";
 import { invitedOccurrence } from "../../model/events/occurrences.ts";
 import { eventFolderTitle } from "../../model/note/note-labels.ts";
-import type { EventResult, NewEvent } from "../api/events.ts";
+import type { EventResult, NewEvent } from "./api.ts";
 import type { OpenSpace } from "../app-core/open-space.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import { changeNote } from "../notes/change-note.ts";

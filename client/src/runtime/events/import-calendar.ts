@@ -13,12 +13,12 @@ import { type HeldEvent, ImportPlan } from "../../model/events/ics/plan-import.t
 import { readCalendar } from "../../model/events/ics/read-calendar.ts";
 import { recordText } from "../../model/events/import-record.ts";
 import { eventFolderTitle } from "../../model/note/note-labels.ts";
-import type { CalendarImport, CalendarImportOptions } from "../api/events.ts";
+import type { CalendarImport, CalendarImportOptions } from "./api.ts";
 import type { Space } from "../api/space.ts";
 import type { NotePlan } from "../catalog/catalog.ts";
-import { schedulerOf } from "../core/engine-device.ts";
-import type { NotePeers } from "../core/note-peers.ts";
-import { kindOf } from "../core/space-kind.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
+import type { NotePeers } from "../../engine/core/note-peers.ts";
+import { kindOf } from "../../engine/core/space-kind.ts";
 import { EarlierNotes } from "../import/earlier-notes.ts";
 import { writeFirstText } from "../import/first-text.ts";
 import { untilCurrent } from "../import/until-current.ts";

@@ -1,5 +1,5 @@
 /** A space's events: read from the task index, with the code that writes them loaded on demand. */
-import type { SpaceEvents } from "../api/events.ts";
+import type { SpaceEvents } from "./api.ts";
 import type { TaskIndex } from "../tasks/task-index.ts";
 import type { ImportSpace } from "./import-calendar.ts";
 

@@ -7,7 +7,7 @@ import { commentsOn } from "@skein/shared/note/comments-channel.ts";
 import type { CommentMark } from "@skein/shared/note/comment-places.ts";
 import { amendedMessages, textOf } from "../messages/amended-messages.ts";
 import { nameOfStamp } from "../messages/message-views.ts";
-import { shownMs } from "../core/shown-ms.ts";
+import { shownMs } from "../../engine/core/shown-ms.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { channelMarkdown } from "../../model/export/message-markdown.ts";
 import { savedName } from "./saved-name.ts";

@@ -6,9 +6,9 @@ import { fileNames } from "../../model/export/file-names.ts";
 import type { SavedDocument } from "../../model/export/space-file.ts";
 import type { ExportTarget } from "../api/transfer.ts";
 import type { OpenSpace } from "../app-core/open-space.ts";
-import { deletedDocuments, liveDocument } from "../core/deleted-documents.ts";
-import { carrierOf } from "../core/read-carrier.ts";
-import { documentNamed } from "../core/stored-document.ts";
+import { deletedDocuments, liveDocument } from "../../engine/core/deleted-documents.ts";
+import { carrierOf } from "../../engine/core/read-carrier.ts";
+import { documentNamed } from "../../engine/core/stored-document.ts";
 
 export async function exportDocuments(
   { core, tree }: OpenSpace,

@@ -17,8 +17,8 @@ import { t } from "../../language/t.ts";
 import type { Content } from "../../model/content/content.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
 import { NoteFiles } from "../files/note-files.ts";
-import { programFiles } from "../blobs/program-files.ts";
-import { shownMs } from "../core/shown-ms.ts";
+import { programFiles } from "../../engine/blobs/program-files.ts";
+import { shownMs } from "../../engine/core/shown-ms.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import type { OpenSpace } from "../app-core/open-space.ts";
 import { commentsMarkdown, readComments } from "./comments.ts";
@@ -43,7 +43,7 @@ import {
   spaceFileVersion,
   spaceFormat,
 } from "../../model/export/space-file.ts";
-import type { SpaceFiles } from "../api/files.ts";
+import type { SpaceFiles } from "../files/api.ts";
 import {
   type ExportTarget,
   type ExportOptions,
@@ -52,7 +52,7 @@ import {
 } from "../api/transfer.ts";
 
 import { withPlainMentions } from "../../model/export/plain-mentions.ts";
-import { steadyRead } from "../core/steady-reads.ts";
+import { steadyRead } from "../../engine/core/steady-reads.ts";
 import { rosterOf } from "../messages/member-roster.ts";
 
 /** With a full disk or a read-only folder, this device's newest entries may never be applied. */

@@ -13,7 +13,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { amendedMessages, textOf } from "../messages/amended-messages.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import { nameOfStamp } from "../messages/message-views.ts";
-import { shownMs } from "../core/shown-ms.ts";
+import { shownMs } from "../../engine/core/shown-ms.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { savedName } from "./saved-name.ts";
 import type { SavedFile, SavedMessage } from "../../model/export/space-file.ts";

@@ -1,5 +1,5 @@
 import type { MemberId } from "@skein/shared/id/id.ts";
-import { namesakesIn } from "../members/safety.ts";
+import { namesakesIn } from "../../engine/members/safety.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 
 /** A member's name in an export. Duplicates are always marked, because an export has no ids. */

@@ -12,9 +12,9 @@ import type { BlobId, DocumentId } from "@skein/shared/id/id.ts";
 import { amendedMessages } from "../messages/amended-messages.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import { nameOfStamp } from "../messages/message-views.ts";
-import { shownMs } from "../core/shown-ms.ts";
+import { shownMs } from "../../engine/core/shown-ms.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import type { ListedFile, FilePage } from "../api/files.ts";
+import type { ListedFile, FilePage } from "./api.ts";
 
 const pageFiles = 60;
 /** The batch size when scanning all file rows. */

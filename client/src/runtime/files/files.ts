@@ -15,20 +15,15 @@ import { changesFiles, filesIn, filesOf, filesWhere, hasAny, largestFiles } from
 import type { LeaderLink } from "../app-core/leader-link.ts";
 import { Cell, derived, Events, type Observable, sameValue } from "../../platform/observable.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import { partsEveryMs } from "../core/engine-core.ts";
-import type {
-  Readable,
-  FilePlace,
-  SpaceFiles as SpaceFilesApi,
-  FilePage,
-  ListedFile,
-  RelayUsage,
-} from "../api/files.ts";
+import { partsEveryMs } from "../../engine/core/engine-core.ts";
+import type { FilePlace, SpaceFiles as SpaceFilesApi, FilePage, ListedFile } from "./api.ts";
+import type { Readable } from "../../engine/api/files.ts";
+import type { RelayUsage } from "../../engine/api/relay.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import type { Scheduler } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/engine-device.ts";
-import { TabClaims } from "../core/tab-claims.ts";
-import { LocalFiles } from "../blobs/local-files.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
+import { TabClaims } from "../../engine/core/tab-claims.ts";
+import { LocalFiles } from "../../engine/blobs/local-files.ts";
 
 export class SpaceFiles implements SpaceFilesApi {
   readonly #core: SpaceCore;
@@ -273,7 +268,7 @@ export class SpaceFiles implements SpaceFilesApi {
   }
 
   async relayUsage(): Promise<RelayUsage> {
-    const { relayStorage } = await import("../relays/relay-storage.ts");
+    const { relayStorage } = await import("../../engine/relays/relay-storage.ts");
     return (await relayStorage(this.#core)).usage();
   }
 

@@ -1,6 +1,6 @@
 /** Loads the file service of a space on first use. */
 import type { Observable } from "../../platform/observable.ts";
-import type { SpaceFiles } from "../api/files.ts";
+import type { SpaceFiles } from "./api.ts";
 import type { LeaderLink } from "../app-core/leader-link.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 

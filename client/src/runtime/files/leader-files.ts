@@ -15,16 +15,16 @@ import { stores } from "@skein/shared/device/stores.ts";
 import type { BlobId, DocumentId } from "@skein/shared/id/id.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
-import type { LeaderFeature } from "../core/leader-feature.ts";
+import type { LeaderFeature } from "../../engine/core/leader-feature.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import type { SpaceStatus } from "../core/status.ts";
+import type { SpaceStatus } from "../../engine/core/status.ts";
 import { setHasRelayBlobs } from "./relay-blobs-flag.ts";
 import {
   type FileCommand,
   FileKeeper,
   type FileKeeperOptions,
   type FileReference,
-} from "../blobs/file-keeper.ts";
+} from "../../engine/blobs/file-keeper.ts";
 
 /**
  * The attempts to let the relay delete unneeded blobs. Any write to the space cancels an attempt.

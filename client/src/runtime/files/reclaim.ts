@@ -15,10 +15,10 @@ import { hasBase, hasOutlived, readBackfillState } from "../backfill/backfill-st
 import { longestLifetimeDays } from "../catalog/longest-lifetime.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { setHasRelayBlobs } from "./relay-blobs-flag.ts";
-import { relayStorage } from "../relays/relay-storage.ts";
-import { publishedIn } from "../relays/renew-snapshots.ts";
+import { relayStorage } from "../../engine/relays/relay-storage.ts";
+import { publishedIn } from "../../engine/relays/renew-snapshots.ts";
 import { renewPublished } from "./renew-published.ts";
-import { fileAddedBy } from "../blobs/program-files.ts";
+import { fileAddedBy } from "../../engine/blobs/program-files.ts";
 
 const readBytesMax = 262_144;
 

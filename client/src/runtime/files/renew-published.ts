@@ -8,8 +8,13 @@ import { decodeHistoryIndex } from "@skein/shared/read-models/shared-note-histor
 import type { RegisterValues } from "@skein/shared/device/register-topics.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import type { RelayStorage } from "../relays/relay-storage.ts";
-import { isGone, type Renewal, renewalOf, renewSnapshots } from "../relays/renew-snapshots.ts";
+import type { RelayStorage } from "../../engine/relays/relay-storage.ts";
+import {
+  isGone,
+  type Renewal,
+  renewalOf,
+  renewSnapshots,
+} from "../../engine/relays/renew-snapshots.ts";
 
 /** Returns false if something that the relay has could not be read or renewed. */
 export async function renewPublished(

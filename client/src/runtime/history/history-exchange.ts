@@ -31,9 +31,9 @@ import { Records } from "@skein/shared/device/records.ts";
 import type { BlobId, DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import { ownFirst } from "@skein/shared/log/branch.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
-import { lackingAt } from "../blobs/file-keeper.ts";
+import { lackingAt } from "../../engine/blobs/file-keeper.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import { deleteBlobs } from "../relays/delete-blobs.ts";
+import { deleteBlobs } from "../../engine/relays/delete-blobs.ts";
 import { lacksHistory, historyToShare, mergeSharedHistory } from "./shared-versions.ts";
 
 export interface HistoryExchangeOptions {

@@ -10,7 +10,7 @@ import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import type { HistoryExchange } from "./history-exchange.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import { schedulerOf } from "../core/engine-device.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 export interface LeaderHistoriesOptions {
   readonly core: SpaceCore;

@@ -6,12 +6,12 @@ import type * as Y from "yjs";
 import { peerSeed, yjsClientId } from "@skein/shared/crdt/engine/peer.ts";
 import type { MovedTextRange } from "@skein/shared/read-models/version-rows.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
-import type { OpenNote } from "../api/notes.ts";
+import type { OpenNote } from "../notes/api.ts";
 import { Events } from "../../platform/observable.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { Authorship, type Written } from "../../model/history/authorship.ts";
 import { readMovedText, writersOf } from "../notes/past.ts";
-import type { WrittenBy, LiveAuthors as LiveAuthorsApi, Author } from "../api/history.ts";
+import type { WrittenBy, LiveAuthors as LiveAuthorsApi, Author } from "./api.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 
 /** The number of Yjs client ids to derive for this tab. It usually needs only one per note. */

@@ -25,7 +25,7 @@ import { nodesOf, readNodes } from "../../model/export/space-file.ts";
 import type { OpenNotes } from "../notes/open-notes.ts";
 import { Cell } from "../../platform/observable.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import { shownMs } from "../core/shown-ms.ts";
+import { shownMs } from "../../engine/core/shown-ms.ts";
 import {
   isInitial,
   type PastText,
@@ -39,10 +39,10 @@ import type {
   VersionContent,
   Restored,
   NoteHistory as NoteHistoryApi,
-} from "../api/history.ts";
+} from "./api.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
 import { type MovedVersion, movedVersionsIn } from "./moved-versions.ts";
-import { schedulerOf } from "../core/engine-device.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 export interface NoteHistoryOptions {
   readonly core: SpaceCore;

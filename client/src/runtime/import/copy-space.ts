@@ -2,9 +2,8 @@
 import { t } from "../../language/t.ts";
 import { readSpaceFile, spaceFileName } from "../../model/export/space-file.ts";
 import { createFileDownloader } from "../api/file-downloader.ts";
-import type { CopiedSpace } from "../api/app.ts";
+import { type CopiedSpace, ExportRefused } from "../api/transfer.ts";
 import type { Space } from "../api/space.ts";
-import { ExportRefused } from "../api/transfer.ts";
 import { createFromSaved, type SpaceMaker } from "./saved-space.ts";
 
 export async function copySpace(

@@ -13,7 +13,7 @@ import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import type { VaultFile } from "../../model/import/vault-file.ts";
 import { nameOf } from "../../model/import/vault-map.ts";
 import { removeMetadata } from "../../model/metadata/remove-metadata.ts";
-import type { SpaceFiles } from "../api/files.ts";
+import type { SpaceFiles } from "../files/api.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 

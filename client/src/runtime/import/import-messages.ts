@@ -7,7 +7,7 @@ import { matchMessages } from "../../model/import/chats/match-messages.ts";
 import { importedHeader } from "../../model/chat/imported.ts";
 import type { SavedFile, SavedMessage } from "../../model/export/space-file.ts";
 import { previewOf } from "../../model/files/preview.ts";
-import type { SpaceFiles } from "../api/files.ts";
+import type { SpaceFiles } from "../files/api.ts";
 import type { MessageImport } from "../api/transfer.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { type EarlierMessage, earlierMessages } from "./earlier-messages.ts";

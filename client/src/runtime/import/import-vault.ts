@@ -14,12 +14,12 @@ import type { FileAttributes } from "../../model/note/note-file.ts";
 import type { NotePlan, SpaceCatalog } from "../catalog/catalog.ts";
 import { readEarlier, resembles, updateNote } from "./changed-notes.ts";
 import { textDigest } from "./import-mark.ts";
-import { kindOf } from "../core/space-kind.ts";
+import { kindOf } from "../../engine/core/space-kind.ts";
 import type { OpenNotes } from "../notes/open-notes.ts";
 import { EarlierNotes } from "./earlier-notes.ts";
 import { untilCurrent } from "./until-current.ts";
 import { writeFirstText } from "./first-text.ts";
-import type { NotePeers } from "../core/note-peers.ts";
+import type { NotePeers } from "../../engine/core/note-peers.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { adviceFor } from "../../model/import/detect-source.ts";
 import { fileNode, line } from "../../model/import/foreign-text.ts";
@@ -28,10 +28,10 @@ import { type VaultNote, VaultReader } from "../../model/import/vault-reader.ts"
 import { importSavedComments } from "./saved-comments.ts";
 import type { Vault, VaultFile } from "../../model/import/vault-file.ts";
 import { folderOf, type Item, nameOf, withoutNotionId } from "../../model/import/vault-map.ts";
-import type { SpaceFiles } from "../api/files.ts";
+import type { SpaceFiles } from "../files/api.ts";
 import type { ImportOptions, ImportReport } from "../api/transfer.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
-import { schedulerOf } from "../core/engine-device.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 export interface ImportPlace {
   readonly core: SpaceCore;

@@ -4,10 +4,10 @@ import { nameOfObject, type ObjectRef } from "@skein/shared/crypto/sealed-object
 import { DeviceFileStore } from "@skein/shared/device/file-store.ts";
 import { encodeAddedFile } from "@skein/shared/space/space-file.ts";
 import type { SavedProgramFile } from "../../model/export/space-file.ts";
-import type { SpaceFiles } from "../api/files.ts";
-import { filesDocument } from "../blobs/file-operations.ts";
-import { LocalFiles } from "../blobs/local-files.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceFiles } from "../files/api.ts";
+import { filesDocument } from "../../engine/blobs/file-operations.ts";
+import { LocalFiles } from "../../engine/blobs/local-files.ts";
+import type { EngineCore } from "../../engine/core/engine-core.ts";
 
 export async function importProgramFile(
   core: EngineCore,

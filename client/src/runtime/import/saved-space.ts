@@ -15,9 +15,9 @@ import { LiveContent } from "../../model/content/live-content.ts";
 import type { SpaceCatalog, NotePlan } from "../catalog/catalog.ts";
 import type { Space } from "../api/space.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import type { NotePeers } from "../core/note-peers.ts";
-import { documentNamed, StoredDocument } from "../core/stored-document.ts";
-import type { SpaceFiles } from "../api/files.ts";
+import type { NotePeers } from "../../engine/core/note-peers.ts";
+import { documentNamed, StoredDocument } from "../../engine/core/stored-document.ts";
+import type { SpaceFiles } from "../files/api.ts";
 import {
   contentOf,
   type SavedFile,

@@ -3,11 +3,11 @@
  * visible again stays blank until that is ruled out.
  */
 import type { Kv } from "@skein/shared/device/kv.ts";
-import { DeviceSettingsRecord } from "../core/device-settings.ts";
-import { holdsReplicas } from "../core/database-watch.ts";
-import type { EngineDevice } from "../core/engine-device.ts";
-import type { EngineDirectory } from "../core/space-directory.ts";
-import type { StorageWatch } from "../core/storage-state.ts";
+import { DeviceSettingsRecord } from "../../engine/core/device-settings.ts";
+import { holdsReplicas } from "../../engine/core/database-watch.ts";
+import type { EngineDevice } from "../../engine/core/engine-device.ts";
+import type { EngineDirectory } from "../../engine/core/space-directory.ts";
+import type { StorageWatch } from "../../engine/core/storage-state.ts";
 import type { DeviceLock } from "./device-lock.ts";
 
 interface Services {

@@ -12,7 +12,7 @@ import type {
   LinkedMention,
   NoteMentions as NoteMentionsApi,
   NoteRow,
-} from "../api/notes.ts";
+} from "../notes/api.ts";
 import type { LeaderLink } from "../app-core/leader-link.ts";
 import { Cell, type Observable } from "../../platform/observable.ts";
 import type { OpenNotes } from "../notes/open-notes.ts";
@@ -21,7 +21,7 @@ import type { SpaceCore } from "../app-core/space-core.ts";
 import { titlePattern } from "../../model/text/words.ts";
 import { linkFirstMention } from "../../model/mentions/link-first-mention.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/engine-device.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 export interface NoteMentionsOptions {
   readonly core: SpaceCore;

@@ -12,10 +12,10 @@ import { expiresAtMs, ownExpiresAtMs } from "@skein/shared/crdt/op/expiry.ts";
 import type { MessageRecord } from "@skein/shared/read-models/message-rows.ts";
 import { t } from "../../language/t.ts";
 import { plainName } from "../../model/files/file-label.ts";
-import type { Message, Quote, Reaction } from "../api/chat.ts";
+import type { Message, Quote, Reaction } from "../chat/api.ts";
 import { authorsIn, type ChannelAmendments } from "./channel-amendments.ts";
 import { type Observable, sameValue } from "../../platform/observable.ts";
-import { shownMs } from "../core/shown-ms.ts";
+import { shownMs } from "../../engine/core/shown-ms.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { mayMentionEveryone, textToShow } from "./mention-text.ts";
 

@@ -11,8 +11,8 @@ import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { DamagedEntries } from "@skein/shared/log/damage.ts";
 import { clockKind } from "@skein/shared/log/plain.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
-import type { DeviceTrace, PlaceTrace } from "../api/members.ts";
-import { shownMs } from "../core/shown-ms.ts";
+import type { DeviceTrace, PlaceTrace } from "../../engine/api/members.ts";
+import { shownMs } from "../../engine/core/shown-ms.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 
 /** The number of recent entries to read. This many are decrypted quickly, even on a phone. */

@@ -5,10 +5,10 @@
 import { amendmentOf } from "@skein/shared/chat/amendment.ts";
 import { readReviews } from "@skein/shared/read-models/erasure-queue.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
-import type { LeaderService } from "../core/leader-service.ts";
+import type { LeaderService } from "../../engine/core/leader-service.ts";
 import type { RuledCore } from "../app-core/space-core.ts";
 import type { RetryingTask } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/engine-device.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 export class LeaderModeration implements LeaderService {
   readonly #core: RuledCore;

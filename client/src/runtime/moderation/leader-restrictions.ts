@@ -5,7 +5,7 @@
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import type { RetryingTask } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/engine-device.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 export class LeaderRestrictions {
   readonly #task: RetryingTask;

@@ -3,10 +3,10 @@
  * them, and how much their devices wrote.
  */
 import type { OpId } from "@skein/shared/crdt/crdt.ts";
-import type { MemberEvent, MemberHistory, MemberTrace } from "../api/members.ts";
+import type { MemberEvent, MemberHistory, MemberTrace } from "../../engine/api/members.ts";
 import { countingTo } from "./device-trace.ts";
 import { isGiven } from "@skein/shared/space/link-endings.ts";
-import { shownMs } from "../core/shown-ms.ts";
+import { shownMs } from "../../engine/core/shown-ms.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 
 export async function memberHistory(core: SpaceCore): Promise<MemberHistory> {

@@ -7,7 +7,7 @@ import { encodeChannelFields, type Restriction } from "@skein/shared/chat/announ
 import { keyOfId, type RawOperation } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { type ChannelFields, fieldsOf } from "@skein/shared/catalog/channel-fields.ts";
-import type { RefusedChange } from "../api/moderation.ts";
+import type { RefusedChange } from "./api.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 

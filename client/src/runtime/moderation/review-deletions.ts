@@ -21,7 +21,7 @@ import type { RuledCore } from "../app-core/space-core.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import { findMessage } from "../messages/find-message.ts";
 import { appendDeletions } from "./owner-actions.ts";
-import { schedulerOf } from "../core/engine-device.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 type Sessions = () => Iterable<Session>;
 

@@ -5,8 +5,8 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { VerifyingSuite } from "@skein/shared/log/suite.ts";
 import { commentsOn } from "@skein/shared/note/comments-channel.ts";
-import type { ChannelNews } from "../api/chat.ts";
-import type { NoteRow } from "../api/notes.ts";
+import type { ChannelNews } from "../chat/api.ts";
+import type { NoteRow } from "./api.ts";
 import type { Observable } from "../../platform/observable.ts";
 
 export class CommentedNotes {

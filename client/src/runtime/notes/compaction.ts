@@ -2,7 +2,7 @@
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
-import { startCompaction, type TailCompaction } from "../core/tail-compaction.ts";
+import { startCompaction, type TailCompaction } from "../../engine/core/tail-compaction.ts";
 import type { Crossings } from "./crossings.ts";
 import { hasCarriers } from "./has-carriers.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";

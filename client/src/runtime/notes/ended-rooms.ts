@@ -4,10 +4,10 @@ import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import { isRoomEnded } from "../catalog/room-names.ts";
-import { schedulerOf } from "../core/engine-device.ts";
-import { addressEndings } from "../core/reader-endings.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
+import { addressEndings } from "../../engine/core/reader-endings.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
-import type { NoteRow } from "../api/notes.ts";
+import type { NoteRow } from "./api.ts";
 import { stopPublishing } from "./stop-publishing.ts";
 
 /**

@@ -7,11 +7,11 @@ import { fromBase64Url, toBase64Url } from "@skein/shared/bytes/base64url.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { NoteOperation } from "@skein/shared/note/note-session.ts";
 import { t } from "../../language/t.ts";
-import { besideDatabase, forgetBeside, namesBeside } from "../core/beside-database.ts";
-import type { EngineCore } from "../core/engine-core.ts";
-import { recordLostWrite } from "../core/interrupted-write.ts";
-import { noteEntries } from "../core/note-entries.ts";
-import type { NotePeer } from "../core/note-peers.ts";
+import { besideDatabase, forgetBeside, namesBeside } from "../../engine/core/beside-database.ts";
+import type { EngineCore } from "../../engine/core/engine-core.ts";
+import { recordLostWrite } from "../../engine/core/interrupted-write.ts";
+import { noteEntries } from "../../engine/core/note-entries.ts";
+import type { NotePeer } from "../../engine/core/note-peers.ts";
 
 /** Stored as JSON under `note/DOCUMENT/RANDOM`. Bytes are in base64url. */
 interface Backup {

@@ -1,9 +1,9 @@
 /** Runs the carriers of the published notes that this device syncs, while its tab is the leader. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { CarrierState, Loss, PublishedNote, RoomAddress } from "../api/notes.ts";
+import type { CarrierState, Loss, PublishedNote, RoomAddress } from "./api.ts";
 import type { Carrier } from "../bridge/carrier.ts";
 import { isRoomEnded } from "../catalog/room-names.ts";
-import { schedulerOf } from "../core/engine-device.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
 import { EndedRooms } from "./ended-rooms.ts";
 import type { PublishedNotesOptions } from "./published-notes.ts";
 

@@ -17,22 +17,22 @@ import {
   NoteSession,
 } from "@skein/shared/note/note-session.ts";
 import { t } from "../../language/t.ts";
-import type { Trouble } from "../api/app.ts";
-import type { NoteLevel, OpenNote } from "../api/notes.ts";
+import type { Trouble } from "../../engine/api/trouble.ts";
+import type { NoteLevel, OpenNote } from "./api.ts";
 import { Cursors } from "./cursors.ts";
 import { backUpOnLeaving, interruptedWarning } from "./note-backup.ts";
 import { NoteFeed } from "./note-feed.ts";
 import { Cell, derived, type Observable, sameValue } from "../../platform/observable.ts";
-import { noteEntries } from "../core/note-entries.ts";
+import { noteEntries } from "../../engine/core/note-entries.ts";
 import { NoteFiles } from "../files/note-files.ts";
-import type { NotePeer, NotePeers } from "../core/note-peers.ts";
-import { EditPace } from "../core/edit-pace.ts";
-import { isCutOff } from "../core/cut-off.ts";
+import type { NotePeer, NotePeers } from "../../engine/core/note-peers.ts";
+import { EditPace } from "../../engine/core/edit-pace.ts";
+import { isCutOff } from "../../engine/core/cut-off.ts";
 import { plainTextOf } from "../../model/content/plain-text.ts";
-import { recordLostWrite, warnIfInterrupted } from "../core/interrupted-write.ts";
+import { recordLostWrite, warnIfInterrupted } from "../../engine/core/interrupted-write.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import type { Timer } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/engine-device.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 /** This device's own entries are applied almost immediately as long as there is a leader tab. */
 const appliedMsMax = 1_500;

@@ -5,11 +5,11 @@
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { CarriedNote } from "../bridge/carrier.ts";
-import type { OpenNote } from "../api/notes.ts";
-import { namesBeside } from "../core/beside-database.ts";
+import type { OpenNote } from "./api.ts";
+import { namesBeside } from "../../engine/core/beside-database.ts";
 import type { LeaderLink } from "../app-core/leader-link.ts";
 import type { LiveNote } from "./note.ts";
-import type { NotePeers } from "../core/note-peers.ts";
+import type { NotePeers } from "../../engine/core/note-peers.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { Cell } from "../../platform/observable.ts";
 

@@ -1,7 +1,7 @@
 /** Tells notes from programs' documents (`space.connect`), which are stored alike. Loads Yjs. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import { carrierOf } from "../core/read-carrier.ts";
+import { carrierOf } from "../../engine/core/read-carrier.ts";
 
 /** Also true for a deleted one. */
 export async function isProgramDocument(core: SpaceCore, id: DocumentId): Promise<boolean> {

@@ -6,14 +6,14 @@
  */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { roomOfferAddress } from "../../transport/address.ts";
-import type { CarrierState, Loss, Publishing, RoomAddress, RoomOffer } from "../api/notes.ts";
+import type { CarrierState, Loss, Publishing, RoomAddress, RoomOffer } from "./api.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import type { LeaderLink } from "../app-core/leader-link.ts";
 import { Cell, sameValue } from "../../platform/observable.ts";
 import type { OpenNotes } from "./open-notes.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import { schedulerOf } from "../core/engine-device.ts";
-import { readerEndings } from "../core/reader-endings.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
+import { readerEndings } from "../../engine/core/reader-endings.ts";
 import type { NoteCarriers } from "./note-carriers.ts";
 import { stopPublishing } from "./stop-publishing.ts";
 

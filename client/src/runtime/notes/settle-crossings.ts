@@ -30,7 +30,7 @@ import { itemsIn, Replay } from "../../model/crossings/replay.ts";
 import { type Follows, Sides } from "../../model/crossings/sides.ts";
 import { type CharId, deleteChars, isText } from "../../model/history/cuts.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import { stampOfName } from "../api/chat.ts";
+import { stampOfName } from "../chat/api.ts";
 import type { Causality } from "./causality.ts";
 import { postConflicts } from "./conflict-comments.ts";
 import { type Examined, readExamined, storeExamined } from "./examined-edits.ts";

@@ -6,7 +6,7 @@ import type { SpaceCore } from "../app-core/space-core.ts";
 import type { LeaderLink } from "../app-core/leader-link.ts";
 import type { LiveNoteOptions } from "./note.ts";
 import type { DevicePresence } from "@skein/shared/presence/presence.ts";
-import { sharesLocation } from "../peers/location-privacy.ts";
+import { sharesLocation } from "../../engine/peers/location-privacy.ts";
 
 /** A generous limit: a name and two positions take a few hundred bytes. */
 const cursorBytesMax = 8_192;

@@ -2,9 +2,9 @@
  * Delays sending this device's entries while the deletion of an unsent message can be undone or is
  * being written. Each such *hold* is a shared Web Lock.
  */
-import { namesBeside } from "../core/beside-database.ts";
+import { namesBeside } from "../../engine/core/beside-database.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import { schedulerOf } from "../core/engine-device.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 /** The name prefix of pending deletions that are recorded in `localStorage`. */
 export const deletionMark = "deleted ";

@@ -13,13 +13,13 @@ import { isErasableEntry, eraseUnsentEntries } from "@skein/shared/read-models/e
 import { readUnsentMarker } from "@skein/shared/device/unsent-marker.ts";
 import { type Move, movedStamp } from "@skein/shared/device/snapshot/unsent.ts";
 import { withMessagesMoved } from "@skein/shared/read-models/moved-messages.ts";
-import { noteCopiedPosts } from "../core/rebased.ts";
+import { noteCopiedPosts } from "../../engine/core/rebased.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { announceErased } from "./erased-entries.ts";
 import { openOwn } from "./own-entries.ts";
-import { stampOfName } from "../api/chat.ts";
+import { stampOfName } from "../chat/api.ts";
 import { nameOfStamp } from "../messages/message-views.ts";
-import { schedulerOf } from "../core/engine-device.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 const pollMs = 20;
 const waitMsMax = 5_000;

@@ -18,14 +18,14 @@ import { DamagedEntries } from "@skein/shared/log/damage.ts";
 import { clockKind } from "@skein/shared/log/plain.ts";
 import { messagePlainText } from "../../model/chat/markdown.ts";
 import { plainName } from "../../model/files/file-label.ts";
-import type { OutboxItem } from "../api/sync.ts";
+import type { OutboxItem } from "./api.ts";
 import { updateKind } from "@skein/shared/device/placement.ts";
 import type { Cell } from "../../platform/observable.ts";
 import { openOwn } from "./own-entries.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
-import { availableTo } from "../core/unsent-entries.ts";
-import { schedulerOf } from "../core/engine-device.ts";
+import { availableTo } from "../../engine/core/unsent-entries.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
 import { translateMarkers } from "../../model/chat/markers.ts";
 
 /**

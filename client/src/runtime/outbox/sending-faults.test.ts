@@ -1,9 +1,9 @@
 import type { ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import { expect, it } from "vitest";
-import type { Network } from "../api/sync.ts";
+import type { Network } from "../../engine/api/sync.ts";
 import { Cell } from "../../platform/observable.ts";
 import { sendingFaultsOf } from "./sending-faults.ts";
-import type { HoleFact, LeaderStatus, SpaceStatus } from "../core/status.ts";
+import type { HoleFact, LeaderStatus, SpaceStatus } from "../../engine/core/status.ts";
 
 const [tag, log, bens] = ["garden" as SpaceTag, "a1" as ReplicaId, "b1" as ReplicaId];
 const core = {

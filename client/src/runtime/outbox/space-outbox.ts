@@ -1,11 +1,11 @@
 /** Gives a tab the unsent items of a space, loading the outbox after the first paint. */
 import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import { Cell, derived, type Observable } from "../../platform/observable.ts";
-import type { OutboxItem, TakenBack } from "../api/sync.ts";
+import type { OutboxItem, TakenBack } from "./api.ts";
 import type { LeaderLink } from "../app-core/leader-link.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import type { Waiting } from "./outbox.ts";
-import { schedulerOf } from "../core/engine-device.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 export class SpaceOutbox {
   readonly waiting = new Cell<Waiting>({ items: [], silent: 0 });

@@ -8,14 +8,14 @@ import { DeviceFileStore } from "@skein/shared/device/file-store.ts";
 import { eraseUnsentEntries } from "@skein/shared/read-models/erasure.ts";
 import { DamagedEntries } from "@skein/shared/log/damage.ts";
 import { clockKind } from "@skein/shared/log/plain.ts";
-import type { TakenBack } from "../api/sync.ts";
+import type { TakenBack } from "./api.ts";
 import { ChannelAmendments } from "../messages/channel-amendments.ts";
 import { whileNotSending } from "./handing.ts";
 import { announceErased } from "./erased-entries.ts";
 import { nameOfStamp } from "../messages/message-views.ts";
 import { openOwn } from "./own-entries.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import { stampOfName } from "../api/chat.ts";
+import { stampOfName } from "../chat/api.ts";
 import { textToEdit } from "../messages/mention-text.ts";
 
 /** While there is a leader, this device's entries are applied well within this time. */

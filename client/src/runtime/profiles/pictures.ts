@@ -6,9 +6,9 @@ import {
   type ProfilePicture,
 } from "../../model/files/profile-picture.ts";
 import { derived, each, nested, type Observable, sameValue } from "../../platform/observable.ts";
-import type { Profiles } from "../api/profiles.ts";
+import type { Profiles } from "./api.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import type { SpaceDirectory } from "../core/space-directory.ts";
+import type { SpaceDirectory } from "../../engine/core/space-directory.ts";
 import type { OpenSpace } from "../app-core/open-space.ts";
 
 type Candidate = readonly [of: MemberId | SpaceTag, picture: ProfilePicture | undefined];

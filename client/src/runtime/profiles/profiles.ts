@@ -2,10 +2,10 @@
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { encodeSetting } from "@skein/shared/space/setting.ts";
 import { decodePicture, encodePicture, pictureKey } from "../../model/files/profile-picture.ts";
-import type { Profiles } from "../api/profiles.ts";
-import { assertName } from "../core/assert-name.ts";
+import type { Profiles } from "./api.ts";
+import { assertName } from "../../engine/core/assert-name.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import { personalSpace, type SpaceDirectory } from "../core/space-directory.ts";
+import { personalSpace, type SpaceDirectory } from "../../engine/core/space-directory.ts";
 import { picturesOf } from "./pictures.ts";
 import { renamedKey } from "./renames.ts";
 import type { OpenSpace } from "../app-core/open-space.ts";

@@ -4,9 +4,9 @@
  */
 import { pictureKey } from "../../model/files/profile-picture.ts";
 import { derived, nested, type Observable } from "../../platform/observable.ts";
-import type { PersonalSettings } from "../core/settings.ts";
+import type { PersonalSettings } from "../../engine/core/settings.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import { kindOf } from "../core/space-kind.ts";
+import { kindOf } from "../../engine/core/space-kind.ts";
 
 /** Returns the function that stops it. */
 export function publishPhoto(

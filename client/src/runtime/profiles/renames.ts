@@ -2,8 +2,8 @@
 import { compareStamps } from "@skein/shared/crdt/crdt.ts";
 import type { MemberId } from "@skein/shared/id/id.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
-import type { SpaceRename } from "../api/space.ts";
-import { shownMs } from "../core/shown-ms.ts";
+import type { SpaceRename } from "./api.ts";
+import { shownMs } from "../../engine/core/shown-ms.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 
 /** The setting that holds the time of a rename, which the membership operation lacks. */

@@ -15,10 +15,10 @@ import { derived, nested, type Observable, sameValue } from "../../platform/obse
 import type { PushDevice, PushKeys, PushPort } from "../../platform/push-port.ts";
 import type { App } from "../api/app.ts";
 import type { Device } from "../app-core/device.ts";
-import { schedulerOf } from "../core/engine-device.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
 import type { OpenSpace } from "../app-core/open-space.ts";
-import type { PersonalSettings } from "../core/settings.ts";
-import type { LeaderStatus } from "../core/status.ts";
+import type { PersonalSettings } from "../../engine/core/settings.ts";
+import type { LeaderStatus } from "../../engine/core/status.ts";
 import { blockedIds, ownPreferences, signOutsOnly } from "./own-preferences.ts";
 import { preferencesOf, subscribedSpaceOf } from "./recipients.ts";
 import { isTemporary, requestPush } from "./relay-request.ts";

@@ -1,12 +1,12 @@
 /** Builds the notification preferences that this device publishes to a space's other members. */
 import { levelOf, quietKey } from "../../model/settings/notify-settings.ts";
 import type { PushPreferences } from "../../model/settings/push-preferences.ts";
-import type { PersonalSettings } from "../core/settings.ts";
+import type { PersonalSettings } from "../../engine/core/settings.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import { outKey } from "../api/devices.ts";
-import { goneKey, isSignedOut } from "../devices/signed-out.ts";
+import { outKey } from "../../engine/api/devices.ts";
+import { goneKey, isSignedOut } from "../../engine/devices/signed-out.ts";
 import { blockFilter } from "../../model/settings/block-filter.ts";
-import { blockKey } from "../../model/settings/blocking.ts";
+import { blockKey } from "../../engine/api/blocking.ts";
 
 /** The limit per channel list, so that both lists fit in a register. */
 const channelsMax = 1_500;

@@ -1,8 +1,8 @@
 /** Sends push subscriptions and notifications to a space's relay over HTTP. */
 import type { PushOffer } from "@skein/shared/protocol/push.ts";
-import { originOf, requestWithPass } from "../relays/request-with-pass.ts";
+import { originOf, requestWithPass } from "../../engine/relays/request-with-pass.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import { schedulerOf } from "../core/engine-device.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 const timeoutMs = 15_000;
 /** Browsers fail `keepalive` requests beyond this much in flight. */

@@ -1,7 +1,7 @@
 /** Values that all of a user's devices derive alike, and that neither a relay nor another member can. */
 import { concatBytes, toHex } from "@skein/shared/bytes/bytes.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import type { PersonalSettings } from "../core/settings.ts";
+import type { PersonalSettings } from "../../engine/core/settings.ts";
 
 /** Keyed with the personal space's original content key, which rotations leave in place. */
 function personalHash({ core }: PersonalSettings, label: string, text: string): Uint8Array {

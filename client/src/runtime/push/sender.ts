@@ -18,14 +18,14 @@ import {
 import { isImported } from "../../model/chat/imported.ts";
 import { derived, type Observable } from "../../platform/observable.ts";
 import type { OpenSpace } from "../app-core/open-space.ts";
-import type { LeaderStatus, SpaceStatus } from "../core/status.ts";
+import type { LeaderStatus, SpaceStatus } from "../../engine/core/status.ts";
 import { amendedMessages } from "../messages/amended-messages.ts";
-import { awaitingPush } from "../receipts/awaiting-push.ts";
+import { awaitingPush } from "../../engine/receipts/awaiting-push.ts";
 import { type PlannedPush, planPushes } from "./previews.ts";
 import { type Recipient, recipientsIn, subscribedSpaceOf } from "./recipients.ts";
 import { isTemporary, requestPush } from "./relay-request.ts";
 import type { RetryingTask } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/engine-device.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 /** A device that is in use gets a push only if it does not confirm the message within this time. */
 const confirmWithinMs = 4_000;

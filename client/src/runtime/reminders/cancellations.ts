@@ -11,8 +11,8 @@ import {
 } from "@skein/shared/protocol/scheduled-push.ts";
 import { decodePreferences } from "../../model/settings/decode-push-preferences.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import type { PersonalSettings } from "../core/settings.ts";
-import type { LeaderStatus } from "../core/status.ts";
+import type { PersonalSettings } from "../../engine/core/settings.ts";
+import type { LeaderStatus } from "../../engine/core/status.ts";
 import { subscribedSpaceOf } from "../push/recipients.ts";
 import { isTemporary, requestPush } from "../push/relay-request.ts";
 import { scheduleSecretOf } from "../push/schedule-secret.ts";

@@ -12,9 +12,9 @@ import { withOrderedDigits } from "../../model/text/digit-groups.ts";
 import { sameValue } from "../../platform/observable.ts";
 import type { NotificationPort } from "../../platform/ports.ts";
 import type { RetryingTask, Timer } from "../../platform/scheduler.ts";
-import type { ReminderNotice } from "../api/reminders.ts";
+import type { ReminderNotice } from "./api.ts";
 import type { Device } from "../app-core/device.ts";
-import { schedulerOf } from "../core/engine-device.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
 import type { NamedReminder } from "./workspace-reminders.ts";
 
 interface DueOptions {

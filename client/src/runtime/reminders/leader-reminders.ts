@@ -10,12 +10,12 @@ import {
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { NotificationPort } from "../../platform/ports.ts";
 import type { CoalescedTask, RetryingTask } from "../../platform/scheduler.ts";
-import type { ReminderDelivery, ReminderState } from "../api/reminders.ts";
+import type { ReminderDelivery, ReminderState } from "./api.ts";
 import type { Device } from "../app-core/device.ts";
 import type { OpenSpace } from "../app-core/open-space.ts";
-import { schedulerOf } from "../core/engine-device.ts";
-import type { PersonalSettings } from "../core/settings.ts";
-import type { LeaderStatus } from "../core/status.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
+import type { PersonalSettings } from "../../engine/core/settings.ts";
+import type { LeaderStatus } from "../../engine/core/status.ts";
 import { Cancellations } from "./cancellations.ts";
 import { DueReminders } from "./due-reminders.ts";
 import { ownTargets } from "./push-devices.ts";

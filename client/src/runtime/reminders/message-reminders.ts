@@ -8,7 +8,7 @@ import {
   type MessageReminder,
   messageReminderKey,
 } from "../../model/reminders/reminder-settings.ts";
-import { stampOfName } from "../api/chat.ts";
+import { stampOfName } from "../chat/api.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { textOf } from "../messages/amended-messages.ts";
 import { ChannelAmendments } from "../messages/channel-amendments.ts";

@@ -15,7 +15,7 @@ import { localDay } from "../../model/tasks/due-date.ts";
 import { assigneesOf, type Task, taskText } from "../../model/tasks/task.ts";
 import { taskSummary } from "../../model/tasks/task-summary.ts";
 import { dateText, shownSummary } from "../../model/text/date-text.ts";
-import type { TaskList } from "../api/tasks.ts";
+import type { TaskList } from "../tasks/api.ts";
 import type { OpenSpace } from "../app-core/open-space.ts";
 import { rosterOf } from "../messages/member-roster.ts";
 

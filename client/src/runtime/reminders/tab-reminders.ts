@@ -1,10 +1,10 @@
 /** Shares the leader tab's reminder state with every tab, and starts its service in the leader. */
 import { Cell, type Observable, sameValue, until } from "../../platform/observable.ts";
 import type { App } from "../api/app.ts";
-import type { Reminders, ReminderState } from "../api/reminders.ts";
+import type { Reminders, ReminderState } from "./api.ts";
 import type { Device } from "../app-core/device.ts";
-import { schedulerOf } from "../core/engine-device.ts";
-import type { LeaderStatus } from "../core/status.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
+import type { LeaderStatus } from "../../engine/core/status.ts";
 import type { LeaderReminders } from "./leader-reminders.ts";
 import type { ReminderSpaces } from "./workspace-reminders.ts";
 

@@ -24,7 +24,7 @@ import {
 } from "../../model/search/message-scan.ts";
 import { amendedMessages, textOf } from "../messages/amended-messages.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
-import { shownMs } from "../core/shown-ms.ts";
+import { shownMs } from "../../engine/core/shown-ms.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { textToShow } from "../messages/mention-text.ts";
 

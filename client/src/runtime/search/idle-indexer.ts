@@ -2,7 +2,7 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/engine-device.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 export interface IdleIndexerOptions {
   /** Awaited before each step. */

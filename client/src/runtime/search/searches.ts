@@ -4,8 +4,8 @@
  */
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { TextQuery } from "../../model/search/text-query.ts";
-import type { FoundMentions } from "../api/notes.ts";
-import type { FoundTexts } from "../api/space.ts";
+import type { FoundMentions } from "../notes/api.ts";
+import type { FoundTexts } from "./api.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import type { SpaceSearch } from "./space-search.ts";
 import { watchIdle } from "../../platform/user-idle.ts";

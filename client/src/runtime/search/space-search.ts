@@ -14,19 +14,19 @@ import { LocalIndex, type RemoteIndex } from "./local-index.ts";
 import { foundMax, type TextQuery } from "../../model/search/text-query.ts";
 import { excerptAround, excerptAt, matchesQuery, titlePattern } from "../../model/text/words.ts";
 import { amendedMessages, textOf } from "../messages/amended-messages.ts";
-import type { FoundMentions, NoteMention } from "../api/notes.ts";
-import type { FoundText, FoundTexts } from "../api/space.ts";
+import type { FoundMentions, NoteMention } from "../notes/api.ts";
+import type { FoundText, FoundTexts } from "./api.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import { ChannelIndexer, messagesPerBatch } from "./channel-indexer.ts";
 import { searchTextOfNotes } from "./note-search-text.ts";
 import { nameOfStamp } from "../messages/message-views.ts";
 import type { NoteWords } from "./note-indexer.ts";
 import { updateKind } from "@skein/shared/device/placement.ts";
-import { shownMs } from "../core/shown-ms.ts";
+import { shownMs } from "../../engine/core/shown-ms.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { textToShow } from "../messages/mention-text.ts";
 import { lineageOf } from "../../model/note/derived-ids.ts";
-import { schedulerOf } from "../core/engine-device.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
 import { translateMarkers } from "../../model/chat/markers.ts";
 
 /** The number of notes indexed per step. */

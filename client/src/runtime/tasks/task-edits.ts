@@ -7,7 +7,7 @@ import { localDay } from "../../model/tasks/due-date.ts";
 import { removeCopies, updateOccurrences } from "../../model/tasks/occurrences.ts";
 import { findTask, setDueDate, setRepeatRule } from "../../model/tasks/task-elements.ts";
 import type { Task } from "../../model/tasks/task.ts";
-import type { TaskChange, TaskResult } from "../api/tasks.ts";
+import type { TaskChange, TaskResult } from "./api.ts";
 import { attributesOf } from "../../model/note/file-attributes.ts";
 import { changeNote, type NoteToChange } from "../notes/change-note.ts";
 import type { OpenNotes } from "../notes/open-notes.ts";

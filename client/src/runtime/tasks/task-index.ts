@@ -7,14 +7,14 @@ import type { CalendarEvent } from "../../model/events/event.ts";
 import { surplusTwins } from "../../model/events/imported-twins.ts";
 import type { Task } from "../../model/tasks/task.ts";
 import { Cell, derived, Events, type Observable, sameValue } from "../../platform/observable.ts";
-import type { SpaceTasks, TaskChange, TaskList, TaskResult } from "../api/tasks.ts";
+import type { SpaceTasks, TaskChange, TaskList, TaskResult } from "./api.ts";
 import { updateKind } from "@skein/shared/device/placement.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import { NoteFiles } from "../files/note-files.ts";
 import type { OpenNotes } from "../notes/open-notes.ts";
 import { type IndexedNote, lastUpdates, loadTasks, saveTasks } from "./stored-tasks.ts";
-import { schedulerOf } from "../core/engine-device.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 /** The batch size. `prepare` leaves fewer changed notes than this until the list is opened. */
 const batchNotes = 25;

@@ -7,9 +7,9 @@ import { assignedTask } from "../../model/chat/assignment.ts";
 import { everybody, everyone } from "../../model/chat/inlines.ts";
 import { messagePlainText } from "../../model/chat/markdown.ts";
 import { excerptAt } from "../../model/text/words.ts";
-import type { ChannelNews } from "../api/chat.ts";
+import type { ChannelNews } from "../chat/api.ts";
 import { newsIn } from "./new-messages.ts";
-import { shownMs } from "../core/shown-ms.ts";
+import { shownMs } from "../../engine/core/shown-ms.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import type { UnreadQuery } from "./unread-messages.ts";
 

@@ -22,10 +22,10 @@ import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { notificationText } from "../../model/chat/notification-text.ts";
 import { pathOf } from "../../model/places/place.ts";
-import type { SpaceSummary } from "../api/app.ts";
+import type { SpaceSummary } from "../../engine/api/app.ts";
 import type { Device } from "../app-core/device.ts";
-import { schedulerOf } from "../core/engine-device.ts";
-import { stampOfName } from "../api/chat.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
+import { stampOfName } from "../chat/api.ts";
 import { newsIn } from "./new-messages.ts";
 import {
   type DeviceNotifies,
@@ -34,9 +34,9 @@ import {
   quietHoursOf,
 } from "../../model/settings/notify-settings.ts";
 import { type Observable, sameValue } from "../../platform/observable.ts";
-import type { UserActivity } from "../core/user-activity.ts";
+import type { UserActivity } from "../../engine/core/user-activity.ts";
 import type { OpenSpace } from "../app-core/open-space.ts";
-import type { LeaderStatus } from "../core/status.ts";
+import type { LeaderStatus } from "../../engine/core/status.ts";
 import { putNotifiedState, readNotifiedState, type NotifiedState } from "./notified-rows.ts";
 import type { NotificationPort, SystemNotification } from "../../platform/ports.ts";
 import type { Timer } from "../../platform/scheduler.ts";

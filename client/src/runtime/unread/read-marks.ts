@@ -9,12 +9,12 @@ import { postKind } from "@skein/shared/chat/post.ts";
 import { dominates, mergeVectors, type VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { ChannelNews } from "../api/chat.ts";
+import type { ChannelNews } from "../chat/api.ts";
 import { Cell, sameValue } from "../../platform/observable.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { type Settings, UnreadFlags } from "./unread-flags.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/engine-device.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 /** The highest unread count. Views show "more than" beyond it. */
 const unreadCountMax = 999;

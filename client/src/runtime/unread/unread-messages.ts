@@ -4,7 +4,7 @@ import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { Unread } from "@skein/shared/read-models/message-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import { unreadSince } from "../core/unread-since.ts";
+import { unreadSince } from "../../engine/core/unread-since.ts";
 
 export interface UnreadQuery {
   /** How many of the newest messages to examine. */

@@ -1,7 +1,7 @@
 /** Opens a device's IndexedDB database, and runs the engine on it once its relay is known. */
 import type { Kv } from "@skein/shared/device/kv.ts";
-import type { Trouble } from "../../runtime/api/app.ts";
-import { pagePlatform } from "../../runtime/core/page-platform.ts";
+import type { Trouble } from "../../engine/api/trouble.ts";
+import { pagePlatform } from "../../engine/core/page-platform.ts";
 import { DocumentsApp, documentsDevice } from "../../runtime/compose/documents-app.ts";
 import type { RelayOrigin } from "../../transport/address.ts";
 import { SkeinError } from "../errors.ts";

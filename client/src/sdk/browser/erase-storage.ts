@@ -1,6 +1,6 @@
 import { deleteDB } from "idb";
 import type { Marks } from "../../platform/ports.ts";
-import { keysOf } from "../../runtime/core/beside-database.ts";
+import { keysOf } from "../../engine/core/beside-database.ts";
 
 /** Deletes a device's database, which its other tabs then close, and its part of `localStorage`. */
 export async function eraseStorage(name: string, marks: Marks | undefined): Promise<void> {

@@ -1,7 +1,7 @@
 /** What a provider needs from a space, and from a CRDT library. */
-import type { EngineLink } from "../../runtime/core/engine-link.ts";
-import type { NotePeers } from "../../runtime/core/note-peers.ts";
-import type { EngineCore } from "../../runtime/core/engine-core.ts";
+import type { EngineLink } from "../../engine/core/engine-link.ts";
+import type { NotePeers } from "../../engine/core/note-peers.ts";
+import type { EngineCore } from "../../engine/core/engine-core.ts";
 import type { ProviderError } from "../errors.ts";
 
 /** Own entries are applied at once, unless the leader tab is being replaced. */

@@ -1,7 +1,7 @@
 /** Derives how far this device's changes to a document have got. */
-import { isBeyondCut } from "../../runtime/core/cut-off.ts";
-import { lastRebase } from "../../runtime/core/rebased.ts";
-import type { EngineCore } from "../../runtime/core/engine-core.ts";
+import { isBeyondCut } from "../../engine/core/cut-off.ts";
+import { lastRebase } from "../../engine/core/rebased.ts";
+import type { EngineCore } from "../../engine/core/engine-core.ts";
 import { ProviderError } from "../errors.ts";
 import type { Delivery } from "../provider-types.ts";
 import type { DocumentHost } from "./binding.ts";

@@ -9,11 +9,11 @@ import {
   type DeletedDocuments,
   deletedDocuments,
   liveDocument,
-} from "../../runtime/core/deleted-documents.ts";
+} from "../../engine/core/deleted-documents.ts";
 import { markDeleted } from "../../runtime/erasure/document-deletion.ts";
 import { keptDocuments } from "../../runtime/erasure/kept-documents.ts";
-import { schedulerOf } from "../../runtime/core/engine-device.ts";
-import { documentNamed, StoredDocument } from "../../runtime/core/stored-document.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
+import { documentNamed, StoredDocument } from "../../engine/core/stored-document.ts";
 import { SkeinError } from "../errors.ts";
 import type { Lifetime } from "../lifetime.ts";
 import type { DocumentInfo, LateEdits } from "../provider-types.ts";

@@ -7,7 +7,7 @@
  * 2. Compaction replaces only updates that were applied here. A newer library may read the others.
  */
 import type { CarriedUpdate } from "@skein/shared/crdt/engine/update-carrier.ts";
-import type { StoredDocument } from "../../runtime/core/stored-document.ts";
+import type { StoredDocument } from "../../engine/core/stored-document.ts";
 import { ProviderError } from "../errors.ts";
 import type { Bind, Binding, BindingContext } from "./binding.ts";
 

@@ -2,10 +2,10 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Cell } from "../../platform/observable.ts";
 import type { Timer } from "../../platform/scheduler.ts";
-import { deletedDocuments, liveDocument } from "../../runtime/core/deleted-documents.ts";
-import { EditPace } from "../../runtime/core/edit-pace.ts";
-import { schedulerOf } from "../../runtime/core/engine-device.ts";
-import { StoredDocument } from "../../runtime/core/stored-document.ts";
+import { deletedDocuments, liveDocument } from "../../engine/core/deleted-documents.ts";
+import { EditPace } from "../../engine/core/edit-pace.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
+import { StoredDocument } from "../../engine/core/stored-document.ts";
 import { ProviderError } from "../errors.ts";
 import type { DocumentAuthors } from "./authors.ts";
 import type { Bind, DocumentHost } from "./binding.ts";

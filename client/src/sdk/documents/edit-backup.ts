@@ -5,9 +5,9 @@
 import { fromBase64Url, toBase64Url } from "@skein/shared/bytes/base64url.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Marks } from "../../platform/ports.ts";
-import { deletedDocuments, liveDocument } from "../../runtime/core/deleted-documents.ts";
-import type { EngineCore } from "../../runtime/core/engine-core.ts";
-import { StoredDocument } from "../../runtime/core/stored-document.ts";
+import { deletedDocuments, liveDocument } from "../../engine/core/deleted-documents.ts";
+import type { EngineCore } from "../../engine/core/engine-core.ts";
+import { StoredDocument } from "../../engine/core/stored-document.ts";
 import type { DocumentHost } from "./binding.ts";
 import { canSave } from "./space-state.ts";
 

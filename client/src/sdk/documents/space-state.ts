@@ -1,7 +1,7 @@
 /** Reads a space's connection state from the leader tab's status, in a provider's terms. */
-import type { EngineCore } from "../../runtime/core/engine-core.ts";
-import { hasOutdatedKeys } from "../../runtime/keys/outdated-keys.ts";
-import { waitingForFirst } from "../../runtime/members/own-role.ts";
+import type { EngineCore } from "../../engine/core/engine-core.ts";
+import { hasOutdatedKeys } from "../../engine/keys/outdated-keys.ts";
+import { waitingForFirst } from "../../engine/members/own-role.ts";
 import type { ProviderStatus } from "../provider-types.ts";
 import type { DocumentHost } from "./binding.ts";
 

@@ -1,5 +1,5 @@
 /** Tells whether a space has followed its owners to their new relay. */
-import { readMoveNotice } from "../../runtime/relays/move-notice.ts";
+import { readMoveNotice } from "../../engine/relays/move-notice.ts";
 import { relayName } from "../../transport/address.ts";
 import type { DocumentHost } from "../documents/binding.ts";
 import { pause } from "../pause.ts";

@@ -1,9 +1,9 @@
 /** Lists and revokes a person's devices. */
 import type { DeviceId } from "@skein/shared/id/id.ts";
-import type { EngineCore } from "../../runtime/core/engine-core.ts";
-import { OwnRevocations } from "../../runtime/devices/own-revocations.ts";
-import { RevocationWatch } from "../../runtime/keys/revocation-state.ts";
-import { ownDevices } from "../../runtime/devices/own-devices.ts";
+import type { EngineCore } from "../../engine/core/engine-core.ts";
+import { OwnRevocations } from "../../engine/devices/own-revocations.ts";
+import { RevocationWatch } from "../../engine/keys/revocation-state.ts";
+import { ownDevices } from "../../engine/devices/own-devices.ts";
 import { SkeinError } from "../errors.ts";
 import { pick } from "../pick.ts";
 import type { DeviceInfo, Revocation } from "../tool-types.ts";

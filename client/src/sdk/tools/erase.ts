@@ -1,8 +1,8 @@
 /** Erases a device, once nothing would be lost with it. */
-import { usesRecovery } from "../../runtime/devices/recovery-use.ts";
-import { withRemovalLock } from "../../runtime/devices/removal-lock.ts";
-import { goneKey } from "../../runtime/devices/signed-out.ts";
-import { schedulerOf } from "../../runtime/core/engine-device.ts";
+import { usesRecovery } from "../../engine/devices/recovery-use.ts";
+import { withRemovalLock } from "../../engine/devices/removal-lock.ts";
+import { goneKey } from "../../engine/devices/signed-out.ts";
+import { schedulerOf } from "../../engine/core/engine-device.ts";
 import { DocumentProvider } from "../documents/provider.ts";
 import { departureOf } from "../documents/space-state.ts";
 import { SkeinError } from "../errors.ts";

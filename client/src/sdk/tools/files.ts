@@ -9,11 +9,11 @@ import {
   fileLabelBytesMax,
   spaceFileBytesMax,
 } from "@skein/shared/space/space-file.ts";
-import { filesDocument } from "../../runtime/blobs/file-operations.ts";
-import { LocalFiles } from "../../runtime/blobs/local-files.ts";
-import { type ProgramFile, programFiles } from "../../runtime/blobs/program-files.ts";
-import type { EngineCore } from "../../runtime/core/engine-core.ts";
-import { steadyRead } from "../../runtime/core/steady-reads.ts";
+import { filesDocument } from "../../engine/blobs/file-operations.ts";
+import { LocalFiles } from "../../engine/blobs/local-files.ts";
+import { type ProgramFile, programFiles } from "../../engine/blobs/program-files.ts";
+import type { EngineCore } from "../../engine/core/engine-core.ts";
+import { steadyRead } from "../../engine/core/steady-reads.ts";
 import { applyChange, checkWritable } from "../apply-change.ts";
 import { contentToAttach } from "../attachment.ts";
 import { checkJoined } from "../joined-spaces.ts";

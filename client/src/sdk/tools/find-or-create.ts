@@ -1,5 +1,5 @@
 /** Finds a space by name, or creates it once, however many calls and tabs ask. */
-import { usesRecovery } from "../../runtime/devices/recovery-use.ts";
+import { usesRecovery } from "../../engine/devices/recovery-use.ts";
 import { fetchConnectionReport } from "../../transport/relay-reports.ts";
 import type { FullBrowserSpace } from "../types.ts";
 import { spacesOf } from "../joined-spaces.ts";

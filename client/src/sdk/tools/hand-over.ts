@@ -1,5 +1,5 @@
 /** Passes the primary owner's role on before they leave, because nobody else could. */
-import { handOverToSenior } from "../../runtime/keys/ownership-changes.ts";
+import { handOverToSenior } from "../../engine/keys/ownership-changes.ts";
 import type { SdkApp, SdkSpace } from "../runtime-types.ts";
 import { checkMayManage } from "./recovery.ts";
 import { isRemoved, poll } from "./waits.ts";

@@ -2,9 +2,9 @@
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { isSpent } from "@skein/shared/space/closing.ts";
 import { inviteCodeHash, parseInviteLink } from "@skein/shared/space/invite-link.ts";
-import { shownMs } from "../../runtime/core/shown-ms.ts";
+import { shownMs } from "../../engine/core/shown-ms.ts";
 import { isGiven } from "@skein/shared/space/link-endings.ts";
-import { revokeInvite as revoke } from "../../runtime/invites/revoke-invite.ts";
+import { revokeInvite as revoke } from "../../engine/invites/revoke-invite.ts";
 import { applyChange, checkWritable } from "../apply-change.ts";
 import { SkeinError } from "../errors.ts";
 import type { SdkSpace } from "../runtime-types.ts";

@@ -1,6 +1,6 @@
 /** Explains why `join` failed. */
-import type { InviteRefusal } from "../../runtime/api/invites.ts";
-import { isTransientRefusal, refusalWords } from "../../runtime/api/refusal-text.ts";
+import type { InviteRefusal } from "../../engine/api/invites.ts";
+import { isTransientRefusal, refusalWords } from "../../engine/api/refusal-text.ts";
 import { SkeinError } from "../errors.ts";
 import { outdatedError } from "../outdated.ts";
 

@@ -2,8 +2,8 @@
 import { memberLabels } from "@skein/shared/crypto/member-seed.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { spaceOfSecret } from "@skein/shared/space/new-space.ts";
-import type { EngineDevice } from "../../runtime/core/engine-device.ts";
-import { isChangingKeys } from "../../runtime/keys/outdated-keys.ts";
+import type { EngineDevice } from "../../engine/core/engine-device.ts";
+import { isChangingKeys } from "../../engine/keys/outdated-keys.ts";
 import { Meeting } from "../../transport/meeting.ts";
 import { SkeinError } from "../errors.ts";
 import { waitForRelay } from "./relay-wait.ts";

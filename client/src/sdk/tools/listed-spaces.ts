@@ -2,9 +2,9 @@
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { tagOfOwnSpace } from "@skein/shared/space/own-space.ts";
 import { nextStep } from "@skein/shared/space/parting-steps.ts";
-import type { PersonalSettings } from "../../runtime/core/settings.ts";
-import { opensSpace } from "../../runtime/devices/own-spaces.ts";
-import { listedIn, recordOf } from "../../runtime/devices/space-list.ts";
+import type { PersonalSettings } from "../../engine/core/settings.ts";
+import { opensSpace } from "../../engine/devices/own-spaces.ts";
+import { listedIn, recordOf } from "../../engine/devices/space-list.ts";
 import type { SdkApp } from "../runtime-types.ts";
 
 /**

@@ -1,15 +1,15 @@
 /** Moves a space to another relay (docs/moving.md). */
 import { codes } from "@skein/shared/protocol/codes.ts";
-import { programFiles } from "../../runtime/blobs/program-files.ts";
-import type { EngineCore } from "../../runtime/core/engine-core.ts";
+import { programFiles } from "../../engine/blobs/program-files.ts";
+import type { EngineCore } from "../../engine/core/engine-core.ts";
 import {
   certificatesToBring,
   rememberedToken,
   showToken,
-} from "../../runtime/core/relay-admission.ts";
-import { isOwner, writeMoveNotice } from "../../runtime/relays/move-notice.ts";
-import { movedRecord } from "../../runtime/relays/moved-record.ts";
-import { parseRelayAddress } from "../../runtime/relays/space-relay.ts";
+} from "../../engine/core/relay-admission.ts";
+import { isOwner, writeMoveNotice } from "../../engine/relays/move-notice.ts";
+import { movedRecord } from "../../engine/relays/moved-record.ts";
+import { parseRelayAddress } from "../../engine/relays/space-relay.ts";
 import { relayName, type RelayOrigin } from "../../transport/address.ts";
 import { fetchConnectionReport, isUsable } from "../../transport/relay-reports.ts";
 import { applyChange } from "../apply-change.ts";
@@ -21,7 +21,7 @@ import { rememberToken } from "../tokens.ts";
 import type { SpaceContext } from "./context.ts";
 import { download, uploadAll } from "./files.ts";
 import { isCurrent, isDisconnected, isSent, poll, statusOf } from "./waits.ts";
-import { usesRecovery } from "../../runtime/devices/recovery-use.ts";
+import { usesRecovery } from "../../engine/devices/recovery-use.ts";
 import { spacesOf } from "../joined-spaces.ts";
 import { personalOf } from "./personal-space.ts";
 

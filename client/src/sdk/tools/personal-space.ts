@@ -1,18 +1,18 @@
 /** Waits for the personal space, in which a person's devices list their spaces and keys. */
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { tagOfOwnSpace } from "@skein/shared/space/own-space.ts";
-import type { PersonalSettings } from "../../runtime/core/settings.ts";
-import { personalSpace } from "../../runtime/core/space-directory.ts";
-import { opensSpace } from "../../runtime/devices/own-spaces.ts";
-import { usesRecovery } from "../../runtime/devices/recovery-use.ts";
-import { isListed, listedIn } from "../../runtime/devices/space-list.ts";
+import type { PersonalSettings } from "../../engine/core/settings.ts";
+import { personalSpace } from "../../engine/core/space-directory.ts";
+import { opensSpace } from "../../engine/devices/own-spaces.ts";
+import { usesRecovery } from "../../engine/devices/recovery-use.ts";
+import { isListed, listedIn } from "../../engine/devices/space-list.ts";
 import { SkeinError } from "../errors.ts";
 import type { SdkApp, SdkSpace } from "../runtime-types.ts";
 import type { DeviceContext } from "./context.ts";
 import { waitForRelay } from "./relay-wait.ts";
 import { isCurrent, isDisconnected, isRemoved, isSent, poll, statusOf } from "./waits.ts";
 
-/** Changed keys can be withheld from the list for long (runtime/devices/safe-listing.ts). */
+/** Changed keys can be withheld from the list for long (engine/devices/safe-listing.ts). */
 const newKeysWithinMs = 5_000;
 
 /** Undefined on a new device without a relay. */

@@ -1,7 +1,7 @@
 /** Reveals, uses and deletes a person's recovery words. */
 import { parseCarried } from "@skein/shared/space/linking-secret.ts";
-import { seedOfWords } from "../../runtime/devices/custody.ts";
-import { recoveryKey } from "../../runtime/devices/recovery-use.ts";
+import { seedOfWords } from "../../engine/devices/custody.ts";
+import { recoveryKey } from "../../engine/devices/recovery-use.ts";
 import type { FullBrowserSpace } from "../types.ts";
 import { spacesOf } from "../joined-spaces.ts";
 import { SkeinError } from "../errors.ts";

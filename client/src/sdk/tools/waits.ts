@@ -1,7 +1,7 @@
 /** Waits for conditions that depend on several parts of the runtime. */
-import type { EngineCore } from "../../runtime/core/engine-core.ts";
-import type { SpaceStatus } from "../../runtime/core/status.ts";
-import { isChangingKeys } from "../../runtime/keys/outdated-keys.ts";
+import type { EngineCore } from "../../engine/core/engine-core.ts";
+import type { SpaceStatus } from "../../engine/core/status.ts";
+import { isChangingKeys } from "../../engine/keys/outdated-keys.ts";
 import { pause } from "../pause.ts";
 import type { SdkApp } from "../runtime-types.ts";
 

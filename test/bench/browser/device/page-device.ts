@@ -1,6 +1,6 @@
 /** The app's runtime on IndexedDB, with one open channel and no interface. */
 import { until } from "@skein/client/platform/observable.ts";
-import type { OpenChannel } from "@skein/client/runtime/api/chat.ts";
+import type { OpenChannel } from "@skein/client/runtime/chat/api.ts";
 import { type LiveApp, openApp } from "@skein/client/runtime/compose/app.ts";
 import { browserPlatform } from "@skein/client/runtime/compose/platform.ts";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";

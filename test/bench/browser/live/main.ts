@@ -2,7 +2,7 @@
 import { Awareness } from "y-protocols/awareness";
 import type * as Y from "yjs";
 import { noteEditor } from "@skein/client/features/notes/editor/note-editor.ts";
-import type { OpenNote } from "@skein/client/runtime/api/notes.ts";
+import type { OpenNote } from "@skein/client/runtime/notes/api.ts";
 import { newDocument } from "@skein/shared/crdt/engine/yjs-document.ts";
 import { defineNote } from "@skein/shared/note/note-schema.ts";
 

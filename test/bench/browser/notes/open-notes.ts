@@ -4,7 +4,7 @@
  */
 import { Awareness } from "y-protocols/awareness";
 import { noteEditor } from "@skein/client/features/notes/editor/note-editor.ts";
-import type { OpenNote } from "@skein/client/runtime/api/notes.ts";
+import type { OpenNote } from "@skein/client/runtime/notes/api.ts";
 import { Cell } from "@skein/client/platform/observable.ts";
 import { openIdbKv } from "@skein/client/storage/idb-kv.ts";
 import { ReadModels } from "@skein/shared/read-models/read-models.ts";

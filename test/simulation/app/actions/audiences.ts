@@ -1,5 +1,5 @@
 /** Conversations, private notes, and moving a note to other readers. */
-import type { Role } from "@skein/client/runtime/api/members.ts";
+import type { Role } from "@skein/client/engine/api/members.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { Audience, Channel, type Model, Note, type Person } from "../model/model.ts";
 import { counts, hasRole } from "../model/rules.ts";

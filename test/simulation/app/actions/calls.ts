@@ -1,5 +1,5 @@
 /** A member starts a call, which only the channel's readers see, and one of them joins. */
-import type { Calls } from "@skein/client/runtime/api/calls.ts";
+import type { Calls } from "@skein/client/runtime/calls/api.ts";
 import type { Device } from "../device.ts";
 import { reads } from "../model/rules.ts";
 import { type Feature, skipUnless, type Turn } from "../turn.ts";

@@ -1,5 +1,5 @@
 /** Posting, editing and pinning messages, and creating and describing channels. */
-import type { OpenChannel } from "@skein/client/runtime/api/chat.ts";
+import type { OpenChannel } from "@skein/client/runtime/chat/api.ts";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import { Channel, type Message } from "../model/model.ts";
 import { Register } from "../model/register.ts";

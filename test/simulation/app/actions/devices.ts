@@ -1,5 +1,5 @@
 /** Linking and revoking devices, and recovering from their loss. */
-import type { Linking, LinkingRefusal } from "@skein/client/runtime/api/devices.ts";
+import type { Linking, LinkingRefusal } from "@skein/client/engine/api/devices.ts";
 import type { Device, Profile } from "../device.ts";
 import { Violation } from "../simulation.ts";
 import { type Feature, members, Refused, skipUnless, type Turn } from "../turn.ts";

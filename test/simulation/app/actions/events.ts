@@ -1,7 +1,7 @@
 /** Creating and importing events in each audience, sharing them with guests, and deleting them. */
 import type { CalendarEvent, ClockTime, Schedule } from "@skein/client/model/events/event.ts";
 import { timeText } from "@skein/client/model/events/event-time.ts";
-import type { SpaceEvents } from "@skein/client/runtime/api/events.ts";
+import type { SpaceEvents } from "@skein/client/runtime/events/api.ts";
 import { calendarOf } from "../../../support/calendar-text.ts";
 import { PlannedEvent, seriesDays } from "../model/events.ts";
 import { type Audience, Note } from "../model/model.ts";

@@ -1,5 +1,5 @@
 /** Creating, replacing and revoking guest links, and what guests do with them. */
-import type { GuestLink, NoteSharing } from "@skein/client/runtime/api/note-sharing.ts";
+import type { GuestLink, NoteSharing } from "@skein/client/runtime/audiences/sharing-api.ts";
 import { Audience, type Link, type Note } from "../model/model.ts";
 import { Register } from "../model/register.ts";
 import { counts, isLinkOpen, isUnrevoked, rotatesAtOnce } from "../model/rules.ts";

@@ -1,5 +1,5 @@
 /** Inviting, joining, changing roles, removing and leaving. */
-import type { Role } from "@skein/client/runtime/api/members.ts";
+import type { Role } from "@skein/client/engine/api/members.ts";
 import { copyKeys } from "../keys.ts";
 import type { Act } from "../model/history.ts";
 import type { Audience, Invite, Person } from "../model/model.ts";

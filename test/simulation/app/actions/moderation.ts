@@ -1,5 +1,5 @@
 /** Announcement-only channels, deleting all of a member's messages, and blocking. */
-import type { Moderation } from "@skein/client/runtime/api/moderation.ts";
+import type { Moderation } from "@skein/client/runtime/moderation/api.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import { Register } from "../model/register.ts";
 import { counts } from "../model/rules.ts";

@@ -1,6 +1,6 @@
 /** Posting polls, voting and closing. The convergence check compares the results. */
 import { pollResults } from "@skein/client/model/chat/poll-results.ts";
-import type { Message, OpenChannel } from "@skein/client/runtime/api/chat.ts";
+import type { Message, OpenChannel } from "@skein/client/runtime/chat/api.ts";
 import { type Poll, pollText, withPollFooter } from "@skein/shared/chat/poll.ts";
 import type { Channel } from "../model/model.ts";
 import { type Feature, skipUnless, type Turn } from "../turn.ts";

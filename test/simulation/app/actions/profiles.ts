@@ -1,5 +1,5 @@
 /** Photos, the workspace's name and picture, the channel order, and presence privacy. */
-import { hideLocationKey } from "@skein/client/model/settings/blocking.ts";
+import { hideLocationKey } from "@skein/client/engine/api/blocking.ts";
 import { jpegHeader } from "../../../support/jpeg-header.ts";
 import { Register } from "../model/register.ts";
 import { counts } from "../model/rules.ts";

@@ -1,6 +1,6 @@
 /** A space gets more keys than an invite holds, and its members must refill an empty relay. */
-import { keysToHand } from "@skein/client/runtime/core/key-record.ts";
-import type { SpaceRecord } from "@skein/client/runtime/core/space-records.ts";
+import { keysToHand } from "@skein/client/engine/core/key-record.ts";
+import type { SpaceRecord } from "@skein/client/engine/core/space-records.ts";
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import type { Prng } from "@skein/shared/simulated/prng.ts";
 import type { Device } from "../device.ts";

@@ -1,6 +1,6 @@
 /** Restoring a removed member's access, two owners' concurrent rulings, and long absences. */
-import type { Role } from "@skein/client/runtime/api/members.ts";
-import { changeMember } from "@skein/client/runtime/keys/key-change.ts";
+import type { Role } from "@skein/client/engine/api/members.ts";
+import { changeMember } from "@skein/client/engine/keys/key-change.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import type { Act } from "../model/history.ts";
 import type { Model, Person } from "../model/model.ts";

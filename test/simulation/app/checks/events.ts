@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from "node:util";
 import { pollResults } from "@skein/client/model/chat/poll-results.ts";
 import type { CalendarEvent, EventChange, EventTime } from "@skein/client/model/events/event.ts";
 import { timeText } from "@skein/client/model/events/event-time.ts";
-import type { Message } from "@skein/client/runtime/api/chat.ts";
+import type { Message } from "@skein/client/runtime/chat/api.ts";
 import type { Space } from "@skein/client/runtime/api/space.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { type Card, type PlannedEvent, seriesDays } from "../model/events.ts";

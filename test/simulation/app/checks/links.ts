@@ -2,7 +2,7 @@
 import { openInvites } from "@skein/client/features/invites/invite-text.ts";
 import { guestNoteId } from "@skein/client/model/note/derived-ids.ts";
 import type { App } from "@skein/client/runtime/api/app.ts";
-import type { InviteRow } from "@skein/client/runtime/api/invites.ts";
+import type { InviteRow } from "@skein/client/engine/api/invites.ts";
 import type { Device } from "../device.ts";
 import type { Invite, Link } from "../model/model.ts";
 import { isLinkOpen, isUnrevoked, reads } from "../model/rules.ts";

@@ -2,8 +2,8 @@
  * What people did, recorded without asking the app for anything but ids. Every text and file holds a
  * unique token, by which the checks recognise it on a screen, in an export or in a decrypted log.
  */
-import type { NotePlace } from "@skein/client/runtime/api/note-sharing.ts";
-import type { Role } from "@skein/client/runtime/api/members.ts";
+import type { NotePlace } from "@skein/client/runtime/audiences/sharing-api.ts";
+import type { Role } from "@skein/client/engine/api/members.ts";
 import type { DocumentId, MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { Device } from "../device.ts";
 import type { PlannedEvent } from "./events.ts";

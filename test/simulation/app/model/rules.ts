@@ -1,5 +1,5 @@
 /** What the documentation promises, as verdicts about the model. */
-import type { Role } from "@skein/client/runtime/api/members.ts";
+import type { Role } from "@skein/client/engine/api/members.ts";
 import type { Device } from "../device.ts";
 import type { Act } from "./history.ts";
 import type { Audience, Channel, Invite, Line, Link, Model, Note, Person } from "./model.ts";

@@ -3,7 +3,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { openImage } from "../../../model/files/crop-picture.ts";
 import { readMarks } from "../../../model/files/preview-marks.ts";
-import type { SpaceFiles } from "../../../runtime/api/files.ts";
+import type { SpaceFiles } from "../../../runtime/files/api.ts";
 import { ChosenFiles } from "../chosen-files.ts";
 import { prepareFile, type PrepareOptions } from "./prepare-file.ts";
 

@@ -8,7 +8,7 @@ import type { Node } from "@tiptap/pm/model";
 import { t } from "../../../language/t.ts";
 import { spaceOfNotes } from "../../../runtime/api/note-links.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { OpenNote } from "../../../runtime/api/notes.ts";
+import type { OpenNote } from "../../../runtime/notes/api.ts";
 import { hasMod, letterOf } from "../../../ui/keys.ts";
 import { hasModAlt } from "../../../ui/keys.ts";
 import { useApp, useSpace, useAppNavigation } from "../../common/app-context.ts";
@@ -37,7 +37,7 @@ import { addWritingKeys } from "./writing-keys.ts";
 import { useSource } from "../source/use-source.ts";
 import { useRoster } from "../../common/use-roster.ts";
 import { setRoster } from "../editor/member-mentions.ts";
-import { linkableNotes } from "../../../runtime/api/audiences.ts";
+import { linkableNotes } from "../../../runtime/audiences/api.ts";
 import "./aids.css";
 
 const AuthorsBar = later(async () => (await import("./authors-bar.tsx")).AuthorsBar);

@@ -6,7 +6,7 @@ import type { Editor } from "@tiptap/core";
 import type { Node } from "@tiptap/pm/model";
 import { hueClass } from "../../../ui/hue.ts";
 import { keepPainted, type Painting, rangeIn } from "./painting.ts";
-import type { LiveAuthors, WrittenBy, Author } from "../../../runtime/api/history.ts";
+import type { LiveAuthors, WrittenBy, Author } from "../../../runtime/history/api.ts";
 
 export interface Passage {
   readonly from: number;

@@ -3,7 +3,7 @@ import { useCallback, useEffect, useRef, useState } from "react";
 import type { Editor } from "@tiptap/core";
 import { X } from "lucide-react";
 import { t } from "../../../language/t.ts";
-import type { OpenNote } from "../../../runtime/api/notes.ts";
+import type { OpenNote } from "../../../runtime/notes/api.ts";
 import { useSpace } from "../../common/app-context.ts";
 import { IconButton } from "../../../ui/button.tsx";
 import { useOpen } from "../../../ui/use-open.ts";
@@ -17,7 +17,7 @@ import {
   type Passage,
 } from "./author-colours.ts";
 import { Floating } from "./floating.tsx";
-import type { LiveAuthors } from "../../../runtime/api/history.ts";
+import type { LiveAuthors } from "../../../runtime/history/api.ts";
 import "./authors-bar.css";
 
 export interface AuthorsBarProps {

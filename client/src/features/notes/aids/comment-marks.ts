@@ -9,7 +9,7 @@ import {
   threadInText,
   threadPlaces,
 } from "../../common/comment-requests.ts";
-import type { OpenNote } from "../../../runtime/api/notes.ts";
+import type { OpenNote } from "../../../runtime/notes/api.ts";
 import { anchorAt, rangeOf, textIn, type TextRange } from "./comment-anchors.ts";
 import { followComments } from "./follow-comments.ts";
 import { keepPainted, rangeIn } from "./painting.ts";

@@ -12,7 +12,7 @@ import { CalendarDays, FilePlus, FileText } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../../language/t.ts";
 import { plainTitle } from "../../../runtime/api/note-links.ts";
-import type { NoteRow } from "../../../runtime/api/notes.ts";
+import type { NoteRow } from "../../../runtime/notes/api.ts";
 import { attempt } from "../../../ui/attempt.ts";
 import { isComposing } from "../../../ui/keys.ts";
 import { type BlockKind, blockKinds } from "./block-kinds.tsx";

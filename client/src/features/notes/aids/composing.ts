@@ -3,7 +3,7 @@
  * language on Android. The browser ends a composition when its text is redrawn, for example when a
  * line is inserted above. The partial text would then stay, followed by the finished word.
  */
-import type { OpenNote } from "../../../runtime/api/notes.ts";
+import type { OpenNote } from "../../../runtime/notes/api.ts";
 
 /**
  * Android keyboards compose every word at the caret, long after the user has gone on to read. Only such a word stops

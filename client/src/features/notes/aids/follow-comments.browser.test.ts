@@ -6,7 +6,7 @@ import { yUndoPluginKey } from "@tiptap/y-tiptap";
 import { commentMarks, placeComment } from "@skein/shared/note/comment-places.ts";
 import { defineNote } from "@skein/shared/note/note-schema.ts";
 import { Cell } from "../../../platform/observable.ts";
-import type { OpenNote } from "../../../runtime/api/notes.ts";
+import type { OpenNote } from "../../../runtime/notes/api.ts";
 import { noteEditor } from "../editor/note-editor.ts";
 import { anchorAt, occurrences, rangeOf, textIn } from "./comment-anchors.ts";
 import { markComments } from "./comment-marks.ts";

@@ -12,7 +12,7 @@ import { type Island, islandsOf } from "../../../model/note/islands.ts";
 import { stringOf } from "../../../model/note/source-syntax.ts";
 import { wantedAnchor } from "../source/anchors.ts";
 import { NoteFile } from "./note-file.tsx";
-import type { NoteFiles } from "../../../runtime/api/files.ts";
+import type { NoteFiles } from "../../../runtime/files/api.ts";
 import "../../chat/message-words.css";
 
 export interface IslandsProps {

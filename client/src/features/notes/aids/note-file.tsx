@@ -19,7 +19,7 @@ import { Menu } from "../../../ui/menu.tsx";
 import { useObservable } from "../../../ui/observable.ts";
 import type { Island } from "../../../model/note/islands.ts";
 import type { FileAttributes } from "../../../model/note/note-file.ts";
-import type { NoteFiles, SpaceFiles } from "../../../runtime/api/files.ts";
+import type { NoteFiles, SpaceFiles } from "../../../runtime/files/api.ts";
 import { Form } from "../../../ui/form.tsx";
 import { useFormDraft } from "../../../ui/form-draft.ts";
 import { SubmitAction } from "../../../ui/dialog-actions.tsx";

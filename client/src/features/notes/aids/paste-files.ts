@@ -2,7 +2,7 @@
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { t } from "../../../language/t.ts";
 import { plainName } from "../../../model/files/file-label.ts";
-import { formatNames } from "../../../model/text/formatting.ts";
+import { formatNames } from "../../../language/formatting.ts";
 import { attributeOf } from "./html-attribute.ts";
 import type { PuttingFiles } from "./put-files.ts";
 

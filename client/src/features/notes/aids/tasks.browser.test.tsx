@@ -5,7 +5,7 @@ import { page, userEvent } from "vitest/browser";
 import { Awareness } from "y-protocols/awareness";
 import * as Y from "yjs";
 import { defineNote, noteContent } from "@skein/shared/note/note-schema.ts";
-import type { OpenNote } from "../../../runtime/api/notes.ts";
+import type { OpenNote } from "../../../runtime/notes/api.ts";
 import { noteEditor } from "../editor/note-editor.ts";
 import { DueAtCaret } from "./due-at-caret.tsx";
 import { repeatTasks } from "./repeat-tasks.ts";

@@ -4,12 +4,12 @@
  */
 import type { Editor } from "@tiptap/core";
 import { t } from "../../../language/t.ts";
-import { formatNames } from "../../../model/text/formatting.ts";
+import { formatNames } from "../../../language/formatting.ts";
 import { Cell, derived, type Observable, until } from "../../../platform/observable.ts";
 import type { App } from "../../../runtime/api/app.ts";
-import { isOnDevice, linkableNotes } from "../../../runtime/api/audiences.ts";
+import { isOnDevice, linkableNotes } from "../../../runtime/audiences/api.ts";
 import { spaceOfNotes } from "../../../runtime/api/note-links.ts";
-import type { OpenNote } from "../../../runtime/api/notes.ts";
+import type { OpenNote } from "../../../runtime/notes/api.ts";
 import type { Space } from "../../../runtime/api/space.ts";
 import { showNotice } from "../../../ui/notices.tsx";
 import type { PuttingFiles } from "../aids/put-files.ts";

@@ -2,8 +2,8 @@
 import { useEffect, useRef, useState } from "react";
 import type { Editor } from "@tiptap/core";
 import { t } from "../../../language/t.ts";
-import type { Me } from "../../../runtime/api/app.ts";
-import type { OpenNote } from "../../../runtime/api/notes.ts";
+import type { Me } from "../../../engine/api/app.ts";
+import type { OpenNote } from "../../../runtime/notes/api.ts";
 import { useApp, useSpace } from "../../common/app-context.ts";
 import { useMaybeObservable } from "../../../ui/observable.ts";
 import { Failure } from "../../../ui/failure.tsx";

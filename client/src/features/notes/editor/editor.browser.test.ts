@@ -13,7 +13,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { placeComment } from "@skein/shared/note/comment-places.ts";
 import { defineNote } from "@skein/shared/note/note-schema.ts";
 import { commentedRange, threadPlaces } from "../../common/comment-requests.ts";
-import type { NoteRow, OpenNote } from "../../../runtime/api/notes.ts";
+import type { NoteRow, OpenNote } from "../../../runtime/notes/api.ts";
 import { Cell } from "../../../platform/observable.ts";
 import { colourCode } from "../aids/code-colours.ts";
 import { beginComment, markComments } from "../aids/comment-marks.ts";

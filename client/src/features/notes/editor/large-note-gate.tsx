@@ -3,7 +3,7 @@ import { type ReactNode, useEffect, useState } from "react";
 import * as Y from "yjs";
 import { t } from "../../../language/t.ts";
 import { growsPastLimit, noteLimitText, type NoteSize } from "../../../model/note/note-size.ts";
-import type { OpenNote } from "../../../runtime/api/notes.ts";
+import type { OpenNote } from "../../../runtime/notes/api.ts";
 import { Button } from "../../../ui/button.tsx";
 
 interface LargeNoteGateProps {

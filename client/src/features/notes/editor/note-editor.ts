@@ -8,7 +8,7 @@ import type { EditorProps, EditorView } from "@tiptap/pm/view";
 import { ySyncPluginKey } from "@tiptap/y-tiptap";
 import type * as Y from "yjs";
 import { t } from "../../../language/t.ts";
-import type { OpenNote } from "../../../runtime/api/notes.ts";
+import type { OpenNote } from "../../../runtime/notes/api.ts";
 import type { CaretsOptions } from "./carets.ts";
 import { noteExtensions } from "./extensions.ts";
 import type { PasteStatus, PasteOptions } from "./paste.ts";

@@ -2,7 +2,7 @@
 import { useEffect } from "react";
 import { t } from "../../../language/t.ts";
 import { Button } from "../../../ui/button.tsx";
-import { formatBytes } from "../../../model/text/formatting.ts";
+import { formatBytes } from "../../../language/formatting.ts";
 import type { PasteStatus } from "./paste.ts";
 import { noteLimitText } from "../../../model/note/note-size.ts";
 

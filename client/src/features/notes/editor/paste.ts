@@ -31,7 +31,7 @@ import { gapsAmong } from "../../../model/note/table.ts";
 import { carriedStyle, normalizeHtml } from "../../../model/note/normalize-html.ts";
 import { letterOf } from "../../../ui/keys.ts";
 import { sizeLimit } from "./size-limit.ts";
-import type { NotePlace } from "../../../runtime/api/note-sharing.ts";
+import type { NotePlace } from "../../../runtime/audiences/sharing-api.ts";
 import type { Space } from "../../../runtime/api/space.ts";
 
 export type PasteStatus =

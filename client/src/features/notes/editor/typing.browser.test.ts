@@ -6,7 +6,7 @@ import * as Y from "yjs";
 import { defineNote } from "@skein/shared/note/note-schema.ts";
 import { openTasksIn } from "../../../model/tasks/task-elements.ts";
 import { taskText } from "../../../model/tasks/task.ts";
-import type { OpenNote } from "../../../runtime/api/notes.ts";
+import type { OpenNote } from "../../../runtime/notes/api.ts";
 import { addWritingKeys } from "../aids/writing-keys.ts";
 import { noteEditor } from "./note-editor.ts";
 import type { PasteStatus } from "./paste.ts";

@@ -1,9 +1,9 @@
 /** Says who can read a note: the members of its space, and anyone it is shared with beyond them. */
 import { t } from "../../../language/t.ts";
-import type { KindOfSpace, SpaceDescription } from "../../../runtime/api/space-kind.ts";
-import { readersInWords } from "../../../runtime/api/space-text.ts";
+import type { KindOfSpace, SpaceDescription } from "../../../engine/api/space-kind.ts";
+import { readersInWords } from "../../../engine/api/space-text.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { hasGuests, type NoteAudience } from "../../../runtime/api/audiences.ts";
+import { hasGuests, type NoteAudience } from "../../../runtime/audiences/api.ts";
 import type { Space } from "../../../runtime/api/space.ts";
 
 export interface Outsiders {

@@ -1,9 +1,9 @@
 /** Creates, lists and revokes a note's guest links. */
 import { type ReactNode, useState } from "react";
 import { t } from "../../../language/t.ts";
-import { formatNames } from "../../../model/text/formatting.ts";
+import { formatNames } from "../../../language/formatting.ts";
 import { spaceOfNotes } from "../../../runtime/api/note-links.ts";
-import type { GuestLink, GuestRole, NoteSharing } from "../../../runtime/api/note-sharing.ts";
+import type { GuestLink, GuestRole, NoteSharing } from "../../../runtime/audiences/sharing-api.ts";
 import { Button } from "../../../ui/button.tsx";
 import { copyShown } from "../../../ui/clipboard.ts";
 import { ConfirmDialog } from "../../../ui/confirm-dialog.tsx";

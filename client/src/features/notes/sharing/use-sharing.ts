@@ -1,8 +1,8 @@
 import { useCallback, useMemo } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../../language/t.ts";
-import { type NoteSharing, SharingRefused } from "../../../runtime/api/note-sharing.ts";
-import { readersInWords } from "../../../runtime/api/space-text.ts";
+import { type NoteSharing, SharingRefused } from "../../../runtime/audiences/sharing-api.ts";
+import { readersInWords } from "../../../engine/api/space-text.ts";
 import { useMaybeObservable, useObservable } from "../../../ui/observable.ts";
 import { useOpen } from "../../../ui/use-open.ts";
 import { useApp, useSpace } from "../../common/app-context.ts";

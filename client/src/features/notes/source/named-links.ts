@@ -8,7 +8,7 @@ import { propertiesLanguage, stringOf } from "../../../model/note/source-syntax.
 import type { Space } from "../../../runtime/api/space.ts";
 import { findAliases } from "./aliases.ts";
 import { partsIn } from "./source-parts.ts";
-import { linkableNotes, linkTarget } from "../../../runtime/api/audiences.ts";
+import { linkableNotes, linkTarget } from "../../../runtime/audiences/api.ts";
 
 /** How many changes of the note tree are searched for a former title. */
 const changesMax = 5_000;

@@ -7,7 +7,7 @@ import type { CatalogNote } from "@skein/shared/catalog/catalog-view.ts";
 import { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import { readMarkdown } from "../../../model/export/read-markdown.ts";
 import { Cell, derived } from "../../../platform/observable.ts";
-import type { OpenNote } from "../../../runtime/api/notes.ts";
+import type { OpenNote } from "../../../runtime/notes/api.ts";
 import type { Space } from "../../../runtime/api/space.ts";
 import { noteEditor } from "../editor/note-editor.ts";
 import { noteNamed, storeLinkTargets } from "./named-links.ts";

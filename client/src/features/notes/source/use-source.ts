@@ -14,7 +14,7 @@ import { showPreviews } from "./previews.ts";
 import { skipProperties, wouldJoinProperties } from "./source-commands.ts";
 import { type Part, partsIn } from "./source-parts.ts";
 import { markTypedSource, startFormula } from "./source-rules.ts";
-import { audienceWith } from "../../../runtime/api/audiences.ts";
+import { audienceWith } from "../../../runtime/audiences/api.ts";
 import { spaceOfNotes } from "../../../runtime/api/note-links.ts";
 
 export function useSource(editor: Editor, space: Space, openNote: string): void {

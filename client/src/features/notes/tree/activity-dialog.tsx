@@ -9,7 +9,7 @@ import { showNotice } from "../../../ui/notices.tsx";
 import { useNow, useObservable } from "../../../ui/observable.ts";
 import { formatDateTime } from "../../../ui/time-text.ts";
 import { describeActivity } from "./activity-text.ts";
-import type { NoteActivity } from "../../../runtime/api/notes.ts";
+import type { NoteActivity } from "../../../runtime/notes/api.ts";
 import "./activity-dialog.css";
 
 const pageSize = 100;

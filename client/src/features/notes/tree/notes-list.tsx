@@ -34,7 +34,7 @@ import { pathOf, type Place } from "../../../model/places/place.ts";
 import type { ListProps } from "../../common/list-props.ts";
 import { ListTitle } from "../../common/list-title.tsx";
 import { shownSuffix, shownTitle } from "../../../model/note/note-labels.ts";
-import { hasGuests } from "../../../runtime/api/audiences.ts";
+import { hasGuests } from "../../../runtime/audiences/api.ts";
 import { newNoteFor } from "../../common/fresh-note.ts";
 
 const noTimes = new Cell<ReadonlyMap<DocumentId, number>>(new Map());

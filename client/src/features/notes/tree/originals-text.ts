@@ -1,8 +1,8 @@
 /** Says what a permanent deletion does to the originals of moved notes, and who can read those that remain. */
 import { t } from "../../../language/t.ts";
-import { formatNames } from "../../../model/text/formatting.ts";
-import type { DeletionPlan, PlannedOriginal } from "../../../runtime/api/note-sharing.ts";
-import { readersInWords, spaceTitle } from "../../../runtime/api/space-text.ts";
+import { formatNames } from "../../../language/formatting.ts";
+import type { DeletionPlan, PlannedOriginal } from "../../../runtime/audiences/sharing-api.ts";
+import { readersInWords, spaceTitle } from "../../../engine/api/space-text.ts";
 import { shownTitle } from "../../../model/note/note-labels.ts";
 
 export function describeOriginals({ originals, isComplete }: Omit<DeletionPlan, "run">): string[] {

@@ -11,7 +11,7 @@ import { later, Meanwhile } from "../../../ui/later.tsx";
 import type { Deletion } from "./delete-dialog.tsx";
 import { flaggedRows } from "./flagged-rows.ts";
 import { noteLabel } from "../../../model/note/note-labels.ts";
-import { formatNames } from "../../../model/text/formatting.ts";
+import { formatNames } from "../../../language/formatting.ts";
 import { trashAndAnnounce } from "../trash-note.ts";
 import "./trash-view.css";
 

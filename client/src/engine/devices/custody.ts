@@ -1,0 +1,95 @@
+/**
+ * Stores the member seed, the secret that the recovery words encode, and unlocks it for one action.
+ * A device keeps it unencrypted, under a passphrase (`sealedSeed`), or not at all.
+ */
+import type { Identity } from "@skein/shared/crypto/identity.ts";
+import { isSeedOf, memberOfSeed } from "@skein/shared/crypto/member-seed.ts";
+import { parseCarried } from "@skein/shared/space/linking-secret.ts";
+import { CannotOpen, openSealedFile, SealingFile } from "@skein/shared/crypto/sealed-file.ts";
+import type { Protection } from "../api/devices.ts";
+import type { EngineDevice } from "../core/engine-device.ts";
+import { identityRecords, type OwnIdentity, type StoredIdentity } from "../core/identity.ts";
+import { spaceRecords } from "../core/space-records.ts";
+
+type Seed = Uint8Array<ArrayBuffer>;
+
+// Untranslated: a placeholder until the real name arrives in the personal space.
+export const recoveredName = "Me";
+
+/** Undefined unless these are this person's recovery words. */
+export async function seedOfWords(
+  { suite }: EngineDevice,
+  { memberKeys }: OwnIdentity,
+  words: string,
+): Promise<Seed | undefined> {
+  const typed = parseCarried(words);
+  if (typed.kind !== "recovery") return undefined;
+  return (await isSeedOf(suite, typed.seed, memberKeys)) ? typed.seed : undefined;
+}
+
+/** @param secret the recovery words, or the passphrase that encrypts them. */
+export async function unlockSeed(
+  device: EngineDevice,
+  me: OwnIdentity,
+  secret: string,
+): Promise<Seed | undefined> {
+  const typed = await seedOfWords(device, me, secret);
+  if (typed !== undefined || me.sealedSeed === undefined) return typed;
+  try {
+    const first = await openSealedFile(device.suite, new Blob([me.sealedSeed]), secret).next();
+    return first.done === true ? undefined : first.value.slice();
+  } catch (error) {
+    if (error instanceof CannotOpen && error.fault === "wrong passphrase") return undefined;
+    throw error;
+  }
+}
+
+/**
+ * Returns the member's key pairs. Rejects unless the device has the seed or, for an identity
+ * without a seed, the member keys.
+ */
+export async function memberOf({ suite }: EngineDevice, me: OwnIdentity): Promise<Identity> {
+  const member = me.seed === undefined ? me.member : await memberOfSeed(suite, me.seed);
+  if (member === undefined) throw new Error("this needs the recovery words or a managing device");
+  return member;
+}
+
+export async function storeSeed(
+  device: EngineDevice,
+  seed: Seed,
+  how: Protection["here"],
+): Promise<void> {
+  if (how.kind !== "passphrase") return replaceSeed(device, how.kind === "words" ? { seed } : {});
+  const file = await SealingFile.begin(device.suite, device.env.random, how.passphrase, how.cost);
+  await file.add(seed);
+  const sealedSeed = new Uint8Array(await (await file.finish()).arrayBuffer());
+  await replaceSeed(device, { sealedSeed });
+}
+
+export async function replaceSeed(
+  { kv, tabs }: EngineDevice,
+  next: Pick<StoredIdentity, "seed" | "sealedSeed">,
+): Promise<void> {
+  await identityRecords(kv).update("identity", (held) => {
+    if (held === undefined) return undefined;
+    const { seed: _seed, sealedSeed: _sealedSeed, ...rest } = held;
+    return { ...rest, ...next, isSeedTemporary: false };
+  });
+  tabs.post({ kind: "records" });
+}
+
+/**
+ * Marks the seed as temporary if an earlier release stored it after a recovery. Such a device
+ * founded its personal space under the placeholder name. A device that was linked or restored from
+ * a backup may hold the only copy of the words.
+ */
+export async function markEarlierRecovery({ kv }: EngineDevice): Promise<void> {
+  const identities = identityRecords(kv);
+  if ((await identities.get("identity"))?.isSeedTemporary !== undefined) return;
+  const wasRecovered = (await spaceRecords(kv).all()).some(
+    ({ value: { kind, admission, name } }) =>
+      kind === "personal" && admission.kind === "founder" && name === recoveredName,
+  );
+  if (wasRecovered)
+    await identities.update("identity", (held) => held && { isSeedTemporary: true, ...held });
+}

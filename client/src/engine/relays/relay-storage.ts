@@ -1,0 +1,88 @@
+/** The HTTP client for a space's storage at its relay. Every request of one instance goes to the same origin. */
+import type { BlobId } from "@skein/shared/id/id.ts";
+import { blobListMax } from "@skein/shared/log/blob.ts";
+import { isStorageUsage, type ReclaimRequest } from "@skein/shared/protocol/relay-storage.ts";
+import { blobsOverHttp, Passes } from "../../transport/blobs-over-http.ts";
+import type { RelayUsage } from "../api/relay.ts";
+import { shownKeys } from "../core/key-record.ts";
+import type { EngineCore } from "../core/engine-core.ts";
+import { schedulerOf } from "../core/engine-device.ts";
+
+const timeoutMs = 30_000;
+/** A relay deletes a few blobs per request. What is left over waits for the next day. */
+const reclaimRequestsMax = 200;
+
+export interface RelayStorage {
+  usage(): Promise<RelayUsage>;
+  /** Renews the leases, and tells whether the relay has all of the blobs. */
+  renew(blobs: readonly BlobId[]): Promise<"complete" | "incomplete" | "unreachable">;
+  /** False if the relay refused, or did not finish. */
+  reclaim(request: ReclaimRequest): Promise<boolean>;
+  /** Submits an owner's command to delete blobs. False if the relay refused it. */
+  drop(command: Uint8Array<ArrayBuffer>): Promise<boolean>;
+}
+
+export async function relayStorage({ device, tag, record }: EngineCore): Promise<RelayStorage> {
+  const { env, suite, platform, relay } = device;
+  const { relays } = record.get();
+  const origin = relays.includes(relay) ? relay : (relays[0] ?? relay);
+  const { seeds } = shownKeys(record.get());
+  const { secret } = await suite.signingPairFromSeed(
+    seeds.role === "reader" ? seeds.read : seeds.write,
+  );
+  const access = {
+    tag,
+    mode: seeds.role === "reader" ? "read" : "write",
+    accessKey: secret,
+  } as const;
+  const options = { env, suite, origin, access };
+  const passes = new Passes(options);
+  const ask = blobsOverHttp({
+    ...options,
+    fetch: (address, init) => platform.fetch(address, init),
+  });
+
+  async function send(path: string, init?: RequestInit): Promise<Response | undefined> {
+    const once = async (): Promise<Response> =>
+      platform.fetch(`${origin}/blobs/${tag}/${path}`, {
+        ...init,
+        headers: { authorization: await passes.current() },
+        credentials: "omit",
+        referrerPolicy: "no-referrer",
+        signal: schedulerOf(device).timeoutSignal(timeoutMs),
+      });
+    try {
+      const response = await once();
+      return response.status === 401 && passes.correct(response) ? await once() : response;
+    } catch {
+      return undefined;
+    }
+  }
+
+  return {
+    async usage() {
+      const response = await send("usage");
+      const body: unknown = await response?.json().catch(() => undefined);
+      return isStorageUsage(body) ? body : "unreachable";
+    },
+    async renew(blobs) {
+      let isComplete = true;
+      for (let at = 0; at < blobs.length; at += blobListMax) {
+        const answer = await ask({ type: "keep", blobs: blobs.slice(at, at + blobListMax) });
+        if (answer?.type !== "lacking") return "unreachable";
+        isComplete &&= answer.blobs.length === 0;
+      }
+      return isComplete ? "complete" : "incomplete";
+    },
+    async reclaim(request) {
+      for (let count = 0; count < reclaimRequestsMax; count++) {
+        const response = await send("reclaim", { method: "POST", body: JSON.stringify(request) });
+        if (response?.status !== 202) return response?.status === 204;
+      }
+      return false;
+    },
+    async drop(command) {
+      return (await send("drop", { method: "POST", body: command }))?.status === 204;
+    },
+  };
+}

@@ -1,0 +1,165 @@
+/** The views' interface to listed, published and open notes. */
+import type { DocumentId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
+import type { Awareness } from "y-protocols/awareness";
+import type * as Y from "yjs";
+import type { Cell, Observable } from "../../platform/observable.ts";
+import type { Trouble } from "../../engine/api/trouble.ts";
+import type { NoteGesture } from "@skein/shared/catalog/catalog-history.ts";
+import type { NoteFiles } from "../files/api.ts";
+
+/** The backlinks of a note. See `NoteMentions`. */
+export interface FoundMentions {
+  /** Notes that link to it. */
+  readonly linked: readonly NoteMention[];
+  /** Notes that contain its title without a link. */
+  readonly unlinked: readonly NoteMention[];
+  /** The results were truncated. */
+  readonly hasMore: boolean;
+  /** Indexing is in progress, so a later query may find more. */
+  readonly isReading: boolean;
+}
+
+export interface NoteMention {
+  readonly note: DocumentId;
+  /** The line that contains the first mention. */
+  readonly excerpt: string;
+}
+
+export interface NoteRow {
+  readonly id: DocumentId;
+  readonly title: string;
+  /** The note's tags. `trashed`, below, is also true if an enclosing folder is in the trash. */
+  readonly tags: readonly string[];
+  readonly trashed: boolean;
+  readonly createdMs: number;
+  readonly createdBy: MemberId | undefined;
+  /** Fractional index; rows come sorted by it. */
+  readonly order: string;
+  readonly published: PublishedNote | undefined;
+}
+
+/** The address at which an external Yjs editor opens a published note. */
+export interface RoomAddress {
+  /** For y-websocket, without the room: `wss://host/yjs`. */
+  readonly server: string;
+  readonly room: string;
+  readonly token: string | undefined;
+}
+
+export interface PublishedNote {
+  readonly address: RoomAddress;
+  /** The carrier: the device that syncs the note with its public room, if any. */
+  readonly by: ReplicaId | undefined;
+}
+
+/** The state of syncing a published note with its public room, on the device that does it. */
+export type CarrierState =
+  | { readonly kind: "connecting" }
+  | { readonly kind: "carrying" }
+  /** Another carrier was recently active. This one waits for it to notice the takeover. */
+  | { readonly kind: "taking over" }
+  /**
+   * So much content is missing from the room that syncing is paused until the user decides. An
+   * editor that does not support tasks or links deletes them when it opens the document.
+   */
+  | { readonly kind: "asking" }
+  /** Another carrier has taken over. */
+  | { readonly kind: "left" }
+  /** The room was permanently emptied. */
+  | { readonly kind: "emptied" }
+  | {
+      readonly kind: "refused";
+      readonly reason: "token" | "relay" | "too large" | "newer version" | "bug";
+    };
+
+/** What to do about content missing from a room: restore it there, or delete it from the note. */
+export type Loss = "put back" | "take out";
+
+/** Whether the relay offers rooms for external editors, and whether they need a token. */
+export type RoomOffer = "off" | "token" | "open" | "unreachable";
+
+/** Publishes notes to external Yjs editors, through an unencrypted copy on the relay. */
+export interface Publishing {
+  /** Queries the relay on every call. */
+  offer(): Promise<RoomOffer>;
+  /** Publishes a note, with this device as its carrier. Pass `token` if the relay requires one. */
+  publish(note: DocumentId, token: string | undefined): Promise<void>;
+  /** Makes this device the carrier in place of another. */
+  takeOver(note: DocumentId): Promise<void>;
+  /** Stops publishing. This device empties the copy once it reaches the relay. */
+  stop(note: DocumentId): Promise<void>;
+  /** Empties the relay's copy of an unpublished note. False if the relay is unreachable. */
+  empty(address: RoomAddress): Promise<boolean>;
+  /** Resolves the `asking` state. */
+  settle(note: DocumentId, loss: Loss): void;
+  /** The state of each note that this device is the carrier of. */
+  readonly carriers: Observable<ReadonlyMap<DocumentId, CarrierState>>;
+}
+
+export interface OpenNote {
+  readonly id: DocumentId;
+  /** Every change that this tab makes to it is logged, regardless of the transaction's origin. */
+  readonly doc: Y.Doc;
+  /** Content is the `Y.XmlFragment` of this name. */
+  readonly fragment: "content";
+  /** The views set `user: { member, name }` in it. Remote states are untrusted input. */
+  readonly awareness: Awareness;
+  readonly level: Observable<NoteLevel>;
+  /** True if a newer version of the app wrote the note. */
+  readonly readOnly: Observable<boolean>;
+  /** Set when changes could not be stored (storage full). They stay in memory and are retried. */
+  readonly trouble: Observable<Trouble | undefined>;
+  readonly files: NoteFiles;
+  /** The members who changed the note since the user last viewed it, if the user ever did. */
+  readonly changedBy: readonly MemberId[];
+  /** Marks this view as obscured. Nothing counts as seen until the returned function is called. */
+  cover(): () => void;
+  /** While held, remote changes are not applied to `doc`, as if they had not arrived yet. */
+  readonly hold: (isHeld: boolean) => void;
+  /** Flushes pending changes and releases the note. Idempotent. */
+  close(): Promise<void>;
+}
+
+/** The delivery state of the user's newest change to this note. */
+export interface NoteLevel {
+  /** "does not count": an owner concurrently made the user a reader, so others ignore it. */
+  readonly level: "none" | "saving" | "waiting" | "sent" | "delivered" | "read" | "does not count";
+  readonly otherDevices: number;
+  readonly seenBy: readonly MemberId[];
+}
+
+export interface NoteActivity extends NoteGesture {
+  /** Undefined if this device does not know the writer session that made the change. */
+  readonly by: MemberId | undefined;
+}
+
+export type Mentions =
+  | { readonly kind: "looking" }
+  /** No tab replied to the query. */
+  | { readonly kind: "failed" }
+  | { readonly kind: "found"; readonly found: FoundMentions };
+
+export type LinkedMention =
+  | { readonly kind: "linked"; readonly takeBack: () => Promise<void> }
+  /** The note no longer contains the title. */
+  | { readonly kind: "gone" }
+  /** The user is a reader, or a newer version of the app wrote the note. */
+  | { readonly kind: "refused" };
+
+export interface NoteMentions {
+  readonly mentions: Cell<Mentions>;
+  /** Turns the first occurrence of this note's title in `from` into a link. */
+  linkIn(from: DocumentId): Promise<LinkedMention>;
+  close(): void;
+}
+
+declare module "../../engine/core/tabs.ts" {
+  interface FeatureMessages {
+    /** The catalog's read model was rewritten. */
+    catalog: { space: SpaceTag };
+    /** The sync states of the published notes that this device syncs with external Yjs editors. */
+    carriers: { space: SpaceTag; carriers: ReadonlyMap<DocumentId, CarrierState> };
+    /** The user's decision about content that is missing from a published note's room. */
+    settle: { space: SpaceTag; note: DocumentId; loss: Loss };
+  }
+}
