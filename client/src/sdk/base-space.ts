@@ -6,7 +6,6 @@ import { SkeinError } from "./errors.ts";
 import { untilMoveFollowed } from "./follow-move.ts";
 import { type Lifetime, when } from "./lifetime.ts";
 import { type MemberHooks, membersFacade } from "./members.ts";
-import { schedulerOf } from "../engine/core/engine-device.ts";
 import { hasOutdatedKeys, newKeysWait } from "../engine/keys/outdated-keys.ts";
 import { linkToPage } from "./page-link.ts";
 import type { FullBrowserSpace } from "./types.ts";
@@ -114,6 +113,6 @@ export function baseSpaceFacade(
 async function getsNewKeys({ core, sync }: SdkSpace): Promise<boolean> {
   const hasKeys = (): boolean => !hasOutdatedKeys(sync.get().network);
   const isDecided = (): boolean => hasKeys() || core.record.get().removed !== undefined;
-  await schedulerOf(core.device).poll(newKeysWait.pollMs, isDecided, newKeysWait.limitMs);
+  await core.device.scheduler.poll(newKeysWait.pollMs, isDecided, newKeysWait.limitMs);
   return hasKeys();
 }

@@ -9,7 +9,6 @@ import { type LiveApp, openApp } from "../runtime/compose/app.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";
 import { DeviceSettingsRecord } from "../engine/core/device-settings.ts";
 import { expiriesWork } from "../runtime/chat/relay-expiries.ts";
-import { schedulerOf } from "../engine/core/engine-device.ts";
 import { isSendingPushes } from "../runtime/push/sender.ts";
 import type { RelayOrigin } from "../transport/address.ts";
 import type { SkeinOptions } from "./types.ts";
@@ -146,4 +145,4 @@ const warn = (error: unknown): void =>
 
 /** Whether a message's push or expiry time is on its way to the relay. */
 const isTellingRelay = ({ core }: LiveSpace): boolean =>
-  isSendingPushes(core) || schedulerOf(core.device).pending.includes(expiriesWork);
+  isSendingPushes(core) || core.device.scheduler.pending.includes(expiriesWork);

@@ -1,7 +1,6 @@
 /** Extends a wait across a move: the old relay still accepts changes, which no member would get. */
 import { readMoveNotice } from "../engine/relays/move-notice.ts";
 import type { DocumentHost } from "./documents/binding.ts";
-import { schedulerOf } from "../engine/core/engine-device.ts";
 
 type Host = Pick<DocumentHost, "core" | "link">;
 
@@ -18,7 +17,7 @@ export async function untilCaughtUp({ core, link }: Host): Promise<void> {
     if (status === undefined || status.sent.sentTo < sentTo) return false;
     return status.network.kind !== "connected" || status.missing + status.snapshots.coming === 0;
   };
-  await schedulerOf(core.device).poll(pollMs, isDone, catchUpMsMax);
+  await core.device.scheduler.poll(pollMs, isDone, catchUpMsMax);
 }
 
 /** Waits while the space uses a relay that its owners have left. False if it has never moved. */

@@ -3,7 +3,6 @@ import { derived } from "../platform/observable.ts";
 import { type OpenChannel, stampOfName } from "../runtime/chat/api.ts";
 import type { SpaceCore } from "../runtime/app-core/space-core.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";
-import { schedulerOf } from "../engine/core/engine-device.ts";
 import { currentId, requireRow } from "./channels.ts";
 import { SkeinError } from "./errors.ts";
 import { when } from "./lifetime.ts";
@@ -17,7 +16,7 @@ const beginsWithinMs = 5_000;
 
 export async function untilSyncing({ core, link }: LiveSpace): Promise<void> {
   const hasBegun = (): boolean => link.status.get().spaces.has(core.tag);
-  await schedulerOf(core.device).poll(pollMs, hasBegun, beginsWithinMs);
+  await core.device.scheduler.poll(pollMs, hasBegun, beginsWithinMs);
 }
 
 export async function untilReceipt(

@@ -7,7 +7,6 @@ import type { AppliedState, ReadyEntry } from "@skein/shared/device/store.ts";
 import { Arrivals } from "./arrivals.ts";
 import type { EngineCore } from "./engine-core.ts";
 import type { SpaceMembers } from "./space-members.ts";
-import { schedulerOf } from "./engine-device.ts";
 
 export class AppliedEntries {
   readonly arrivals: Arrivals;
@@ -19,7 +18,7 @@ export class AppliedEntries {
 
   constructor(core: EngineCore, members: SpaceMembers) {
     const { device } = core;
-    this.arrivals = new Arrivals(() => this.#checkArrivals(), schedulerOf(device));
+    this.arrivals = new Arrivals(() => this.#checkArrivals(), device.scheduler);
     this.#core = core;
     this.#members = members;
     members.onBranch.on((signer) =>

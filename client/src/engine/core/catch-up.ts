@@ -7,7 +7,6 @@ import type { Session } from "@skein/shared/sync/session.ts";
 import { Cell, type Observable } from "../../platform/observable.ts";
 import type { EngineCore } from "./engine-core.ts";
 import type { LeaderStatus } from "./status.ts";
-import { schedulerOf } from "./engine-device.ts";
 
 /**
  * Receivers defer an entry whose Lamport time exceeds this number times the count of entries that
@@ -91,7 +90,7 @@ export class CatchUp {
   /** Waits up to `listingMsMax` for a connecting relay or peer to report which entries it has. */
   async untilListed(): Promise<void> {
     const isListed = (): boolean => !this.#isOnline || this.knowsHistory;
-    await schedulerOf(this.#core.device).poll(pollMs, isListed, listingMsMax);
+    await this.#core.device.scheduler.poll(pollMs, isListed, listingMsMax);
   }
 
   /**

@@ -5,7 +5,6 @@ import { limits } from "@skein/shared/protocol/limits.ts";
 import { admittedChainMax } from "@skein/shared/protocol/member-proof.ts";
 import { type RelayOrigin, spacesAddress } from "../../transport/address.ts";
 import type { EngineCore } from "./engine-core.ts";
-import { schedulerOf } from "./engine-device.ts";
 import type { RelayAnswer } from "./leader-requests.ts";
 import { postCertificates } from "./relay-admission.ts";
 import { logMissingCertificates, wholeChain } from "./whole-chain.ts";
@@ -23,7 +22,7 @@ export async function offerCertificates(
     postCertificates(device, address, certificates).catch(() => undefined);
   let status = await send();
   // Starting again later would never get past the rate limit with a long chain.
-  if (status === 429 && (await schedulerOf(device).sleep(rateLimitMs))) status = await send();
+  if (status === 429 && (await device.scheduler.sleep(rateLimitMs))) status = await send();
   return status === undefined || status === 429 || status >= 500 ? undefined : status === 204;
 }
 

@@ -25,7 +25,7 @@ import type { PersonalSettings } from "./settings.ts";
 import type { SpaceRecord } from "./space-records.ts";
 import type { Trait } from "./features.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
-import { type RetryingTask, Scheduler } from "../../platform/scheduler.ts";
+import type { RetryingTask, Scheduler } from "../../platform/scheduler.ts";
 
 export interface EngineDevice {
   /** The database name, from which lock and channel names are derived. */
@@ -49,20 +49,10 @@ export interface EngineDevice {
   /** The space whose channel the page was opened for. */
   readonly previewed?: SpaceTag | undefined;
   readonly typing: TypingWaits;
-  /** Closed with the tab. Read it through `schedulerOf`. */
-  readonly scheduler?: Scheduler;
+  /** Closed with the tab. */
+  readonly scheduler: Scheduler;
   /** Reports a programming error. It is never presented as the user's fault. */
   readonly onBug: (error: unknown) => void;
-}
-
-const ownSchedulers = new WeakMap<EngineDevice, Scheduler>();
-
-/** A device that a program built without a scheduler gets one on the system's timers. */
-export function schedulerOf(device: EngineDevice): Scheduler {
-  if (device.scheduler !== undefined) return device.scheduler;
-  const scheduler = ownSchedulers.get(device) ?? new Scheduler();
-  ownSchedulers.set(device, scheduler);
-  return scheduler;
 }
 
 export interface Platform {
@@ -129,4 +119,4 @@ export const storageTask = (
   device: EngineDevice,
   source: string,
   work: () => Promise<unknown>,
-): RetryingTask => schedulerOf(device).retrying(() => device.troubles.attempt(source, work()));
+): RetryingTask => device.scheduler.retrying(() => device.troubles.attempt(source, work()));

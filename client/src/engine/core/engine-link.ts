@@ -6,7 +6,7 @@
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import type { BlobId, DocumentId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { HandAnswer, Network } from "../api/sync.ts";
-import { type EngineDevice, schedulerOf } from "./engine-device.ts";
+import type { EngineDevice } from "./engine-device.ts";
 import { type Observable, Cell, Events } from "../../platform/observable.ts";
 import type { LeaderStatus } from "./status.ts";
 import {
@@ -175,7 +175,7 @@ export class EngineLink {
       this.#pendingRequests.add(askLeader);
       const ask = () => tabs.post({ kind: "ask", id, question });
       const cleanups = [
-        schedulerOf(this.#device).deadline(answerWithinMs, () => finish(noLeaderAnswer)),
+        this.#device.scheduler.deadline(answerWithinMs, () => finish(noLeaderAnswer)),
         tabs.on("answer", (message) => {
           if (message.id === id) finish(message.answer);
         }),

@@ -21,7 +21,6 @@ import type { EngineCore } from "./engine-core.ts";
 import { ReadOnlyError } from "./problems.ts";
 import type { SentMarks } from "./status.ts";
 import type { Cancel, Scheduler } from "../../platform/scheduler.ts";
-import { schedulerOf } from "./engine-device.ts";
 import { joinDependencies } from "./admission.ts";
 
 /** The retry delay after a database failure. Pending writes wait in memory. */
@@ -46,7 +45,7 @@ export class OwnLog {
   constructor(core: EngineCore, lamportSeen: () => number) {
     const { device, tag, sealer } = core;
     this.#core = core;
-    this.#scheduler = schedulerOf(device);
+    this.#scheduler = device.scheduler;
     this.#log = sealer.replica;
     this.#writer = new Writer({
       env: device.env,

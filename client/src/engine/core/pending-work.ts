@@ -1,6 +1,6 @@
 /** Reports the work that a tab has scheduled or started, so that tests can wait for its end. */
 import type { Kv } from "@skein/shared/device/kv.ts";
-import { type EngineDevice, schedulerOf } from "./engine-device.ts";
+import type { EngineDevice } from "./engine-device.ts";
 import type { Scheduler } from "../../platform/scheduler.ts";
 
 /** Plain data, so that it can leave a browser page. */
@@ -40,7 +40,7 @@ export function addWorkSource(device: EngineDevice, source: Source): () => void 
 export function workReportOf(device: EngineDevice): WorkReport {
   const parts = Array.from(sourcesByDevice.get(device) ?? [], (source) => source());
   return {
-    pending: [...schedulerOf(device).pending, ...parts.flatMap(({ pending = [] }) => pending)],
+    pending: [...device.scheduler.pending, ...parts.flatMap(({ pending = [] }) => pending)],
     replicas: parts.flatMap(({ replicas = [] }) => replicas),
   };
 }

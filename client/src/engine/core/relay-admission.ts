@@ -14,7 +14,7 @@ import {
 } from "@skein/shared/protocol/member-proof.ts";
 import { type RelayOrigin, spacesAddress } from "../../transport/address.ts";
 import { DeviceSettingsRecord } from "./device-settings.ts";
-import { type EngineDevice, schedulerOf } from "./engine-device.ts";
+import type { EngineDevice } from "./engine-device.ts";
 import { lacksOldKeys, shownKeys } from "./key-record.ts";
 import { type SpaceRecord, SpaceRecords } from "./space-records.ts";
 import type { RelayAnswer } from "./leader-requests.ts";
@@ -157,7 +157,7 @@ export async function postCertificates(
     credentials: "omit",
     referrerPolicy: "no-referrer",
     cache: "no-store",
-    signal: schedulerOf(device).timeoutSignal(answerWithinMs),
+    signal: device.scheduler.timeoutSignal(answerWithinMs),
   });
   return status;
 }

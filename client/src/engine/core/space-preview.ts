@@ -7,7 +7,6 @@ import type { Stamp } from "@skein/shared/crdt/crdt.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { EngineCore } from "./engine-core.ts";
-import { schedulerOf } from "./engine-device.ts";
 import { yieldToUser } from "./yield-to-user.ts";
 
 export interface Outline {
@@ -70,7 +69,7 @@ export class SpacePreview {
       return loaded;
     } finally {
       const { device } = this.#core;
-      schedulerOf(device).deadline(repaintMs, () => this.#replaced.resolve(yieldToUser(device)));
+      device.scheduler.deadline(repaintMs, () => this.#replaced.resolve(yieldToUser(device)));
     }
   }
 

@@ -12,7 +12,7 @@ import { SpaceReceipts } from "./space-receipts.ts";
 import type { EngineCore } from "./engine-core.ts";
 import { isAddressed } from "@skein/shared/log/addressed.ts";
 import type { CoalescedTask, RetryingTask } from "../../platform/scheduler.ts";
-import { schedulerOf, storageTask } from "./engine-device.ts";
+import { storageTask } from "./engine-device.ts";
 import { yieldToUser } from "./yield-to-user.ts";
 
 const redrawDelayMs = 50;
@@ -49,7 +49,7 @@ export class SpaceRegisters {
   #isLoadingReceipts = false;
 
   constructor(core: EngineCore, members: MembershipGate) {
-    this.#redrawReceipts = schedulerOf(core.device).coalesce(
+    this.#redrawReceipts = core.device.scheduler.coalesce(
       redrawDelayMs,
       () => (this.#isLoadingReceipts ? this.#redrawReceipts.request() : this.changed()),
       "showing receipts",

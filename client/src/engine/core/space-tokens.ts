@@ -8,7 +8,7 @@ import { codes } from "@skein/shared/protocol/codes.ts";
 import type { Observable } from "../../platform/observable.ts";
 import type { RelayState, RelayTransport } from "../../transport/relay-transport.ts";
 import type { DeviceSettingsRecord } from "./device-settings.ts";
-import { type EngineDevice, schedulerOf } from "./engine-device.ts";
+import type { EngineDevice } from "./engine-device.ts";
 import {
   bringOwn,
   bringWithin,
@@ -160,7 +160,7 @@ export class SpaceTokens {
     attempt.needsToken = answer?.kind === "refused" && answer.code === codes.unproven;
     if (!attempt.isAdmitted) {
       const retry = (): void => void this.#run(tag, attempt, round + 1);
-      attempt.cancelRetry = schedulerOf(device).after(backoffMs(retryMs, round), retry);
+      attempt.cancelRetry = device.scheduler.after(backoffMs(retryMs, round), retry);
     }
     attempt.shown =
       answer?.kind === "refused" && answer.code === codes.quota

@@ -4,7 +4,6 @@
  */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { EngineCore } from "./engine-core.ts";
-import { schedulerOf } from "./engine-device.ts";
 
 /** The interval at which a waiter requests a snapshot part again. */
 const wantAgainMs = 5_000;
@@ -19,8 +18,7 @@ export async function untilApplied(core: EngineCore, seq: number, msMax?: number
       stop();
       done();
     };
-    const cancel =
-      msMax === undefined ? undefined : schedulerOf(core.device).deadline(msMax, finish);
+    const cancel = msMax === undefined ? undefined : core.device.scheduler.deadline(msMax, finish);
     const stop = core.vector.subscribe(() => {
       if (isApplied()) finish();
     });
@@ -39,7 +37,7 @@ export function untilFilled(
       }),
       core.onMissed.on(() => stop()),
       // A new leader does not know what this tab is waiting for.
-      schedulerOf(core.device).deadline(wantAgainMs, () => stop()),
+      core.device.scheduler.deadline(wantAgainMs, () => stop()),
     ];
     stop = () => {
       for (const each of cleanups) each();

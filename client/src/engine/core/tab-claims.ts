@@ -1,5 +1,5 @@
 /** Marks things as belonging to this tab, with Web Locks, which also end if the tab crashes. */
-import { type EngineDevice, schedulerOf } from "./engine-device.ts";
+import type { EngineDevice } from "./engine-device.ts";
 
 interface Claim {
   isHeld: boolean;
@@ -17,7 +17,7 @@ export class TabClaims {
   constructor(device: EngineDevice, scope: string) {
     this.#locks = device.platform.locks;
     this.#prefix = `${device.name}/${scope}/`;
-    void schedulerOf(device).closed.then(() => this.keepOnly([]));
+    void device.scheduler.closed.then(() => this.keepOnly([]));
   }
 
   has(name: string): boolean {

@@ -5,7 +5,6 @@
  */
 import { type Snapshot, tailBytesMax } from "@skein/shared/device/tail-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { schedulerOf } from "./engine-device.ts";
 import type { EngineCore } from "./engine-core.ts";
 import { addUpkeep, onUpdateBytes } from "./upkeep.ts";
 
@@ -30,7 +29,7 @@ export interface TailCompaction {
 export function startCompaction(options: TailCompaction): () => void {
   const { core, hasDocuments } = options;
   const { device, tag } = core;
-  const [timer, soon] = [schedulerOf(device).timer(), schedulerOf(device).timer()];
+  const [timer, soon] = [device.scheduler.timer(), device.scheduler.timer()];
   let isStopped = false;
   let running: Promise<unknown> = Promise.resolve();
   /** Undefined until the first update, because a tail may have grown over many short visits. */

@@ -1,6 +1,5 @@
 /** Lets a short-lived program finish the compaction and snapshots that its documents have made due. */
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
-import { schedulerOf } from "./engine-device.ts";
 import { updateKind } from "@skein/shared/device/placement.ts";
 import type { EngineCore } from "./engine-core.ts";
 
@@ -19,7 +18,7 @@ export function addUpkeep(core: EngineCore, finish: () => Promise<unknown>): () 
 /** Resolves at once if nothing is due, or if another tab is the leader. */
 export async function finishUpkeep(core: EngineCore): Promise<void> {
   const finishing = Array.from(tasks.get(core) ?? [], (finish) => finish());
-  await schedulerOf(core.device).within(upkeepMsMax, Promise.all(finishing));
+  await core.device.scheduler.within(upkeepMsMax, Promise.all(finishing));
 }
 
 /** Reports the size of each batch of Yjs updates that the leader applies. */

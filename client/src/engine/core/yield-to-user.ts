@@ -1,5 +1,5 @@
 /** Pauses long background work, so that the page can handle input and finish its writes. */
-import { type EngineDevice, schedulerOf } from "./engine-device.ts";
+import type { EngineDevice } from "./engine-device.ts";
 
 const pollMs = 20;
 /** A write may be stuck, or may itself wait for the paused work. */
@@ -8,7 +8,7 @@ const waitMsMax = 200;
 export async function yieldToUser(device: EngineDevice): Promise<void> {
   // A hidden page has no input, and its timers are throttled.
   if (!device.platform.page.visible.get()) return;
-  const scheduler = schedulerOf(device);
+  const { scheduler } = device;
   await scheduler.sleep(0);
   await scheduler.poll(pollMs, () => !device.troubles.saving.get(), waitMsMax);
 }

@@ -10,7 +10,6 @@ import type { EngineCore } from "../core/engine-core.ts";
 import { OwnRevocations } from "./own-revocations.ts";
 import { loggedEpochs } from "./personal-keys.ts";
 import { hashOf } from "../core/key-record.ts";
-import { schedulerOf } from "../core/engine-device.ts";
 
 const waitMsMax = 20_000;
 /** An owner who is online changes the keys within this time. */
@@ -39,7 +38,7 @@ export async function awaitRevocations(
   const stops = [core.membership.subscribe(check), core.vector.subscribe(check)];
   const stop = (): void => stops.forEach((each) => each());
   check();
-  const scheduler = schedulerOf(core.device);
+  const { scheduler } = core.device;
   if ((await scheduler.within(waitMsMax, promise).finally(stop)) !== true) return false;
   const isOwner = core.record.get().seeds.role === "owner";
   await scheduler.poll(pollMs, () => areKeysSafe(core), isOwner ? waitMsMax : otherOwnerMsMax);

@@ -2,7 +2,7 @@
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { Stay } from "@skein/shared/space/parting.ts";
 import type { EngineCore } from "../core/engine-core.ts";
-import { type EngineDevice, schedulerOf } from "../core/engine-device.ts";
+import type { EngineDevice } from "../core/engine-device.ts";
 import { SpaceRecords } from "../core/space-records.ts";
 import { untilWritten } from "../core/until-written.ts";
 
@@ -16,7 +16,7 @@ export async function detachSpace(
   name: string,
   stay?: Stay,
 ): Promise<void> {
-  await untilWritten(cores, writtenWithinMs, schedulerOf(device));
+  await untilWritten(cores, writtenWithinMs, device.scheduler);
   await new SpaceRecords(device.kv).change(tag, ({ within, ...record }) =>
     within === undefined ? record : { ...record, ...stay, kind: "shared", name },
   );

@@ -28,7 +28,6 @@ import { updateAdminKey } from "./admin-key.ts";
 import { rotateWithout } from "./personal-rotation.ts";
 import { removeOther } from "./removal-lock.ts";
 import { setSigned } from "./signed-settings.ts";
-import { schedulerOf } from "../core/engine-device.ts";
 
 interface Host {
   unlocked(secret: string | undefined): Promise<OwnIdentity>;
@@ -158,7 +157,7 @@ export class LiveDeviceManager implements DeviceManager {
       const isComing = isConnected ? !isSynced : (network?.kind ?? "connecting") === "connecting";
       return !isComing;
     };
-    await schedulerOf(device).poll(pollMs, isSettled, syncWithinMs);
+    await device.scheduler.poll(pollMs, isSettled, syncWithinMs);
     return isConnected;
   }
 }

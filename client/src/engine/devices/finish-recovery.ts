@@ -5,7 +5,6 @@
 import { codes } from "@skein/shared/protocol/codes.ts";
 import type { Observable } from "../../platform/observable.ts";
 import type { EngineCore } from "../core/engine-core.ts";
-import { schedulerOf } from "../core/engine-device.ts";
 import type { LeaderStatus, SpaceStatus } from "../core/status.ts";
 
 const pollMs = 250;
@@ -26,7 +25,7 @@ export async function finishRecovery(
     status.get().spaces.get(space);
   let [listedMs, settledMs] = [0, 0];
   while (settledMs < quietMs && listedMs < spacesMsMax) {
-    if (!(await schedulerOf(device).sleep(pollMs)) || isClosed()) return false;
+    if (!(await device.scheduler.sleep(pollMs)) || isClosed()) return false;
     // Later keys of the personal space go only to devices that it lists.
     const isListed = isSynced(statusOf(tag)) && sent.get().storedTo >= head.get();
     const areSettled = cores.get().every((core) => isSettled(core, statusOf(core.tag)));

@@ -27,7 +27,7 @@ import { Meeting } from "../../transport/meeting.ts";
 import { newPerson } from "./first-setup.ts";
 import { memberOf, recoveredName } from "./custody.ts";
 import type { PersonalSettings } from "../core/settings.ts";
-import { type EngineDevice, schedulerOf } from "../core/engine-device.ts";
+import type { EngineDevice } from "../core/engine-device.ts";
 import {
   identityRecords,
   type OwnIdentity,
@@ -154,7 +154,7 @@ class LiveLinking implements Linking {
 
   /** Repeats the current message until shortly after the end, or until the tab closes. */
   async #resend(): Promise<void> {
-    while (await schedulerOf(this.#place.device).sleep(resendEveryMs)) {
+    while (await this.#place.device.scheduler.sleep(resendEveryMs)) {
       this.#party?.tick();
       const kind = this.#party?.state.kind;
       if ((kind === "linked" || kind === "ended") && this.#finalRepeatsLeft-- <= 0) break;
@@ -219,7 +219,7 @@ class LiveLinking implements Linking {
       this.#isRefused = answer?.kind === "refused";
       this.#meeting?.connectNow();
       const waitMs = this.#isRefused ? askAgainMs : tryAgainMs;
-      schedulerOf(device).after(waitMs, () => (this.#isRegistering = false));
+      device.scheduler.after(waitMs, () => (this.#isRegistering = false));
     };
     bring().catch((error: unknown) => device.troubles.storage("linking", error));
   }

@@ -19,7 +19,7 @@ import {
 } from "@skein/shared/space/own-space.ts";
 import { isDeletedLocally } from "@skein/shared/space/parting.ts";
 import { nextStep } from "@skein/shared/space/parting-steps.ts";
-import { type EngineDevice, schedulerOf } from "../core/engine-device.ts";
+import type { EngineDevice } from "../core/engine-device.ts";
 import type { OwnIdentity } from "../core/identity.ts";
 import { copySeeds, fits } from "../invites/invites.ts";
 import { type IncomingKeys, withKeysOfRelay } from "../core/key-record.ts";
@@ -83,11 +83,7 @@ export class OwnSpaces {
   #closed = false;
 
   constructor(device: EngineDevice, cores: Observable<readonly EngineCore[]>, host: OwnSpacesHost) {
-    this.#check = schedulerOf(device).coalesce(
-      checkEveryMs,
-      () => this.#run(),
-      "listing own spaces",
-    );
+    this.#check = device.scheduler.coalesce(checkEveryMs, () => this.#run(), "listing own spaces");
     this.#device = device;
     this.#cores = cores;
     this.#host = host;

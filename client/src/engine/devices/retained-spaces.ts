@@ -5,7 +5,7 @@
  */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { isDeletedLocally } from "@skein/shared/space/parting.ts";
-import { type EngineDevice, schedulerOf } from "../core/engine-device.ts";
+import type { EngineDevice } from "../core/engine-device.ts";
 import type { EngineCore } from "../core/engine-core.ts";
 import { recordAfter, type SpaceRecord, SpaceRecords } from "../core/space-records.ts";
 import { untilWritten } from "../core/until-written.ts";
@@ -27,7 +27,7 @@ export async function retainSpace(
     const gone = recordAfter(recordAfter(record, "listed as left"), "over");
     return { ...gone, retained: { untilMs, record } };
   };
-  await untilWritten(cores, writtenWithinMs, schedulerOf(device));
+  await untilWritten(cores, writtenWithinMs, device.scheduler);
   const inner = (await records.all()).filter(({ value }) => value.within === tag);
   for (const key of [...inner.map((each) => each.key), tag]) await records.change(key, retain);
   tabs.post({ kind: "records" });

@@ -6,7 +6,7 @@
 import { outgoingFiles } from "@skein/shared/device/outgoing-files.ts";
 import type { DeviceId } from "@skein/shared/id/id.ts";
 import type { Observable } from "../../platform/observable.ts";
-import { type EngineDevice, schedulerOf } from "../core/engine-device.ts";
+import type { EngineDevice } from "../core/engine-device.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import { cancelForgedSignOuts, mustSignOut } from "./device-requests.ts";
 import { reportedCustody } from "./own-devices.ts";
@@ -91,7 +91,7 @@ async function untilSent(
     );
     if (leftMs <= 0) return true;
     if (there?.equal === true && !mayHaveMoved && (await areSent(device, cores()))) return true;
-    if (!(await schedulerOf(device).sleep(pollEveryMs))) return false;
+    if (!(await device.scheduler.sleep(pollEveryMs))) return false;
     const stepMs = Math.max(0, clock.now() - beganAtMs);
     // Time asleep does not count, because there was no connection. Two long steps in a row are a
     // hidden tab's throttled timer, not sleep.

@@ -22,7 +22,7 @@ import { type RelayOrigin, relayOrigin } from "../../transport/address.ts";
 import type { RelayTransport } from "../../transport/relay-transport.ts";
 import type { InviteRefusal } from "../api/invites.ts";
 import { allAsked } from "./asked-rows.ts";
-import { type EngineDevice, schedulerOf } from "../core/engine-device.ts";
+import type { EngineDevice } from "../core/engine-device.ts";
 import { requestLifeMs } from "./join-request-inbox.ts";
 import type { OwnIdentity } from "../core/identity.ts";
 import { entranceOf, type Entrance, type FoundInvite, findInvite, refusal } from "./invites.ts";
@@ -88,13 +88,13 @@ export class JoinRequester {
   #closed = false;
 
   constructor(options: JoinRequesterOptions) {
-    this.#refresh = schedulerOf(options.device).coalesce(
+    this.#refresh = options.device.scheduler.coalesce(
       lookEveryMs,
       () => this.#run(),
       "own join requests",
     );
     this.#options = options;
-    const stopRereading = schedulerOf(options.device).every(readLinkEveryMs, () => {
+    const stopRereading = options.device.scheduler.every(readLinkEveryMs, () => {
       if (this.#waiting.size > 0) this.#refresh.request();
     });
     this.#cleanups = [options.personal.subscribe(() => this.#follow()), stopRereading];
@@ -256,7 +256,7 @@ export class JoinRequester {
   async #leave(key: string, { room }: Waiting): Promise<void> {
     this.#waiting.delete(key);
     await room.put(requestTopic, noRequest);
-    schedulerOf(this.#options.device).after(cancelGraceMs, () => {
+    this.#options.device.scheduler.after(cancelGraceMs, () => {
       if (this.#closed) return;
       const isBack = [...this.#waiting.values()].some(
         (each) => each.room.access.tag === room.access.tag,

@@ -5,7 +5,6 @@ import { codeOfGiven, overlookedInvites } from "@skein/shared/space/link-endings
 import { managesOwners } from "@skein/shared/space/membership.ts";
 import { understandSetting } from "@skein/shared/space/setting.ts";
 import type { EngineCore } from "../core/engine-core.ts";
-import { schedulerOf } from "../core/engine-device.ts";
 import { isWithdrawing } from "./invite-rows.ts";
 
 /** A relay stores no more invites than this for one space. */
@@ -47,5 +46,5 @@ export async function untilWithdrawn(core: EngineCore): Promise<void> {
     patienceMs = core.catchUp.isOnline ? reconnectMs.later : patienceMs - pollMs;
     return patienceMs <= 0 || !(isWithdrawing(core) || hasOverlooked(core));
   };
-  await schedulerOf(core.device).poll(pollMs, isOver, withdrawnMsMax);
+  await core.device.scheduler.poll(pollMs, isOver, withdrawnMsMax);
 }

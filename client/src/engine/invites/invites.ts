@@ -53,7 +53,7 @@ import { outdatedIn } from "../../transport/relay-reports.ts";
 import type { InviteLink, InviteOptions, InvitePreview, InviteRefusal } from "../api/invites.ts";
 import type { Role } from "../api/members.ts";
 import type { HandAnswer } from "../api/sync.ts";
-import { type EngineDevice, schedulerOf } from "../core/engine-device.ts";
+import type { EngineDevice } from "../core/engine-device.ts";
 import { addressesToHand, keysToHand } from "../core/key-record.ts";
 import type { EngineLink } from "../core/engine-link.ts";
 import type { EngineCore } from "../core/engine-core.ts";
@@ -462,7 +462,7 @@ async function request(
       credentials: "omit",
       referrerPolicy: "no-referrer",
       cache: "no-store",
-      signal: schedulerOf(device).timeoutSignal(fetchWithinMs),
+      signal: device.scheduler.timeoutSignal(fetchWithinMs),
     });
     const outdated = outdatedIn(response);
     if (outdated !== undefined)

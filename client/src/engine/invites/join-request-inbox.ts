@@ -25,7 +25,7 @@ import { type Invite, managesOwners } from "@skein/shared/space/membership.ts";
 import { understandSetting } from "@skein/shared/space/setting.ts";
 import { Anteroom } from "../../transport/anteroom.ts";
 import type { RelayTransport } from "../../transport/relay-transport.ts";
-import { type EngineDevice, schedulerOf } from "../core/engine-device.ts";
+import type { EngineDevice } from "../core/engine-device.ts";
 import { addressesToHand, keysToHand } from "../core/key-record.ts";
 import { codeOfGiven } from "@skein/shared/space/link-endings.ts";
 import type { Observable } from "../../platform/observable.ts";
@@ -70,7 +70,7 @@ export class JoinRequestInbox {
   #closed = false;
 
   constructor(options: JoinRequestInboxOptions) {
-    this.#refresh = schedulerOf(options.device).coalesce(
+    this.#refresh = options.device.scheduler.coalesce(
       lookEveryMs,
       () => this.#run(),
       "join requests",

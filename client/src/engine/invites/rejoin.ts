@@ -4,7 +4,6 @@
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import type { EngineCore } from "../core/engine-core.ts";
-import { schedulerOf } from "../core/engine-device.ts";
 import { knownCertificate, withKeysOfRelay } from "../core/key-record.ts";
 import type { SpaceRecord } from "../core/space-records.ts";
 import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
@@ -26,7 +25,7 @@ export async function rejoin(
   invited: Omit<SpaceRecord, "replica">,
   personal: EngineCore | undefined,
 ): Promise<InviteRefusal["reason"] | undefined> {
-  const scheduler = schedulerOf(core.device);
+  const { scheduler } = core.device;
   const { certificates, admission, relays } = invited;
   const isRemoved = (): boolean => core.record.get().removed !== undefined;
   const hasKeys = (): boolean => indexIn(core.record.get(), certificates.at(-1)) >= 0;

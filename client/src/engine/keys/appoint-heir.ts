@@ -2,7 +2,6 @@
 import { currentOwners } from "@skein/shared/space/membership.ts";
 import { type Observable, until } from "../../platform/observable.ts";
 import type { EngineCore } from "../core/engine-core.ts";
-import { schedulerOf } from "../core/engine-device.ts";
 import { untilOwnApplied } from "../core/rulings.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { setRole } from "./member-changes.ts";
@@ -23,7 +22,7 @@ export async function untilOwnersKnown(
   };
   await until(status, isConnected);
   const inSync = until(isInSync, () => isInSync.get());
-  await schedulerOf(core.device).within(catchUpMsMax, inSync);
+  await core.device.scheduler.within(catchUpMsMax, inSync);
 }
 
 /** A member who merely inherits the role loses it, with all their rulings, if an owner returns. */

@@ -5,7 +5,6 @@
  */
 import { type Observable, until } from "../../platform/observable.ts";
 import type { EngineCore } from "../core/engine-core.ts";
-import { schedulerOf } from "../core/engine-device.ts";
 import { untilOwnApplied } from "../core/rulings.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { appointHeir } from "./appoint-heir.ts";
@@ -22,7 +21,7 @@ export async function settleCrossedDepartures(
   status: Observable<LeaderStatus>,
   shutOut: Promise<unknown>,
 ): Promise<void> {
-  const scheduler = schedulerOf(core.device);
+  const { scheduler } = core.device;
   const head = core.head.get();
   const isInSync = (): boolean => {
     const space = status.get().spaces.get(core.tag);

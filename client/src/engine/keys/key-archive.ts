@@ -10,7 +10,6 @@ import type { Events } from "../../platform/observable.ts";
 import { exceedsHello } from "../core/key-record.ts";
 import type { LeaderService } from "../core/leader-service.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/engine-device.ts";
 import type { ArchivePages, ArchivePagesOptions } from "./archive-pages.ts";
 
 interface KeyArchiveOptions extends ArchivePagesOptions {
@@ -34,7 +33,7 @@ export class KeyArchive implements LeaderService {
     const { core, broadcast } = options;
     this.#options = options;
     this.#onDue = onDue;
-    this.#look = schedulerOf(core.device).coalesce(lookAfterMs, () => this.#run(), "key archive");
+    this.#look = core.device.scheduler.coalesce(lookAfterMs, () => this.#run(), "key archive");
     const look = (): void => this.#requestLook();
     this.#cleanups = [
       core.record.subscribe(look),

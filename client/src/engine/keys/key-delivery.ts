@@ -11,7 +11,6 @@ import { type LeaderKeysOptions, turnMs, soonMs, never } from "./key-options.ts"
 import { recoveryRecipients } from "./recovery-grants.ts";
 import { recentlyGone } from "./recently-gone.ts";
 import type { Cancel } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/engine-device.ts";
 
 const deliverAgainMs = 10_000;
 /** The author of new keys delivers them within seconds, or may never reconnect to do so. */
@@ -62,7 +61,7 @@ export class KeyDelivery {
     this.#relayFirst?.cancel();
     const waiting = this.#relayFirst?.waiting ?? Promise.withResolvers<void>();
     const { device } = this.#options.core;
-    const cancel = schedulerOf(device).deadline(relayFirstMs, () => this.release());
+    const cancel = device.scheduler.deadline(relayFirstMs, () => this.release());
     this.#relayFirst = { waiting, known, cancel };
   }
 

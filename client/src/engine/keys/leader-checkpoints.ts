@@ -2,7 +2,6 @@
 import type { OpId } from "@skein/shared/crdt/crdt.ts";
 import { isDeletedLocally } from "@skein/shared/space/parting.ts";
 import type { EngineCore } from "../core/engine-core.ts";
-import { schedulerOf } from "../core/engine-device.ts";
 import { exceedsHello } from "../core/key-record.ts";
 import type { LeaderService } from "../core/leader-service.ts";
 
@@ -26,7 +25,7 @@ export function startKeyCheckpoints(
     const own = await loaded?.maintainKeyCheckpoints(core);
     if (own !== undefined && !isClosed) await publish(own);
   };
-  const task = schedulerOf(device).coalesce(delayMs, () =>
+  const task = device.scheduler.coalesce(delayMs, () =>
     run().then(report, (error: unknown) => {
       if (isClosed) return;
       report(error);

@@ -52,7 +52,6 @@ import { RotationShortcut } from "./rotation-shortcut.ts";
 import type { RevocationDelivery } from "./revocation-delivery.ts";
 import { hasVoidRecipient, isRevocationPending } from "./revocation-plan.ts";
 import { backoffMs, type CoalescedTask } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/engine-device.ts";
 import { overlookedInvites } from "@skein/shared/space/link-endings.ts";
 
 const lookEveryMs = 20;
@@ -127,7 +126,7 @@ export class LeaderKeys {
     this.#goneOutside = new DepartedMembers(core, options.parent);
     this.#allowance = new Allowance(core.device.env, rotationRateLimit);
     this.#closings = new Allowance(core.device.env, rotationRateLimit);
-    const scheduler = schedulerOf(core.device);
+    const { scheduler } = core.device;
     this.#look = scheduler.coalesce(
       options.soon ?? lookEveryMs,
       () => void scheduler.track("keys", this.#run()),

@@ -10,7 +10,6 @@ import { foundingOf } from "../core/founding.ts";
 import { addWorkSource, namesWhere } from "../core/pending-work.ts";
 import type { EngineCore } from "../core/engine-core.ts";
 import type { Timer } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/engine-device.ts";
 
 const delayMs = 200;
 
@@ -28,7 +27,7 @@ export class LeaderTerms {
   constructor(core: EngineCore, isInSync: () => boolean) {
     this.#core = core;
     this.#isInSync = isInSync;
-    this.#timer = schedulerOf(core.device).timer();
+    this.#timer = core.device.scheduler.timer();
     this.#undo = [
       core.membership.subscribe(() => this.#schedule()),
       addWorkSource(core.device, () => ({

@@ -11,7 +11,6 @@ import { t } from "../../language/t.ts";
 import { until } from "../../platform/observable.ts";
 import { appendAndApply, prepareRuling, untilOwnApplied } from "../core/rulings.ts";
 import type { EngineCore } from "../core/engine-core.ts";
-import { schedulerOf } from "../core/engine-device.ts";
 import { memberOf, unlockSeed } from "../devices/custody.ts";
 import { setRole } from "./member-changes.ts";
 
@@ -38,7 +37,7 @@ export async function namePrimary(
  */
 async function checkInSync({ device, catchUp: { isInSync } }: EngineCore): Promise<void> {
   const inSync = until(isInSync, () => isInSync.get());
-  await schedulerOf(device).within(inSyncWithinMs, inSync);
+  await device.scheduler.within(inSyncWithinMs, inSync);
   if (!isInSync.get()) throw new Error(t("Connect before you hand the role over."));
 }
 

@@ -20,7 +20,6 @@ import type { EngineCore } from "../core/engine-core.ts";
 import { changeAgainMs, never, soonMs } from "./key-options.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import { OwnRevocations } from "../devices/own-revocations.ts";
-import { schedulerOf } from "../core/engine-device.ts";
 
 interface DeliveryOptions {
   readonly core: EngineCore;
@@ -83,9 +82,7 @@ export class RevocationDelivery {
       this.#isWriting = false;
       device.troubles.storage(`revocation ${tag}`, error);
     };
-    schedulerOf(device)
-      .track("revoking a device", this.#publish(next))
-      .then(() => report(), report);
+    device.scheduler.track("revoking a device", this.#publish(next)).then(() => report(), report);
   }
 
   close(): void {

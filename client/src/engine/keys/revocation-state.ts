@@ -14,7 +14,6 @@ import type { EngineCore } from "../core/engine-core.ts";
 import { kindOf } from "../core/space-kind.ts";
 import { readEpochs } from "./key-change.ts";
 import { hasVoidRecipient } from "./revocation-plan.ts";
-import { schedulerOf } from "../core/engine-device.ts";
 
 const readAfterMs = 20;
 const watches = new WeakMap<EngineCore, RevocationWatch>();
@@ -42,7 +41,7 @@ export class RevocationWatch {
       () => ({}),
     );
     const report = (error?: unknown): void => device.troubles.storage(`epochs ${tag}`, error);
-    const read = schedulerOf(device).coalesce(readAfterMs, () =>
+    const read = device.scheduler.coalesce(readAfterMs, () =>
       readEpochs(core)
         .then((epochs) => this.#epochs.set(epochs))
         .then(report, report),

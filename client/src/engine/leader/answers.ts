@@ -1,7 +1,7 @@
 /** Answers the requests that tabs send to the leader, the one tab that owns the network. */
 import type { RelayRequest } from "@skein/shared/device/link.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import { type EngineDevice, schedulerOf } from "../core/engine-device.ts";
+import type { EngineDevice } from "../core/engine-device.ts";
 import type {
   Answer,
   LeaderRequest,
@@ -68,7 +68,7 @@ async function askRelay(
     const state = network.transport.stateOf(space);
     const isReturning = state.kind.startsWith("connect") || isChangingKeys(state);
     if (!isReturning || device.env.clock.now() >= untilMs) break;
-    if (!(await schedulerOf(device).sleep(newKeysWait.pollMs))) break;
+    if (!(await device.scheduler.sleep(newKeysWait.pollMs))) break;
     answer = await network.transport.request(space, request);
   }
   return answer.kind === "refused" ? answer : { kind: "done", relay };

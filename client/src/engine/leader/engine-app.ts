@@ -4,7 +4,6 @@ import type { DatabaseEnd } from "../../storage/idb-kv.ts";
 import type { TokenAnswer } from "../api/app.ts";
 import type { InvitePreview, InviteRefusal } from "../api/invites.ts";
 import { assertName } from "../core/assert-name.ts";
-import { schedulerOf } from "../core/engine-device.ts";
 import { enterToken } from "../relays/enter-token.ts";
 import { warnUntilSaved } from "../core/database-watch.ts";
 import { type WorkReport, workReportOf } from "../core/pending-work.ts";
@@ -93,7 +92,7 @@ export abstract class EngineApp<Opened extends ManagedSpace> {
     const isSaving = (): boolean =>
       !this.tab.lifecycle.isClosed && this.tab.held.cores.get().some(({ pending }) => pending > 0);
     const { device } = this.tab;
-    void warnUntilSaved(device.troubles, reopened, isSaving, schedulerOf(device));
+    void warnUntilSaved(device.troubles, reopened, isSaving, device.scheduler);
   }
 
   /** Called when the database connection ends permanently. This tab can store nothing more. */

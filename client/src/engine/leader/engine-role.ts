@@ -4,7 +4,7 @@
  */
 import type { AttentionReporter } from "../core/attention-reporter.ts";
 import type { DeviceSettingsRecord } from "../core/device-settings.ts";
-import { type EngineDevice, schedulerOf } from "../core/engine-device.ts";
+import type { EngineDevice } from "../core/engine-device.ts";
 import type { EngineLink } from "../core/engine-link.ts";
 import { Leadership } from "../core/leadership.ts";
 import type { Cell } from "../../platform/observable.ts";
@@ -68,7 +68,7 @@ export abstract class EngineRole<Led extends Leader = Leader> {
       store,
       tabs,
       visible: platform.page.visible,
-      scheduler: schedulerOf(this.#device),
+      scheduler: this.#device.scheduler,
       onLead: (epoch) => this.#lead(epoch, durable),
       onFollow: () => this.#follow(),
       onTrouble: (error) => troubles.storage("leadership", error),
@@ -112,7 +112,7 @@ export abstract class EngineRole<Led extends Leader = Leader> {
     this.#beginToLead(epoch, durable).catch((error: unknown) => {
       // The leader's code may have failed to load, so retry.
       this.#device.troubles.storage("leading", error);
-      schedulerOf(this.#device).after(leadRetryMs, () => {
+      this.#device.scheduler.after(leadRetryMs, () => {
         if (this.leadsIn(epoch)) this.#lead(epoch, durable);
       });
     });

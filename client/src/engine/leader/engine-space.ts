@@ -36,7 +36,6 @@ import { OwnRegisters } from "../spaces/own-registers.ts";
 import { peerSpaceOf } from "../spaces/peer-space.ts";
 import { replayParked } from "../spaces/replay-parked.ts";
 import { spaceAccess } from "../spaces/space-access.ts";
-import { schedulerOf } from "../core/engine-device.ts";
 import { BurstPace } from "./burst-pace.ts";
 import { type EngineStart, EngineServices } from "./engine-services.ts";
 import type { CopyCoordinator } from "../core/copy-coordinator.ts";
@@ -112,7 +111,7 @@ export class EngineSpace<
   ) {
     this.core = start.core;
     this.#host = host;
-    this.#bursts = new BurstPace(this.core.device.env.clock, schedulerOf(this.core.device));
+    this.#bursts = new BurstPace(this.core.device.env.clock, this.core.device.scheduler);
     const services = new EngineServices(this, host, start, newSnapshots);
     this.services = services;
     this.replica = services.replica;

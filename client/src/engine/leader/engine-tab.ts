@@ -2,7 +2,7 @@
 import { relayName } from "../../transport/address.ts";
 import { AttentionReporter } from "../core/attention-reporter.ts";
 import { DeviceSettingsRecord } from "../core/device-settings.ts";
-import { type EngineDevice, schedulerOf } from "../core/engine-device.ts";
+import type { EngineDevice } from "../core/engine-device.ts";
 import type { EngineLink } from "../core/engine-link.ts";
 import { NetworkSettings } from "../core/network-settings.ts";
 import { StorageWatch } from "../core/storage-state.ts";
@@ -60,7 +60,7 @@ export abstract class EngineTab<
       this.link,
       device.platform.page,
       () => this.held.all.get().map(({ tag }) => tag),
-      schedulerOf(device),
+      device.scheduler,
     );
     const { held, link } = this;
     this.account = new Account(device, held, link, this.storage);
@@ -91,7 +91,7 @@ export abstract class EngineTab<
     this.device.tabs.close();
     this.device.kv.close();
     // Last, because the services write their final state while they close.
-    schedulerOf(this.device).close();
+    this.device.scheduler.close();
   }
 
   /** Closes the service with the tab. */

@@ -10,7 +10,7 @@ import type { Observable } from "../../platform/observable.ts";
 import type { PeerSpace } from "../../transport/peer-mesh.ts";
 import type { PeerTransport } from "../../transport/peer-transport.ts";
 import type { RelayTransport } from "../../transport/relay-transport.ts";
-import { type EngineDevice, schedulerOf } from "../core/engine-device.ts";
+import type { EngineDevice } from "../core/engine-device.ts";
 import { shownKeys } from "../core/key-record.ts";
 import { hostsGuests } from "../core/space-kind.ts";
 import type { EngineSpace } from "./engine-space.ts";
@@ -106,7 +106,7 @@ export class LedSpaces<Space extends EngineSpace = EngineSpace> {
     const { device } = this.#options;
     const untilMs = device.env.clock.now() + msMax;
     const isOver = (): boolean => this.#closed || device.env.clock.now() >= untilMs || isDone();
-    await schedulerOf(device).poll(pollMs, isOver);
+    await device.scheduler.poll(pollMs, isOver);
   }
 
   #closeRemoved(): void {
@@ -142,7 +142,7 @@ export class LedSpaces<Space extends EngineSpace = EngineSpace> {
           // A departure that ends meanwhile deletes the keys, which is not a storage failure.
           const isGone = isDeletedLocally(core.record.get()) || !cores.get().includes(core);
           if (!isGone) device.troubles.storage(`leading ${tag}`, error);
-          schedulerOf(device).after(beginAgainMs, () => this.#beginAgain(tag));
+          device.scheduler.after(beginAgainMs, () => this.#beginAgain(tag));
         },
       );
     }

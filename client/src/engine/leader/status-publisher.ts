@@ -3,7 +3,7 @@ import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { Cell, sameValue } from "../../platform/observable.ts";
 import { relayName } from "../../transport/address.ts";
 import type { Network } from "../api/sync.ts";
-import { type EngineDevice, schedulerOf } from "../core/engine-device.ts";
+import type { EngineDevice } from "../core/engine-device.ts";
 import type { SpaceTokens } from "../core/space-tokens.ts";
 import type { LeaderStatus, SpaceStatus } from "../core/status.ts";
 import type { JoinRequestInbox } from "../invites/join-request-inbox.ts";
@@ -39,7 +39,7 @@ export class StatusPublisher {
       spaces: new Map(),
       desks: new Map(),
     });
-    const scheduler = schedulerOf(device);
+    const { scheduler } = device;
     this.#soon = scheduler.coalesce(
       (run) => scheduler.after(publishEveryMs, () => void device.typing.shortPause().then(run)),
       () => this.update(),

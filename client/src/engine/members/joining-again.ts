@@ -12,7 +12,6 @@ import { clockKind, dependenciesMax } from "@skein/shared/log/plain.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
 import { signAdmission } from "@skein/shared/space/admission.ts";
 import { encodeMembershipOperation, inviteId } from "@skein/shared/space/membership-operation.ts";
-import { schedulerOf } from "../core/engine-device.ts";
 import type { DeviceIntroductionOptions } from "./device-introduction.ts";
 import { joinDependencies } from "../core/admission.ts";
 
@@ -34,7 +33,7 @@ export async function joinAgain(
   const invite = await core.device.suite.signingPairFromSeed(inviteSeed);
   const id = inviteId(invite.publicKey);
   const until = (isDone: () => boolean, msMax: number): Promise<boolean> =>
-    schedulerOf(core.device).poll(pollMs, () => effects.closed || isDone(), msMax);
+    core.device.scheduler.poll(pollMs, () => effects.closed || isDone(), msMax);
 
   // The join must sort after the removal and the keys, so that owners know which keys this device has.
   await until(() => core.membership.get().invites.some((each) => each.invite === id), inviteMsMax);

@@ -10,7 +10,6 @@ import type { Dependency } from "@skein/shared/device/store.ts";
 import type { Replica } from "@skein/shared/replica.ts";
 import { sameValue } from "../../platform/observable.ts";
 import { backoffMs, type Timer } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/engine-device.ts";
 import type { EngineCore } from "../core/engine-core.ts";
 import { betweenReads } from "../core/steady-reads.ts";
 import { addUpkeep } from "../core/upkeep.ts";
@@ -35,7 +34,7 @@ export class LateEntries {
     this.#core = core;
     this.#replica = replica;
     this.#snapshots = snapshots;
-    this.#waiting = schedulerOf(core.device).timer();
+    this.#waiting = core.device.scheduler.timer();
     this.#unsubscribers = [
       ...[core.membership, core.vector, core.record].map((source) =>
         source.subscribe(() => this.#schedule()),
@@ -75,7 +74,7 @@ export class LateEntries {
     if (isUndone === true) {
       this.#undone = late;
       const isOver = (): boolean => this.#isClosed || this.#replica.isAtRest;
-      await schedulerOf(this.#core.device).poll(replayPollMs, isOver, replayMsMax);
+      await this.#core.device.scheduler.poll(replayPollMs, isOver, replayMsMax);
     }
     this.#failures = this.#toUndo().length === 0 ? 0 : this.#failures + 1;
     this.#schedule();

@@ -16,7 +16,6 @@ import { declinedHash } from "@skein/shared/sync/retirement-rules.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
 import type { EngineCore } from "../core/engine-core.ts";
-import { schedulerOf } from "../core/engine-device.ts";
 import type { LeaderFeature } from "../core/leader-feature.ts";
 
 export interface RetirementOptions {
@@ -49,7 +48,7 @@ export class RetirementDelivery implements LeaderFeature {
     const { device, membership } = options.core;
     this.#options = options;
     this.#retired = retired;
-    this.#task = schedulerOf(device).coalesce(delayMs, () => this.#deliver().catch(device.onBug));
+    this.#task = device.scheduler.coalesce(delayMs, () => this.#deliver().catch(device.onBug));
     this.#unsubscribe = membership.subscribe(() => this.#task.request());
   }
 

@@ -8,7 +8,6 @@ import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import { unsaidSight } from "@skein/shared/space/membership-sight.ts";
 import type { EngineCore } from "../core/engine-core.ts";
 import type { Timer } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/engine-device.ts";
 
 const waitMsMin = 500;
 const waitMsForEachDevice = 50;
@@ -20,7 +19,7 @@ export class SeenEntriesReporter {
 
   constructor(core: EngineCore) {
     this.#core = core;
-    this.#waiting = schedulerOf(core.device).timer("confirming a removal");
+    this.#waiting = core.device.scheduler.timer("confirming a removal");
     const check = () => this.#schedule();
     this.#unsubscribers = [core.membership.subscribe(check), core.vector.subscribe(check)];
     check();

@@ -8,7 +8,6 @@ import type { EngineLink } from "../core/engine-link.ts";
 import type { EngineCore } from "../core/engine-core.ts";
 import { driveComparison } from "./comparison-drive.ts";
 import { watchEveryMs } from "./watch-interval.ts";
-import { schedulerOf } from "../core/engine-device.ts";
 
 export class SpaceConnections {
   readonly connections: Observable<readonly DeviceConnections[]>;
@@ -49,7 +48,7 @@ export class SpaceConnections {
       if (visible.get()) this.#link.wish({ kind: "watch connections", space: this.#core.tag });
     };
     renew();
-    const stopRenewing = schedulerOf(this.#core.device).every(watchEveryMs, renew);
+    const stopRenewing = this.#core.device.scheduler.every(watchEveryMs, renew);
     const unsubscribe = visible.subscribe(renew);
     return () => {
       stopRenewing();
@@ -60,6 +59,6 @@ export class SpaceConnections {
   compareStates(isNew = true): () => void {
     const ask = (restarts: boolean): void =>
       this.#link.wish({ kind: "compare states", space: this.#core.tag, isNew: restarts });
-    return driveComparison(this.comparison, isNew, ask, schedulerOf(this.#core.device));
+    return driveComparison(this.comparison, isNew, ask, this.#core.device.scheduler);
   }
 }

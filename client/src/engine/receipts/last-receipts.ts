@@ -2,7 +2,6 @@
 import type { Replica } from "@skein/shared/replica.ts";
 import type { Effects } from "@skein/shared/sync/effects.ts";
 import type { EngineCore } from "../core/engine-core.ts";
-import { schedulerOf } from "../core/engine-device.ts";
 
 const pollMs = 5;
 /** A slow disk or relay delays closing by at most this long. */
@@ -29,5 +28,5 @@ export async function sendLastReceipts(core: EngineCore): Promise<void> {
   const { replica, effects } = space;
   // A read mark reaches its register through `effects`.
   const isDone = (): boolean => effects.pending === 0 && replica.flushRegisters();
-  await schedulerOf(core.device).poll(pollMs, isDone, waitMsMax);
+  await core.device.scheduler.poll(pollMs, isDone, waitMsMax);
 }

@@ -4,7 +4,6 @@
  */
 import { putReceiptRow } from "../core/receipt-rows.ts";
 import type { EngineCore } from "../core/engine-core.ts";
-import { schedulerOf } from "../core/engine-device.ts";
 
 /** The minimum interval between writes. */
 const writeIntervalMs = 250;
@@ -20,7 +19,7 @@ export class ReceiptRowWriter {
     this.#core = core;
     this.#leaderEpoch = leaderEpoch;
     const { typing, platform } = core.device;
-    const scheduler = schedulerOf(core.device);
+    const { scheduler } = core.device;
     const soon = scheduler.coalesce(
       (run) => scheduler.after(writeIntervalMs, () => void typing.shortPause().then(run)),
       () => this.#put(),

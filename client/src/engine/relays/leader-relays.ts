@@ -21,7 +21,6 @@ import { exceedsHello } from "../core/key-record.ts";
 import { isOwner, type MoveNotice, readMoveNotice, writeMoveNotice } from "./move-notice.ts";
 import { movedRecord } from "./moved-record.ts";
 import { backoffMs, type Cancel } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/engine-device.ts";
 
 export interface LeaderRelaysOptions {
   readonly cores: Observable<readonly EngineCore[]>;
@@ -210,7 +209,7 @@ class RelayFollower {
     if (session !== undefined && session !== this.#catchUp?.session) {
       const begun = { session, isOver: false };
       this.#catchUp = begun;
-      schedulerOf(core.device).after(catchUpMsMax, () => {
+      core.device.scheduler.after(catchUpMsMax, () => {
         begun.isOver ||= session === transport.session(core.tag);
         onChanged();
       });
@@ -338,7 +337,7 @@ class RelayFollower {
       this.#failures.set(job, isDone ? 0 : failures + 1);
       if (isDone) return release();
       const waitMs = backoffMs(retryMs, failures);
-      this.#busy.set(job, schedulerOf(this.core.device).after(waitMs, release));
+      this.#busy.set(job, this.core.device.scheduler.after(waitMs, release));
       onChanged();
     };
     run().then(settle, (error: unknown) => settle(false, error));

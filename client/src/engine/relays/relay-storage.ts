@@ -6,7 +6,6 @@ import { blobsOverHttp, Passes } from "../../transport/blobs-over-http.ts";
 import type { RelayUsage } from "../api/relay.ts";
 import { shownKeys } from "../core/key-record.ts";
 import type { EngineCore } from "../core/engine-core.ts";
-import { schedulerOf } from "../core/engine-device.ts";
 
 const timeoutMs = 30_000;
 /** A relay deletes a few blobs per request. What is left over waits for the next day. */
@@ -49,7 +48,7 @@ export async function relayStorage({ device, tag, record }: EngineCore): Promise
         headers: { authorization: await passes.current() },
         credentials: "omit",
         referrerPolicy: "no-referrer",
-        signal: schedulerOf(device).timeoutSignal(timeoutMs),
+        signal: device.scheduler.timeoutSignal(timeoutMs),
       });
     try {
       const response = await once();

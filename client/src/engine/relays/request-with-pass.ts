@@ -2,7 +2,6 @@
 import { Passes } from "../../transport/blobs-over-http.ts";
 import type { RelayOrigin } from "../../transport/address.ts";
 import type { EngineCore } from "../core/engine-core.ts";
-import { schedulerOf } from "../core/engine-device.ts";
 import { shownKeys } from "../core/key-record.ts";
 
 export function originOf({ device, record }: EngineCore): RelayOrigin | undefined {
@@ -29,7 +28,7 @@ export async function requestWithPass(
       headers: { authorization: await passes.current() },
       credentials: "omit",
       referrerPolicy: "no-referrer",
-      signal: schedulerOf(device).timeoutSignal(timeoutMs),
+      signal: device.scheduler.timeoutSignal(timeoutMs),
     });
   const response = await send();
   if (response.status !== 401 || !passes.correct(response)) return response;

@@ -12,7 +12,6 @@ import type { SpaceEnding } from "../api/space-kind.ts";
 import { Cell } from "../../platform/observable.ts";
 import { shownMs } from "../core/shown-ms.ts";
 import type { EngineCore } from "../core/engine-core.ts";
-import { schedulerOf } from "../core/engine-device.ts";
 
 const key = "ending";
 const format = 1;
@@ -43,7 +42,7 @@ export class Ending {
         (error: unknown) => troubles.storage("ending", error),
       );
     };
-    const task = schedulerOf(core.device).coalesce((run) => queueMicrotask(run), read);
+    const task = core.device.scheduler.coalesce((run) => queueMicrotask(run), read);
     const reload = () => task.request();
     this.#unsubscribers = [
       core.onMissed.on(reload),

@@ -27,7 +27,6 @@ import { Cell } from "../../platform/observable.ts";
 import type { EngineCore } from "../core/engine-core.ts";
 import type { SnapshotFacts } from "../core/status.ts";
 import { applyRebase } from "../core/rebased.ts";
-import { schedulerOf } from "../core/engine-device.ts";
 import { hasOnlyDocuments } from "../core/only-documents.ts";
 import { kindOf } from "../core/space-kind.ts";
 import { addUpkeep, onUpdateBytes, upkeepMsMax } from "../core/upkeep.ts";
@@ -256,7 +255,7 @@ export class EngineSnapshots {
       core.board.notices.get(core.replica)?.published?.entries === desk.notice.published?.entries;
     const isDone = (): boolean =>
       replica.exchange.sessions.size === 0 || (!this.keeper.hurry() && isAnnounced());
-    await schedulerOf(core.device).poll(finishPollMs, isDone, upkeepMsMax);
+    await core.device.scheduler.poll(finishPollMs, isDone, upkeepMsMax);
   }
 
   async #orderPruning(

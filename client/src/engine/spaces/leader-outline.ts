@@ -7,7 +7,6 @@ import { sameValue } from "../../platform/observable.ts";
 import type { EngineCore } from "../core/engine-core.ts";
 import { unreadSince } from "../core/unread-since.ts";
 import { type Outline, outlineKey } from "../core/space-preview.ts";
-import { schedulerOf } from "../core/engine-device.ts";
 
 const refreshMs = 2_000;
 
@@ -25,7 +24,7 @@ export function maintainOutline(core: EngineCore, membersMin = 32): { close(): v
     // A failure only makes the next start slower.
     storeOutline(core, outline).catch(() => (stored = "unknown"));
   };
-  const soon = schedulerOf(core.device).coalesce(refreshMs, refresh);
+  const soon = core.device.scheduler.coalesce(refreshMs, refresh);
   const stops = [core.membership, core.registersVersion].map((source) =>
     source.subscribe(() => {
       if (isLarge()) soon.request();

@@ -18,7 +18,6 @@ import { recordAfter } from "../core/space-records.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { untilWritten } from "../core/until-written.ts";
 import { hasLeftBy } from "../members/members.ts";
-import { schedulerOf } from "../core/engine-device.ts";
 
 const registerSendDelayMs = 3_000;
 /** A relay that refuses its rooms must not keep the user from leaving. */
@@ -89,7 +88,7 @@ async function sendRemaining(core: EngineCore, context: LeavingContext): Promise
       (isShutOut(core, status) || (stands !== undefined && !transientStalls.has(stands)))
     );
   };
-  const scheduler = schedulerOf(core.device);
+  const { scheduler } = core.device;
   const untilFilesUploaded = () =>
     untilFilesAreSent(core.device.kv, core.tag, isGivenUp, scheduler);
   // Upload files first, because the keys are rotated as soon as an owner learns of the departure.
@@ -165,6 +164,6 @@ async function untilRegisterSent(
   );
   do {
     await until(changes, isOffered);
-    await schedulerOf(core.device).sleep(registerSendDelayMs);
+    await core.device.scheduler.sleep(registerSendDelayMs);
   } while (!isOffered());
 }

@@ -2,7 +2,7 @@
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { DatabaseEnd } from "../../storage/idb-kv.ts";
 import type { DeviceSettingsRecord } from "../core/device-settings.ts";
-import { type EngineDevice, schedulerOf } from "../core/engine-device.ts";
+import type { EngineDevice } from "../core/engine-device.ts";
 import type { OwnIdentity } from "../core/identity.ts";
 import type { EngineLink } from "../core/engine-link.ts";
 import type { NetworkSettings } from "../core/network-settings.ts";
@@ -104,7 +104,7 @@ export class TabLifecycle {
     // Tells peers whether this device's storage is durable. They show "Sent" based on
     // that, and a private window cannot always be detected, so it must be persistent too.
     role.begin(persistent && !isPrivate);
-    const stopLooking = schedulerOf(device).every(checkStorageEveryMs, () => {
+    const stopLooking = device.scheduler.every(checkStorageEveryMs, () => {
       if (platform.page.visible.get()) void storage.look();
       void role.endSpaces();
     });

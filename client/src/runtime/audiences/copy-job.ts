@@ -8,7 +8,6 @@ import { SharingRefused } from "./sharing-api.ts";
 import type { LeaderStatus } from "../../engine/core/status.ts";
 import type { NoteSpace } from "./note-ref.ts";
 import { backoffMs } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 /** Batches typing, and lets the presence of the user's other devices arrive. */
 const runAfterMs = 400;
@@ -42,7 +41,7 @@ export function startCopyJob({
 }: JobOptions): () => void {
   const { device } = target.core;
   const subject = `copying notes ${target.tag}`;
-  const scheduler = schedulerOf(device);
+  const { scheduler } = device;
   const [retry, probe] = [scheduler.timer(), scheduler.timer()];
   let [isDue, isStopped, failures] = [true, false, 0];
   const mayRun = (): boolean =>

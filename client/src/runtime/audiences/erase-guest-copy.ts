@@ -4,7 +4,6 @@
  */
 import { dueRelayErasures } from "@skein/shared/read-models/expiry-queue.ts";
 import { guestNoteId } from "../../model/note/derived-ids.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 import { erasedOnDevice } from "../erasure/erase-notes.ts";
 import type { NoteSpace } from "./note-ref.ts";
 
@@ -25,7 +24,7 @@ export async function eraseGuestCopy(guests: NoteSpace): Promise<boolean> {
   for (let checks = 0; checks < checksMax; checks++) {
     const isErased = (await erasedOnDevice(core)).has(copy);
     if (isErased && (await dueRelayErasures(core.device.kv, tag, 0, 1)).length === 0) return true;
-    await schedulerOf(core.device).sleep(checkEveryMs);
+    await core.device.scheduler.sleep(checkEveryMs);
   }
   return false;
 }

@@ -35,7 +35,6 @@ import {
 } from "./records.ts";
 import { recordInvite } from "./removed-guests.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 import { readerEndings } from "../../engine/core/reader-endings.ts";
 
 const connectMsMax = 20_000;
@@ -172,7 +171,7 @@ function untilConnected({ core, sync }: NoteSpace): Promise<void> {
       network.kind === "connected" || (network.kind === "refused" && network.code === codes.quota)
     );
   };
-  return schedulerOf(core.device).within(connectMsMax, until(sync, isAnswered));
+  return core.device.scheduler.within(connectMsMax, until(sync, isAnswered));
 }
 
 const linkOf = async (source: NoteSpace, guests: NoteSpace): Promise<LinkRecord | undefined> =>
@@ -318,5 +317,5 @@ async function untilClosed(source: NoteSpace, guests: NoteSpace): Promise<void> 
   };
   const stop = watchDocument(source.core, source.core.documents.settings, check);
   check();
-  await schedulerOf(source.core.device).within(closeMsMax, promise).finally(stop);
+  await source.core.device.scheduler.within(closeMsMax, promise).finally(stop);
 }

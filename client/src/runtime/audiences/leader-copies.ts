@@ -6,7 +6,6 @@
 import { guestNoteId } from "../../model/note/derived-ids.ts";
 import { Cell, derived, type Observable } from "../../platform/observable.ts";
 import type { Device } from "../app-core/device.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 import { hostsGuests } from "../../engine/core/space-kind.ts";
 import type { LeaderStatus } from "../../engine/core/status.ts";
 import { startCopyJob } from "./copy-job.ts";
@@ -54,7 +53,7 @@ export class LeaderCopies {
     const report = (error?: unknown): void => {
       if (!this.#isClosed) device.troubles.storage("shared notes", error);
     };
-    this.#update = schedulerOf(device).coalesce(
+    this.#update = device.scheduler.coalesce(
       updateAfterMs,
       () => this.#reconcile().then(report, report),
       "copying notes",

@@ -32,7 +32,6 @@ import {
 import type { CoalescedTask } from "../../platform/scheduler.ts";
 import { movedHeader } from "../../model/chat/imported.ts";
 import { kindOf } from "../../engine/core/space-kind.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 /**
  * Longer than an automatic merge takes, so that the user is not asked about edits that are about to
@@ -90,7 +89,7 @@ export class LiveNoteSharing implements NoteSharing {
       (edited) => edited && { space: edited.from.space.tag, note: edited.from.note },
       sameValue,
     );
-    this.#soon = schedulerOf(core.device).coalesce(
+    this.#soon = core.device.scheduler.coalesce(
       refreshAfterMs,
       () => this.#refresh(),
       "note sharing",

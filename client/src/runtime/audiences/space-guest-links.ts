@@ -3,7 +3,6 @@ import { Cell, derived, type Observable, sameValue } from "../../platform/observ
 import type { NoteGuestLink } from "./sharing-api.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 const refreshAfterMs = 50;
 
@@ -18,7 +17,7 @@ export class SpaceGuestLinks implements Observable<readonly NoteGuestLink[] | un
 
   constructor(core: SpaceCore) {
     this.#core = core;
-    this.#soon = schedulerOf(core.device).coalesce(
+    this.#soon = core.device.scheduler.coalesce(
       refreshAfterMs,
       () => this.#refresh(),
       "guest links",

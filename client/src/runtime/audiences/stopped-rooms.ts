@@ -7,7 +7,6 @@ import { t, withoutIsolates } from "../../language/t.ts";
 import type { Content } from "../../model/content/content.ts";
 import { NoteSchemaFilter } from "../../model/content/note-schema-filter.ts";
 import { emptyRoom } from "../bridge/empty-room.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 import type { StoppedRoom } from "../../engine/core/space-records.ts";
 import type { NoteSpace, NoteSpaces } from "./note-ref.ts";
 import { savePrivately } from "./save-privately.ts";
@@ -21,7 +20,7 @@ export async function emptyStoppedRooms(held: NoteSpaces, space: NoteSpace): Pro
   for (const stopped of record.get().stoppedRooms ?? []) {
     if (catalog.tree.get().get(stopped.note)?.published?.room === stopped.room) continue;
     const keep = (content: Content): Promise<void> => keepEdits(held, space, stopped, content);
-    if (!(await emptyRoom(stopped, newSocket, schedulerOf(device), keep))) continue;
+    if (!(await emptyRoom(stopped, newSocket, device.scheduler, keep))) continue;
     await core.changeRecord(({ stoppedRooms = [], ...rest }) => ({
       ...rest,
       stoppedRooms: stoppedRooms.filter(({ room }) => room !== stopped.room),

@@ -1,7 +1,6 @@
 /** In the leader tab, notices that the user was made a reader before their changes were accepted. */
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { isCutOff } from "../../engine/core/cut-off.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 import { kindOf } from "../../engine/core/space-kind.ts";
 import { addUpkeep, finishUpkeep } from "../../engine/core/upkeep.ts";
 import type { NoteSpaces } from "./note-ref.ts";
@@ -12,7 +11,7 @@ const waitMs = 12_000;
 
 /** Returns a function that stops it. */
 export function watchDemotion(held: NoteSpaces, core: SpaceCore): () => void {
-  const scheduler = schedulerOf(core.device);
+  const { scheduler } = core.device;
   const waiting = scheduler.timer("setting late changes aside");
   let handledTo = 0;
   const isDue = (): boolean => {

@@ -10,7 +10,6 @@ import type { ApplyOptions } from "./apply-covered.ts";
 import { hasBase, logsToRescan, readBackfillState } from "./backfill-state.ts";
 import type { Backfill, Outcome } from "./backfill.ts";
 import { backoffMs } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 /** Long enough for the relay to list its logs again. Doubles with each failure. */
 const retryMs = 6_000;
@@ -98,7 +97,7 @@ export class LeaderBackfill implements LeaderService {
     };
     this.#isBusy = true;
     const attempt = this.#attempt(relay, task.failures >= failuresMax);
-    schedulerOf(device)
+    device.scheduler
       .track("fetching disappearing messages", attempt)
       .then(end, (error: unknown) => end("failed", error));
   }

@@ -15,7 +15,6 @@ import type { LogHead } from "@skein/shared/log/store.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import type { EngineCore } from "../../engine/core/engine-core.ts";
 import { fetchEntries, fetchHash } from "./relay-reads.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 export interface ScanResult {
   /** Entries before this seq were not read. */
@@ -56,7 +55,7 @@ export class LogScan {
     if (first > base) return { first: from, entries: [], lacksKeys: false };
     if (this.#progress === undefined || this.#progress.next < first) {
       // Also asked for entry 1, because it reveals at once that the log is pruned.
-      const hash = await fetchHash(schedulerOf(device), relay, replica, Math.max(1, first - 1));
+      const hash = await fetchHash(device.scheduler, relay, replica, Math.max(1, first - 1));
       if (hash === undefined) return undefined;
       const previous = first === 1 ? zeroHash : hash;
       this.#progress = { first, next: first, previous, entries: [], lacksKeys: false };
@@ -64,7 +63,7 @@ export class LogScan {
     const progress = this.#progress;
     while (progress.next <= base) {
       const last = Math.min(base, progress.next + runEntriesMax - 1);
-      const run = await fetchEntries(schedulerOf(device), relay, replica, progress.next, last);
+      const run = await fetchEntries(device.scheduler, relay, replica, progress.next, last);
       if (run === undefined) return undefined;
       await this.#read({ ...run, ...ifBranch(branch) }, progress);
     }

@@ -7,7 +7,6 @@ import { type CallSession, companyOf } from "../../model/calls/call-session.ts";
 import type { CallMedia } from "../../platform/call-port.ts";
 import type { CallEnd, CurrentCall } from "./api.ts";
 import { mayPost } from "../chat/service-posts.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 import { CallConnections } from "./call-connections.ts";
 import { isExcluded, supportsCalls } from "./call-policy.ts";
 import type { ChannelCall } from "./channel-call.ts";
@@ -75,7 +74,7 @@ export class ActiveCall {
     const isFirst = this.#isEmpty;
     // The message wakes the other devices and sends the push. No call should ring without one.
     if (channel.policy.isDirect && isFirst)
-      await schedulerOf(this.#tab.device).within(postWithinMs, this.#post());
+      await this.#tab.device.scheduler.within(postWithinMs, this.#post());
     if (this.#isClosed) return undefined;
     this.session = channel.room.join(toHex(random.bytes(sessionBytes)), clock.now());
     this.#unreachedAtMs = clock.now() + unreachedAfterMs;

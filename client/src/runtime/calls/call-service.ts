@@ -15,7 +15,6 @@ import {
 import { type Cell, sameValue } from "../../platform/observable.ts";
 import type { CoalescedTask, Timer } from "../../platform/scheduler.ts";
 import type { CallControls, CallEnd, CallPlace } from "./api.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 import { ActiveCall, type JoinOptions } from "./active-call.ts";
 import { hasCalls, isExcluded } from "./call-policy.ts";
 import { finishStoredRecord } from "./call-record.ts";
@@ -38,7 +37,7 @@ export class CallService implements CallControls {
   #unlocked: Promise<unknown> = Promise.resolve();
 
   constructor(calls: TabCalls, newMedia: (() => CallMedia) | undefined) {
-    const scheduler = schedulerOf(calls.tab.device);
+    const { scheduler } = calls.tab.device;
     this.#calls = calls;
     this.#newMedia = newMedia;
     this.#ticking = scheduler.timer();
@@ -80,7 +79,7 @@ export class CallService implements CallControls {
       ),
       tab.device.platform.page.onLeave(() => this.hangUp()),
       // People give no input while they talk.
-      schedulerOf(tab.device).every(postponeLockEveryMs, () => lock.postpone()),
+      tab.device.scheduler.every(postponeLockEveryMs, () => lock.postpone()),
     ];
     this.#whileLocked(async (isLocked) => {
       if (this.#active !== active) return;

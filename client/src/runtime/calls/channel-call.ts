@@ -12,7 +12,6 @@ import type { CallPolicy, OutgoingSignal } from "../../model/calls/call-session.
 import type { CallMember, CallPlace, LiveCall } from "./api.ts";
 import { disambiguatedName } from "../../engine/api/members.ts";
 import type { OpenSpace } from "../app-core/open-space.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 import type { SpaceStatus } from "../../engine/core/status.ts";
 import { callPolicy } from "./call-policy.ts";
 import { CallRecord, markCallRead } from "./call-record.ts";
@@ -141,7 +140,6 @@ export class ChannelCall {
     const { device } = this.#tab;
     const finishing = this.record?.finish(nowMs);
     this.record = undefined;
-    if (finishing)
-      void schedulerOf(device).track("call", device.troubles.attempt("calls", finishing));
+    if (finishing) void device.scheduler.track("call", device.troubles.attempt("calls", finishing));
   }
 }

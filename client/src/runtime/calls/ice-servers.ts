@@ -2,7 +2,6 @@
 import type { TurnOffer } from "@skein/shared/protocol/turn.ts";
 import type { IceSettings } from "../../platform/call-port.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 import { readStunServers } from "../../engine/peers/stun-servers.ts";
 import { requestWithPass } from "../../engine/relays/request-with-pass.ts";
 
@@ -51,9 +50,7 @@ export class IceServers {
   async #fetch(): Promise<Servers> {
     const { device } = this.#core;
     const [stun = [], turn] = await Promise.all([
-      schedulerOf(device)
-        .within(answerWithinMs, readStunServers(device))
-        .catch(() => undefined),
+      device.scheduler.within(answerWithinMs, readStunServers(device)).catch(() => undefined),
       this.#fetchTurn().catch(() => undefined),
     ]);
     // While the relay is down, the last credentials may still work.

@@ -6,7 +6,6 @@ import type { CallEnd, Calls, CurrentCall, LiveCall } from "./api.ts";
 import type { Device } from "../app-core/device.ts";
 import type { OpenSpace } from "../app-core/open-space.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 import type { EngineLink } from "../../engine/core/engine-link.ts";
 import type { NetworkSettings } from "../../engine/core/network-settings.ts";
 import type { PersonalSettings } from "../../engine/core/settings.ts";
@@ -75,7 +74,7 @@ export class TabCalls implements Calls {
     this.#views++;
     return () => {
       this.#views--;
-      schedulerOf(this.tab.device).after(unseenMsMax, () => {
+      this.tab.device.scheduler.after(unseenMsMax, () => {
         if (this.#views === 0) this.#service?.hangUp();
       });
     };

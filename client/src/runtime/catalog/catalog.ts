@@ -39,7 +39,6 @@ import { Cell, derived, type Observable, sameValue } from "../../platform/observ
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { shownMs } from "../../engine/core/shown-ms.ts";
 import { backoffMs, type CoalescedTask, type Timer } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 import { newRoom } from "./room-names.ts";
 
 /** Changes within this interval are shown and stored as one batch. */
@@ -94,8 +93,8 @@ export class SpaceCatalog {
   #closed = false;
 
   constructor(core: SpaceCore) {
-    this.#refresh = schedulerOf(core.device).coalesce(refreshEveryMs, () => this.#run(), "catalog");
-    this.#retry = schedulerOf(core.device).timer();
+    this.#refresh = core.device.scheduler.coalesce(refreshEveryMs, () => this.#run(), "catalog");
+    this.#retry = core.device.scheduler.timer();
     this.#core = core;
     this.#view = new Cell(emptyCatalogView(core.documents.general));
     this.changed = this.#view;

@@ -34,7 +34,6 @@ import { type WindowRow, expiresMs, MessageViews, nameOfStamp } from "../message
 import type { Removals } from "./removals.ts";
 import type { SendingFaults } from "../outbox/sending-faults.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 /** The number of read messages that are loaded above the first unread one. */
 const unreadContext = 20;
@@ -109,7 +108,7 @@ export class LiveChannel implements OpenChannel {
     await live.#begin();
     // Each pin may need its own database read, so pins load after the list is shown.
     void Promise.all([core.ready, core.device.shown]).then(() =>
-      schedulerOf(core.device).after(0, () => live.#loadReferenced([])),
+      core.device.scheduler.after(0, () => live.#loadReferenced([])),
     );
     return live;
   }

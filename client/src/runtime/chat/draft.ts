@@ -26,7 +26,6 @@ import { TabClaims } from "../../engine/core/tab-claims.ts";
 import { Cell, derived, sameValue } from "../../platform/observable.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import type { Timer } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 /** Whether the draft edits a message of that entry. */
 export const isEditOf = (
@@ -86,7 +85,7 @@ export class StoredDraft {
     this.#core = core;
     this.#channel = channel;
     this.#claims = new TabClaims(core.device, `draft/${core.tag}/${channel}`);
-    this.#save = schedulerOf(core.device).timer("draft");
+    this.#save = core.device.scheduler.timer("draft");
   }
 
   /** Call when the channel opens, and the result when it closes. */

@@ -4,7 +4,6 @@
  */
 import { indexReplies } from "@skein/shared/read-models/reply-indexing.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 const retryAfterMs = 30_000;
 
@@ -13,7 +12,7 @@ export function indexEarlierAnswers(core: SpaceCore): () => void {
   const { device, tag } = core;
   const report = (error: unknown) => device.troubles.storage(`answers ${tag}`, error);
   let isStopped = false;
-  const retry = schedulerOf(device).timer();
+  const retry = device.scheduler.timer();
   const step = async (): Promise<void> => {
     const { isDone, channels } = await indexReplies(device.kv, tag);
     if (isStopped) return;

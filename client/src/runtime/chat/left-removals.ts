@@ -8,7 +8,6 @@ import { besideDatabase, forgetBeside, namesBeside } from "../../engine/core/bes
 import type { Removals } from "./removals.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { deletionMark as mark, untilNoHold } from "../outbox/deletion-hold.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 /**
  * How long to leave a deletion to the tab that recorded it. Taking over too early would send a
@@ -84,7 +83,7 @@ export function watchLeftRemovals(
       check();
     });
   }
-  const timer = schedulerOf(core.device).timer();
+  const timer = core.device.scheduler.timer();
   const stop = core.device.tabs.on("removing", ({ space }) => {
     if (space === core.tag) timer.start(doneWithinMs, check);
   });

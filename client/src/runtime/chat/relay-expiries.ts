@@ -14,7 +14,6 @@ import {
 } from "@skein/shared/read-models/expiring.ts";
 import type { RetryingTask } from "../../platform/scheduler.ts";
 import type { EngineCore } from "../../engine/core/engine-core.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 /** Resolves to false if the relay did not accept the command. */
 export type SendCommand = (order: Uint8Array) => Promise<boolean>;
@@ -43,7 +42,7 @@ export class RelayExpiries {
   constructor(core: EngineCore, send: SendCommand) {
     this.#core = core;
     this.#send = send;
-    this.#task = schedulerOf(core.device).retrying(() => this.#tell(), expiriesWork);
+    this.#task = core.device.scheduler.retrying(() => this.#tell(), expiriesWork);
     const requestIfWaiting = (): void => {
       if (this.#waiting.size > 0) this.#task.request();
     };

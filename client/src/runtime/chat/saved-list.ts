@@ -9,7 +9,6 @@ import type { SpaceCore } from "../app-core/space-core.ts";
 import { ChannelAmendments } from "../messages/channel-amendments.ts";
 import { MessageViews } from "../messages/message-views.ts";
 import type { Removals } from "./removals.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 interface Home extends Pick<Space, "conversations"> {
   readonly core: SpaceCore;
@@ -42,7 +41,7 @@ export function openSavedList(app: Owner, tag: SpaceTag): SavedList {
     });
     rows.set((await Promise.all(found)).flat());
   };
-  const soon = schedulerOf(space.core.device).coalesce(rereadMs, async () => {
+  const soon = space.core.device.scheduler.coalesce(rereadMs, async () => {
     await troubles.attempt("saved messages", read());
   });
   const ask = (): void => soon.request();

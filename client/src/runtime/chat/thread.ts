@@ -14,7 +14,6 @@ import { partsEveryMs } from "../../engine/core/engine-core.ts";
 import { ThreadSearch } from "./thread-search.ts";
 import { type ReadServices, ThreadReads } from "../unread/thread-reads.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 export class LiveThread implements OpenThread {
   readonly messages: Observable<readonly Message[]>;
@@ -82,7 +81,7 @@ export class LiveThread implements OpenThread {
       const { troubles } = core.device;
       this.#readAgain().catch((error: unknown) => troubles.storage(`channel ${channel}`, error));
     };
-    this.#readSoon = schedulerOf(core.device).coalesce(partsEveryMs, readAgain);
+    this.#readSoon = core.device.scheduler.coalesce(partsEveryMs, readAgain);
     const undo = [
       () => (isOpen = false),
       core.onApplied.on((entries) => {

@@ -31,7 +31,7 @@ import type { Revocations } from "../../engine/api/revocation.ts";
 import type { Network } from "../../engine/api/sync.ts";
 import type { WorkJournal } from "../../engine/api/work.ts";
 import type { Device } from "../app-core/device.ts";
-import { type Platform, schedulerOf } from "../../engine/core/engine-device.ts";
+import type { Platform } from "../../engine/core/engine-device.ts";
 import { personalSpace } from "../../engine/core/space-directory.ts";
 import { untilWritten } from "../../engine/core/until-written.ts";
 import { askedRows } from "../../engine/invites/asked-rows.ts";
@@ -339,7 +339,7 @@ export class LiveApp extends EngineApp<LiveSpace> implements App {
   untilWritten(): Promise<void> {
     for (const { removals } of this.#services.held.all.get()) removals.finish();
     const { held, device } = this.#services;
-    return untilWritten(held.cores.get(), writtenWithinMs, schedulerOf(device));
+    return untilWritten(held.cores.get(), writtenWithinMs, device.scheduler);
   }
 
   unsavedText(): string {

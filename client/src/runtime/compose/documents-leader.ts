@@ -19,7 +19,6 @@ import type { RetryingTask } from "../../platform/scheduler.ts";
 import type { FileCommand, FileKeeper } from "../../engine/blobs/file-keeper.ts";
 import { fileOperations } from "../../engine/blobs/file-operations.ts";
 import { deletedDocuments } from "../../engine/core/deleted-documents.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 import { hasOnlyDocuments } from "../../engine/core/only-documents.ts";
 import { usesRecovery } from "../../engine/devices/recovery-use.ts";
 import type { EngineTab } from "../../engine/leader/engine-tab.ts";
@@ -61,7 +60,7 @@ class LedDocuments extends EngineSpace {
     );
     space.#watchForChat(epoch, host);
     space.services.plugIn(compactDocuments(core, epoch, () => host.onDeposed()));
-    const task = schedulerOf(core.device).retrying(() => space.#runFiles(host));
+    const task = core.device.scheduler.retrying(() => space.#runFiles(host));
     space.#startFiles = task;
     space.services.plugIn({ connected: task.request, close: () => task.close() });
     return space;
@@ -75,7 +74,7 @@ class LedDocuments extends EngineSpace {
   /** Starts erasing once the space has chat or notes, and passes on their operations from then on. */
   #watchForChat(epoch: number, host: EngineHost): void {
     const { core, services } = this;
-    const task: RetryingTask = schedulerOf(core.device).retrying(async () => {
+    const task: RetryingTask = core.device.scheduler.retrying(async () => {
       if (this.#erasure === undefined) {
         const loaded = await loadErasure(core);
         const ruled = await loaded?.addRules(core);
@@ -127,7 +126,7 @@ export class DocumentsRole extends EngineRole {
   protected override onLeading(_leader: unknown, epoch: number): void {
     const { device, held } = this.#tab;
     let sharing: { close(): void } | undefined;
-    const { request } = schedulerOf(device).retrying(async () => {
+    const { request } = device.scheduler.retrying(async () => {
       if (sharing !== undefined || !usesRecovery(held)) return true;
       const { shareSpaces } = await import("./documents-services.ts");
       if (this.leadsIn(epoch)) sharing = shareSpaces(this.#tab, this.#erase);

@@ -8,7 +8,6 @@ import { LeaderBackfill } from "../backfill/leader-backfill.ts";
 import { mayOrderDrops } from "../chat/body-drops.ts";
 import { enginesOf } from "../comparison/state-comparison.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 import { betweenReads } from "../../engine/core/steady-reads.ts";
 import { kindOf } from "../../engine/core/space-kind.ts";
 import { saveFirstCatalog } from "../erasure/first-catalog.ts";
@@ -142,7 +141,7 @@ export class LeaderSnapshots extends EngineSnapshots {
     await betweenReads(core, async () => {
       const rewinding = this.keeper.rewind(() => true, isSuitable);
       isDone = (await rewinding.catch((error: unknown) => this.keeper.onFailed(error))) === true;
-      await schedulerOf(core.device).poll(replayPollMs, isAtRest, replayMsMax);
+      await core.device.scheduler.poll(replayPollMs, isAtRest, replayMsMax);
     });
     if (isSuitable !== undefined) this.keeper.wantSnapshot(!isDone);
     if (!isDone) return false;

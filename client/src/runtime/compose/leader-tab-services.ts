@@ -7,7 +7,6 @@ import { HandingOver } from "../conversations/handing-over.ts";
 import { IdleWatches } from "../conversations/idle-watches.ts";
 import { undoVoidRemovals } from "../conversations/void-removals.ts";
 import { admit } from "../../engine/keys/member-changes.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { OwnSpaces } from "../../engine/devices/own-spaces.ts";
 import { JoinRequester } from "../../engine/invites/asked.ts";
@@ -35,7 +34,7 @@ export class LeaderTabServices extends LeaderTab<LeaderSpace> {
     const { transport } = this.network;
     const onChanged = (): void => this.changed();
     this.#options = options;
-    this.searches = this.register(new Searches(schedulerOf(device)));
+    this.searches = this.register(new Searches(device.scheduler));
     const pruneSearches = (): void =>
       this.searches.keepOnly(
         new Set([...cores.get().map(({ tag }) => tag), ...(idle?.all.keys() ?? [])]),

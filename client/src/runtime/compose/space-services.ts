@@ -32,7 +32,6 @@ import { lazyTasks } from "../tasks/lazy-tasks.ts";
 import { ReadMarks } from "../unread/read-marks.ts";
 import { ReadReporter } from "../unread/read-reporter.ts";
 import type { Settings } from "../unread/unread-flags.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 interface SpaceServicesOptions {
   readonly core: SpaceCore;
@@ -79,7 +78,7 @@ export class SpaceServices {
     const { tag, device } = core;
     const readMark = (document: DocumentId): VersionVector => this.marks.mark(document);
     this.core = this.#register(core);
-    this.removals = new Removals(schedulerOf(device));
+    this.removals = new Removals(device.scheduler);
     this.link = link;
     this.attention = attention;
     this.settings = settings;

@@ -1,7 +1,6 @@
 /** Starts the app's leader, push messages and notifications when this tab wins the election. */
 import type { App } from "../api/app.ts";
 import type { Device } from "../app-core/device.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 import type { HeldSpaces } from "./held-spaces.ts";
 import type { Leader, LeaderCopies, LeaderPush } from "./leader.ts";
 import type { RemindersHost } from "../reminders/tab-reminders.ts";
@@ -112,7 +111,7 @@ export class TabRole extends EngineRole<Leader> {
    */
   #notify(epoch: number, onlookers: UserActivity): void {
     this.#beginToNotify(epoch, onlookers).catch(() => {
-      schedulerOf(this.#device).after(leadRetryMs, () => {
+      this.#device.scheduler.after(leadRetryMs, () => {
         if (this.leadsIn(epoch)) this.#notify(epoch, onlookers);
       });
     });

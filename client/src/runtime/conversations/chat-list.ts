@@ -11,7 +11,6 @@ import type { SpaceSummary } from "../../engine/api/app.ts";
 import type { ChatList, ChatPage, ChatRow, ChatScope } from "./chat-list-api.ts";
 import { type InboxSpace, inboxSpaces } from "../api/inbox.ts";
 import type { Space } from "../api/space.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { type ChatPreview, ChatPreviews, type PreviewedSpace } from "./chat-previews.ts";
 import type { IdleConversations } from "./idle-conversations.ts";
@@ -61,7 +60,7 @@ export class LiveChatList implements ChatList {
         ? new Cell([space])
         : inboxSpaces({ spaces: held.summaries, space: (other) => held.space(other) }, tag);
     const { device } = space.core;
-    const scheduler = schedulerOf(device);
+    const { scheduler } = device;
     this.#refresh = scheduler.coalesce(
       (run) => scheduler.after(this.page.get() ? rereadMs : 0, run),
       () => device.troubles.attempt("chat list", this.#read()).then(() => {}),

@@ -15,7 +15,6 @@ import { countOfKeys } from "@skein/shared/space/invite-bundle.ts";
 import { isAhead } from "@skein/shared/space/own-space.ts";
 import { Allowance } from "@skein/shared/sync/allowance.ts";
 import type { Device } from "../app-core/device.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 import { copySeeds, fits } from "../../engine/invites/invites.ts";
 import { hashOf, keysToHand } from "../../engine/core/key-record.ts";
 import type { Observable } from "../../platform/observable.ts";
@@ -89,12 +88,12 @@ export class HandingOver {
   #closed = false;
 
   constructor(host: HandingOverHost) {
-    this.#check = schedulerOf(host.device).coalesce(
+    this.#check = host.device.scheduler.coalesce(
       checkEveryMs,
       () => this.#run(),
       "conversation keys",
     );
-    this.#poll = schedulerOf(host.device).timer();
+    this.#poll = host.device.scheduler.timer();
     this.#host = host;
     this.#unfollow = host.cores.subscribe(() => this.#follow());
     this.#follow();

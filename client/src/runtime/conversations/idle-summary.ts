@@ -22,7 +22,6 @@ import type { OpenSpace } from "../app-core/open-space.ts";
 import { addWorkSource, namesWhere } from "../../engine/core/pending-work.ts";
 import { pendingReadmissions } from "./readmissions.ts";
 import { backoffMs, type Cancel } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 import { lacksInbox } from "../../engine/core/features.ts";
 import { usesInboxes } from "../../engine/core/inbox-use.ts";
 
@@ -70,7 +69,7 @@ export function maintainSummary(options: SummaryOptions): () => void {
   const schedule = (failures: number): void => {
     cancel?.();
     isFirstAttempt = failures === 0;
-    const own = schedulerOf(core.device).after(backoffMs(quietMs, failures), () => {
+    const own = core.device.scheduler.after(backoffMs(quietMs, failures), () => {
       // Without a summary the conversation is simply opened, so a failure needs no report.
       void store(() => cancel === own)
         .catch(() => false)

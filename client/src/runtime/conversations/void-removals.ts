@@ -7,7 +7,6 @@ import type { MembershipEvent } from "@skein/shared/space/membership-events.ts";
 import { currentOwners } from "@skein/shared/space/membership.ts";
 import { actEntryOf } from "@skein/shared/space/membership-sorted.ts";
 import type { EngineCore } from "../../engine/core/engine-core.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 /** Every participant notices at once. Each waits a random time, during which another may act. */
 const waitMsMax = 3_000;
@@ -44,7 +43,7 @@ export function undoVoidRemovals(
   admit: (members: readonly MemberId[]) => Promise<void>,
 ): () => void {
   const { env, troubles } = core.device;
-  const timer = schedulerOf(core.device).timer("adding members back");
+  const timer = core.device.scheduler.timer("adding members back");
   // An entry that this device has not read may remove them for good.
   const due = (): MemberId[] =>
     core.catchUp.isInSync.get() && parent.catchUp.isInSync.get()

@@ -8,7 +8,6 @@ import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { decodeDeparture, type Departure, encodeDeparture } from "@skein/shared/space/departure.ts";
 import type { OpenSpace } from "../app-core/open-space.ts";
 import type { EngineCore } from "../../engine/core/engine-core.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 import type { SpaceDirectory } from "../../engine/core/space-directory.ts";
 import { hostsGuests } from "../../engine/core/space-kind.ts";
 import { othersIn } from "../../engine/members/describe-space.ts";
@@ -66,5 +65,5 @@ export async function recordLeaving(spaces: Spaces, tag: SpaceTag): Promise<void
   const core = spaces.space(tag)?.core;
   if (core === undefined || core.record.get().isLeftElsewhere) return;
   const writing = loadFamily(spaces, tag).then((all) => writeDeparture(spaces, tag, all, false));
-  await schedulerOf(core.device).within(writtenWithinMs, writing);
+  await core.device.scheduler.within(writtenWithinMs, writing);
 }

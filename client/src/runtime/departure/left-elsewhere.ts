@@ -11,7 +11,6 @@ import { clockKind, type Plain } from "@skein/shared/log/plain.ts";
 import { DraftFiles } from "@skein/shared/read-models/draft-files.ts";
 import { decodeParts } from "../chat/draft-form.ts";
 import type { EngineCore } from "../../engine/core/engine-core.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 import { kindOf } from "../../engine/core/space-kind.ts";
 import { untilWritten } from "../../engine/core/until-written.ts";
 import { isUnshared, loadFamily, readDeparture, type Spaces } from "./departure-record.ts";
@@ -30,7 +29,7 @@ export async function keepIfUnsent(spaces: Spaces, tag: SpaceTag): Promise<boole
   // These are private notes that have just been detached, and are about to be listed again.
   if (core.record.get().isAnew === true) return true;
   if (core.device.troubles.saving.get())
-    await untilWritten(cores, writtenWithinMs, schedulerOf(core.device));
+    await untilWritten(cores, writtenWithinMs, core.device.scheduler);
   const atRisk = await Promise.all(cores.map((each) => wouldLoseChanges(spaces, each)));
   if (!atRisk.includes(true)) {
     if (core.record.get().left === undefined) await leaveKeysBehind(spaces, tag);

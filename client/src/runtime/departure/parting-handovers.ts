@@ -8,7 +8,6 @@ import { until } from "../../platform/observable.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { partingHandovers, recipientsOutside, sealKeysOf } from "../conversations/handing-over.ts";
 import { pendingReadmissions, readmissionId } from "../conversations/readmissions.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 import { untilOwnApplied } from "../../engine/core/rulings.ts";
 import type { PartingHandover } from "../../engine/core/space-records.ts";
 import { loadFamily, type Spaces } from "./departure-record.ts";
@@ -37,7 +36,7 @@ export async function leaveKeysBehind(spaces: Spaces, tag: SpaceTag): Promise<vo
       .get(parent.replica)
       ?.handovers.some(({ keys }) => equalBytes(keys, newest.keys)) === true;
   const published = until(parent.registersVersion, isPublished);
-  await schedulerOf(parent.device).within(publishedWithinMs, published);
+  await parent.device.scheduler.within(publishedWithinMs, published);
 }
 
 async function handoversOf(parent: SpaceCore, core: SpaceCore): Promise<PartingHandover[]> {

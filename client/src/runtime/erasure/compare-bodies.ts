@@ -14,7 +14,6 @@ import { disappears } from "@skein/shared/read-models/expiring.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { fetchEntries } from "../backfill/relay-reads.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 export interface ComparedEntry extends OpenedEntry, SuppliedBody {
   /** The note that it edits, names or comments on. */
@@ -108,7 +107,7 @@ async function fetchAll(
   const entries: Entry[] = [];
   while (first + entries.length <= last) {
     if (relay.reader !== undefined) return undefined;
-    const run = await fetchEntries(schedulerOf(device), relay, log, first + entries.length, last);
+    const run = await fetchEntries(device.scheduler, relay, log, first + entries.length, last);
     if (run === undefined) {
       // The log may have been pruned since the relay listed it.
       relay.refresh();

@@ -7,7 +7,6 @@ import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { Observable } from "../../platform/observable.ts";
 import type { RuledCore } from "../app-core/space-core.ts";
 import type { RetryingTask } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 interface TaskOptions {
   /** Defaults to being in sync with any relay or peer. */
@@ -30,7 +29,7 @@ export function runDeletionTask(
 ): () => void {
   const { byNote, erased, refused, unfinished } = core.rules.deletions;
   let isBlocked = false;
-  const task: RetryingTask = schedulerOf(core.device).retrying(async () => {
+  const task: RetryingTask = core.device.scheduler.retrying(async () => {
     unfinished.add(task);
     isBlocked = true;
     if (await core.device.store.isPartial(core.tag)) return true;

@@ -7,7 +7,6 @@ import { stores } from "@skein/shared/device/stores.ts";
 import { documentRow } from "@skein/shared/device/tail-rows.ts";
 import { Cell } from "../../platform/observable.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 import { runDeletionTask } from "./deletion-task.ts";
 
 async function hasFirstCatalog({ device, tag, documents }: SpaceCore): Promise<boolean> {
@@ -28,7 +27,7 @@ export function retireFirstCatalog(core: SpaceCore): () => void {
   const { firstCatalog } = core.documents;
   const { deletions } = core.rules;
   const exists = new Cell(false);
-  const check = schedulerOf(core.device).retrying(async () => {
+  const check = core.device.scheduler.retrying(async () => {
     exists.set(await hasFirstCatalog(core));
     return true;
   }, "finding the first catalog");

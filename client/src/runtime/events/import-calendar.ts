@@ -16,7 +16,6 @@ import { eventFolderTitle } from "../../model/note/note-labels.ts";
 import type { CalendarImport, CalendarImportOptions } from "./api.ts";
 import type { Space } from "../api/space.ts";
 import type { NotePlan } from "../catalog/catalog.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 import type { NotePeers } from "../../engine/core/note-peers.ts";
 import { kindOf } from "../../engine/core/space-kind.ts";
 import { EarlierNotes } from "../import/earlier-notes.ts";
@@ -55,7 +54,7 @@ export async function importCalendar(
   for (const read of file.events) {
     plan.take(read);
     if (plan.added.length > addedMax) throw calendarTooLarge();
-    if (++count % batchSize === 0) await schedulerOf(device).sleep(0);
+    if (++count % batchSize === 0) await device.scheduler.sleep(0);
   }
   plan.finish();
   const { added, skipped, failed } = plan;

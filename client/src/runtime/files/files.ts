@@ -21,7 +21,6 @@ import type { Readable } from "../../engine/api/files.ts";
 import type { RelayUsage } from "../../engine/api/relay.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import type { Scheduler } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 import { TabClaims } from "../../engine/core/tab-claims.ts";
 import { LocalFiles } from "../../engine/blobs/local-files.ts";
 
@@ -49,7 +48,7 @@ export class SpaceFiles implements SpaceFilesApi {
     this.#hidden = hidden;
     this.#core = core;
     this.#link = link;
-    this.scheduler = schedulerOf(core.device);
+    this.scheduler = core.device.scheduler;
     this.#blobStore = new DeviceFileStore(core.device.kv, core.tag);
     this.#local = new LocalFiles(core);
     this.#drafts = new DraftFiles(core.device.kv, core.tag);

@@ -10,7 +10,6 @@ import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import type { HistoryExchange } from "./history-exchange.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 export interface LeaderHistoriesOptions {
   readonly core: SpaceCore;
@@ -122,7 +121,7 @@ export class LeaderHistories {
     for (;;) {
       const waitMs = idleAtMs() - core.device.env.clock.now();
       if (waitMs <= 0 || this.#isClosed) return;
-      if (!(await schedulerOf(core.device).sleep(waitMs))) return;
+      if (!(await core.device.scheduler.sleep(waitMs))) return;
     }
   }
 }

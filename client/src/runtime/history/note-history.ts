@@ -42,7 +42,6 @@ import type {
 } from "./api.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
 import { type MovedVersion, movedVersionsIn } from "./moved-versions.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 export interface NoteHistoryOptions {
   readonly core: SpaceCore;
@@ -81,7 +80,7 @@ export class NoteHistory implements NoteHistoryApi {
 
   private constructor(options: NoteHistoryOptions) {
     this.#options = options;
-    this.#read = schedulerOf(options.core.device).coalesce(readAfterMs, () => this.#readAgain());
+    this.#read = options.core.device.scheduler.coalesce(readAfterMs, () => this.#readAgain());
     const { core, note } = options;
     const ask = () => this.#read.request();
     this.#unsubscribers = [

@@ -31,7 +31,6 @@ import { folderOf, type Item, nameOf, withoutNotionId } from "../../model/import
 import type { SpaceFiles } from "../files/api.ts";
 import type { ImportOptions, ImportReport } from "../api/transfer.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 export interface ImportPlace {
   readonly core: SpaceCore;
@@ -556,7 +555,7 @@ async function forEachConcurrently<T>(
   const worker = async () => {
     for (const item of left) {
       await work(item);
-      await schedulerOf(device).sleep(0);
+      await device.scheduler.sleep(0);
     }
   };
   await Promise.all(Array.from({ length: concurrency }, worker));

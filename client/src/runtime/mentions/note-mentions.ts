@@ -21,7 +21,6 @@ import type { SpaceCore } from "../app-core/space-core.ts";
 import { titlePattern } from "../../model/text/words.ts";
 import { linkFirstMention } from "../../model/mentions/link-first-mention.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 export interface NoteMentionsOptions {
   readonly core: SpaceCore;
@@ -47,7 +46,7 @@ export class NoteMentions implements NoteMentionsApi {
 
   constructor(options: NoteMentionsOptions) {
     this.#options = options;
-    this.#refresh = schedulerOf(options.core.device).coalesce(
+    this.#refresh = options.core.device.scheduler.coalesce(
       refreshAfterMs,
       () => void this.#query(),
     );

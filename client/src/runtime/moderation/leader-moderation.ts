@@ -8,7 +8,6 @@ import type { Session } from "@skein/shared/sync/session.ts";
 import type { LeaderService } from "../../engine/core/leader-service.ts";
 import type { RuledCore } from "../app-core/space-core.ts";
 import type { RetryingTask } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 export class LeaderModeration implements LeaderService {
   readonly #core: RuledCore;
@@ -20,7 +19,7 @@ export class LeaderModeration implements LeaderService {
   constructor(core: RuledCore, sessions: () => Iterable<Session>) {
     this.#core = core;
     this.#sessions = sessions;
-    this.#task = schedulerOf(core.device).retrying(() => this.#run(), "moderation");
+    this.#task = core.device.scheduler.retrying(() => this.#run(), "moderation");
     if (core.record.get().kind !== "shared") return;
     const request = (): void => this.review();
     this.#undo = [

@@ -5,7 +5,6 @@
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import type { RetryingTask } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 export class LeaderRestrictions {
   readonly #task: RetryingTask;
@@ -16,7 +15,7 @@ export class LeaderRestrictions {
     const { rules, catchUp } = core;
     const isDue = (): boolean =>
       this.#isLeading && rules.restricted.size > 0 && rules.mayModerate && catchUp.isInSync.get();
-    this.#task = schedulerOf(core.device).retrying(async () => {
+    this.#task = core.device.scheduler.retrying(async () => {
       if (!isDue()) return true;
       const { completeRestrictions } = await import("./owner-actions.ts");
       await completeRestrictions(core, catalog);

@@ -21,7 +21,6 @@ import type { RuledCore } from "../app-core/space-core.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import { findMessage } from "../messages/find-message.ts";
 import { appendDeletions } from "./owner-actions.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 type Sessions = () => Iterable<Session>;
 
@@ -101,6 +100,6 @@ export async function isErasedAtRelay(
   const relay = [...sessions()].find(({ withRelay, isFollowing }) => withRelay && isFollowing);
   if (relay === undefined || relay.reader !== undefined) return undefined;
   if (!relay.mayLend(replica, seq)) return false;
-  const run = await fetchEntries(schedulerOf(device), relay, replica, seq, seq);
+  const run = await fetchEntries(device.scheduler, relay, replica, seq, seq);
   return run && run.entries[0]?.body.kind === "hollow";
 }

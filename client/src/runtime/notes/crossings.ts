@@ -8,7 +8,6 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { isProgramEdit } from "@skein/shared/note/program-edits.ts";
 import type { CoalescedTask, RetryingTask, Timer } from "../../platform/scheduler.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 import { addUpkeep } from "../../engine/core/upkeep.ts";
 import { Causality } from "./causality.ts";
 import type { Examined } from "./examined-edits.ts";
@@ -38,7 +37,7 @@ export class Crossings {
   #isClosed = false;
 
   constructor(core: SpaceCore, notes: OpenNotes, isNote: (document: DocumentId) => boolean) {
-    const scheduler = schedulerOf(core.device);
+    const { scheduler } = core.device;
     const name = "settling crossed edits";
     this.#core = core;
     this.#notes = notes;
@@ -122,7 +121,7 @@ export class Crossings {
         (error: unknown) => this.#report(note, occasion, error),
       );
     this.#running = running;
-    return schedulerOf(device).track("settling crossed edits", running);
+    return device.scheduler.track("settling crossed edits", running);
   }
 
   #report(note: DocumentId, occasion: Occasion, error: unknown): void {

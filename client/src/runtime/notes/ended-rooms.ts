@@ -4,7 +4,6 @@ import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import { isRoomEnded } from "../catalog/room-names.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 import { addressEndings } from "../../engine/core/reader-endings.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
 import type { NoteRow } from "./api.ts";
@@ -25,7 +24,7 @@ export class EndedRooms {
     this.#catalog = catalog;
     const report = (error?: unknown): void =>
       core.device.troubles.storage(`unpublishing ${core.tag}`, error);
-    this.#task = schedulerOf(core.device).coalesce(
+    this.#task = core.device.scheduler.coalesce(
       0,
       () => this.#unpublish().then(report, report),
       "unpublishing",

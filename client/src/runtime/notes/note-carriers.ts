@@ -3,7 +3,6 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { CarrierState, Loss, PublishedNote, RoomAddress } from "./api.ts";
 import type { Carrier } from "../bridge/carrier.ts";
 import { isRoomEnded } from "../catalog/room-names.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 import { EndedRooms } from "./ended-rooms.ts";
 import type { PublishedNotesOptions } from "./published-notes.ts";
 
@@ -135,7 +134,7 @@ export class NoteCarriers {
         address,
         env,
         onBug,
-        scheduler: schedulerOf(core.device),
+        scheduler: core.device.scheduler,
         newSocket: (to) => platform.newSocket(to),
       });
       carried.carrier = carrier;
@@ -157,7 +156,7 @@ export class NoteCarriers {
   }
 
   #tryAgain(id: DocumentId, carried: Carried): void {
-    schedulerOf(this.#options.core.device).after(retryAfterMs, () => {
+    this.#options.core.device.scheduler.after(retryAfterMs, () => {
       if (this.#carried.get(id) !== carried) return;
       this.#carried.delete(id);
       carried.close();

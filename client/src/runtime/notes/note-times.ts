@@ -4,7 +4,6 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { Cell, type Observable, sameValue } from "../../platform/observable.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 /** Limits refreshes, so that the list does not reorder with every word typed. */
 const readEveryMs = 2_000;
@@ -24,7 +23,7 @@ export function noteTimes(core: SpaceCore): Observable<ReadonlyMap<DocumentId, n
   const readNow = () => {
     void device.troubles.attempt(`note times ${tag}`, read());
   };
-  const soon = schedulerOf(device).coalesce(readEveryMs, readNow);
+  const soon = device.scheduler.coalesce(readEveryMs, readNow);
   return {
     get: () => times.get(),
     subscribe(listener) {

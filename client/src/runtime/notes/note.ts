@@ -32,7 +32,6 @@ import { plainTextOf } from "../../model/content/plain-text.ts";
 import { recordLostWrite, warnIfInterrupted } from "../../engine/core/interrupted-write.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import type { Timer } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 /** This device's own entries are applied almost immediately as long as there is a leader tab. */
 const appliedMsMax = 1_500;
@@ -125,7 +124,7 @@ export class LiveNote {
   private constructor(options: LiveNoteOptions, state: DocumentState) {
     const { core, document, peers } = options;
     const { suite, env, platform } = core.device;
-    const scheduler = schedulerOf(core.device);
+    const { scheduler } = core.device;
     this.#wake = scheduler.timer();
     this.#markRead = scheduler.timer("marking a note as read");
     this.#options = options;

@@ -12,7 +12,6 @@ import type { LeaderLink } from "../app-core/leader-link.ts";
 import { Cell, sameValue } from "../../platform/observable.ts";
 import type { OpenNotes } from "./open-notes.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 import { readerEndings } from "../../engine/core/reader-endings.ts";
 import type { NoteCarriers } from "./note-carriers.ts";
 import { stopPublishing } from "./stop-publishing.ts";
@@ -73,7 +72,7 @@ export class PublishedNotes implements Publishing {
   async empty(address: RoomAddress): Promise<boolean> {
     const { device } = this.#options.core;
     const { emptyRoom } = await import("../bridge/empty-room.ts");
-    return emptyRoom(address, (to) => device.platform.newSocket(to), schedulerOf(device));
+    return emptyRoom(address, (to) => device.platform.newSocket(to), device.scheduler);
   }
 
   settle(note: DocumentId, loss: Loss): void {

@@ -4,7 +4,6 @@
  */
 import { namesBeside } from "../../engine/core/beside-database.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 /** The name prefix of pending deletions that are recorded in `localStorage`. */
 export const deletionMark = "deleted ";
@@ -47,5 +46,5 @@ export async function untilNoHold(core: SpaceCore, includesNoted: boolean): Prom
       isFree && !(includesNoted && core.mayWrite && namesBeside(core, deletionMark).length > 0)
     );
   };
-  await schedulerOf(core.device).poll(pollMs, isReleased, holdMsMax);
+  await core.device.scheduler.poll(pollMs, isReleased, holdMsMax);
 }

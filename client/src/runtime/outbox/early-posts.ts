@@ -19,7 +19,6 @@ import { announceErased } from "./erased-entries.ts";
 import { openOwn } from "./own-entries.ts";
 import { stampOfName } from "../chat/api.ts";
 import { nameOfStamp } from "../messages/message-views.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 const pollMs = 20;
 const waitMsMax = 5_000;
@@ -109,4 +108,4 @@ async function chatEntries(core: SpaceCore): Promise<OpenedEntry[]> {
 }
 
 const until = ({ device }: SpaceCore, isTrue: () => boolean): Promise<boolean> =>
-  schedulerOf(device).poll(pollMs, isTrue, waitMsMax);
+  device.scheduler.poll(pollMs, isTrue, waitMsMax);

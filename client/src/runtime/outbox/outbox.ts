@@ -25,7 +25,6 @@ import { openOwn } from "./own-entries.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
 import { availableTo } from "../../engine/core/unsent-entries.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 import { translateMarkers } from "../../model/chat/markers.ts";
 
 /**
@@ -71,7 +70,7 @@ export class Outbox {
   constructor(core: SpaceCore, waiting: Cell<Waiting>) {
     this.#core = core;
     this.#waiting = waiting;
-    this.#look = schedulerOf(core.device).coalesce(lookAfterMs, () => this.#read(), "outbox");
+    this.#look = core.device.scheduler.coalesce(lookAfterMs, () => this.#read(), "outbox");
     const ask = () => {
       this.#drop();
       this.#look.request();
@@ -134,7 +133,7 @@ export class Outbox {
   #read(): void {
     if (this.#isReading || this.#closed) return;
     this.#isReading = true;
-    schedulerOf(this.#core.device)
+    this.#core.device.scheduler
       .track("outbox", this.#readMissing())
       .catch((error: unknown) => this.#core.device.troubles.storage("outbox", error))
       .finally(() => {

@@ -5,7 +5,6 @@ import type { OutboxItem, TakenBack } from "./api.ts";
 import type { LeaderLink } from "../app-core/leader-link.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import type { Waiting } from "./outbox.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 export class SpaceOutbox {
   readonly waiting = new Cell<Waiting>({ items: [], silent: 0 });
@@ -19,7 +18,7 @@ export class SpaceOutbox {
     const { within } = core.record.get();
     this.#core = core;
     void Promise.all([core.ready, device.shown]).then(() =>
-      schedulerOf(device).track("outbox", this.#watchOutbox()),
+      device.scheduler.track("outbox", this.#watchOutbox()),
     );
     const readOutgoing = () => {
       void device.troubles.attempt(`files ${tag}`, core.readOutgoing());

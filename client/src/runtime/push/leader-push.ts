@@ -15,7 +15,6 @@ import { derived, nested, type Observable, sameValue } from "../../platform/obse
 import type { PushDevice, PushKeys, PushPort } from "../../platform/push-port.ts";
 import type { App } from "../api/app.ts";
 import type { Device } from "../app-core/device.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 import type { OpenSpace } from "../app-core/open-space.ts";
 import type { PersonalSettings } from "../../engine/core/settings.ts";
 import type { LeaderStatus } from "../../engine/core/status.ts";
@@ -59,8 +58,8 @@ export class LeaderPush {
   constructor(options: LeaderPushOptions) {
     const { app, spaces, personal, status, device } = options;
     this.#options = options;
-    this.#publishing = schedulerOf(device).retrying(() => this.#publish(), "push preferences");
-    this.#subscribing = schedulerOf(device).retrying(() => this.#subscribe(), "push subscription");
+    this.#publishing = device.scheduler.retrying(() => this.#publish(), "push preferences");
+    this.#subscribing = device.scheduler.retrying(() => this.#subscribe(), "push subscription");
     const { request } = this.#publishing;
     this.#undo = [
       spaces.subscribe(() => this.#watch()),

@@ -2,7 +2,6 @@
 import type { PushOffer } from "@skein/shared/protocol/push.ts";
 import { originOf, requestWithPass } from "../../engine/relays/request-with-pass.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 const timeoutMs = 15_000;
 /** Browsers fail `keepalive` requests beyond this much in flight. */
@@ -15,7 +14,7 @@ export async function requestOffer(core: SpaceCore): Promise<Partial<PushOffer> 
     const response = await core.device.platform.fetch(`${originOf(core)}/push`, {
       credentials: "omit",
       referrerPolicy: "no-referrer",
-      signal: schedulerOf(core.device).timeoutSignal(timeoutMs),
+      signal: core.device.scheduler.timeoutSignal(timeoutMs),
     });
     if (response.ok) return (await response.json()) as PushOffer;
     return isTemporary(response) ? undefined : {};

@@ -25,7 +25,6 @@ import { type PlannedPush, planPushes } from "./previews.ts";
 import { type Recipient, recipientsIn, subscribedSpaceOf } from "./recipients.ts";
 import { isTemporary, requestPush } from "./relay-request.ts";
 import type { RetryingTask } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 /** A device that is in use gets a push only if it does not confirm the message within this time. */
 const confirmWithinMs = 4_000;
@@ -54,7 +53,7 @@ export const hasUnsentPushes = async (core: OpenSpace["core"]): Promise<boolean>
 
 /** Whether closing the device now would delay a push until its next start. */
 export const isSendingPushes = ({ device }: OpenSpace["core"]): boolean =>
-  schedulerOf(device).pending.includes(workName);
+  device.scheduler.pending.includes(workName);
 
 const batchesOf = <T>(all: readonly T[], size: number): T[][] =>
   Array.from({ length: Math.ceil(all.length / size) }, (_, at) =>
@@ -85,7 +84,7 @@ export class PushSender {
 
   constructor(space: OpenSpace, status: Observable<LeaderStatus>) {
     const { core } = space;
-    this.#task = schedulerOf(core.device).retrying(() => {
+    this.#task = core.device.scheduler.retrying(() => {
       const seq = this.#lastOwnApplied;
       return this.#run().finally(() => this.#releaseTicks(seq));
     }, workName);
@@ -143,7 +142,7 @@ export class PushSender {
     if (!mayPush || seq <= core.sent.get().sentTo) return;
     const awaiting = awaitingPush(core);
     awaiting.set([...awaiting.get(), seq]);
-    schedulerOf(core.device).deadline(tickDelayMsMax, () => this.#releaseTicks(seq));
+    core.device.scheduler.deadline(tickDelayMsMax, () => this.#releaseTicks(seq));
   }
 
   #releaseTicks(to: number): void {
@@ -179,7 +178,7 @@ export class PushSender {
       if (!(await this.#send(seq, now, toHold))) return false;
       if (toHold !== undefined && this.#relayHolds) {
         // The next message must not wait for this. A failure only costs a push, which its recipient silences.
-        schedulerOf(core.device)
+        core.device.scheduler
           .track("withdrawing pushes", this.#withdraw(seq, later))
           .catch(() => {});
       } else {
@@ -260,7 +259,7 @@ export class PushSender {
     const untilMs = performance.now() + confirmWithinMs;
     while (performance.now() < untilMs && this.#isConnected && (areHeld || visible.get())) {
       if (pushes.every((push) => this.#isConfirmed(push))) return;
-      if (!(await schedulerOf(device).sleep(pollMs))) return;
+      if (!(await device.scheduler.sleep(pollMs))) return;
     }
   }
 

@@ -14,7 +14,6 @@ import type { NotificationPort } from "../../platform/ports.ts";
 import type { RetryingTask, Timer } from "../../platform/scheduler.ts";
 import type { ReminderNotice } from "./api.ts";
 import type { Device } from "../app-core/device.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 import type { NamedReminder } from "./workspace-reminders.ts";
 
 interface DueOptions {
@@ -46,8 +45,8 @@ export class DueReminders {
 
   constructor(options: DueOptions) {
     this.#options = options;
-    this.#task = schedulerOf(options.device).retrying(() => this.#check());
-    this.#timer = schedulerOf(options.device).timer();
+    this.#task = options.device.scheduler.retrying(() => this.#check());
+    this.#timer = options.device.scheduler.timer();
   }
 
   update(reminders: readonly NamedReminder[]): void {

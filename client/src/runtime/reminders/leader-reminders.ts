@@ -13,7 +13,6 @@ import type { CoalescedTask, RetryingTask } from "../../platform/scheduler.ts";
 import type { ReminderDelivery, ReminderState } from "./api.ts";
 import type { Device } from "../app-core/device.ts";
 import type { OpenSpace } from "../app-core/open-space.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 import type { PersonalSettings } from "../../engine/core/settings.ts";
 import type { LeaderStatus } from "../../engine/core/status.ts";
 import { Cancellations } from "./cancellations.ts";
@@ -71,7 +70,7 @@ export class LeaderReminders {
 
   constructor(options: LeaderRemindersOptions) {
     const { device, held, personal, status } = options;
-    const scheduler = schedulerOf(device);
+    const { scheduler } = device;
     this.#options = options;
     this.#now = scheduler.retrying(() => this.#update());
     this.#afterPause = scheduler.coalesce(gatherMs, () => this.#updateAfterPause());
@@ -115,7 +114,7 @@ export class LeaderReminders {
   async #updateAfterPause(): Promise<void> {
     const { device, held } = this.#options;
     const isQuiet = (): boolean => performance.now() - this.#changedAtMs >= gatherMs;
-    await schedulerOf(device).poll(gatherMs / 4, isQuiet, gatherMsMax);
+    await device.scheduler.poll(gatherMs / 4, isQuiet, gatherMsMax);
     await device.typing.longPause();
     if (this.#now.isClosed || !this.#isStale) return;
     // Unlike reading, this indexes a backlog only between inputs. The update retries a failure.

@@ -3,7 +3,6 @@ import { Cell, type Observable, sameValue, until } from "../../platform/observab
 import type { App } from "../api/app.ts";
 import type { Reminders, ReminderState } from "./api.ts";
 import type { Device } from "../app-core/device.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 import type { LeaderStatus } from "../../engine/core/status.ts";
 import type { LeaderReminders } from "./leader-reminders.ts";
 import type { ReminderSpaces } from "./workspace-reminders.ts";
@@ -19,7 +18,7 @@ export type RemindersHost = Pick<App, "reminders">;
 /** Starts the service after the first paint. It retries, because loading its code can fail. */
 export function leadReminders(device: Device, app: RemindersHost): { close(): void } {
   const leading = new AbortController();
-  const starting = schedulerOf(device).retrying(async () => {
+  const starting = device.scheduler.retrying(async () => {
     await device.shown;
     const reminders = await app.reminders();
     if (reminders instanceof TabReminders) await reminders.lead(leading.signal);

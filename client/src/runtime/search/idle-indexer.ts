@@ -2,7 +2,6 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 export interface IdleIndexerOptions {
   /** Awaited before each step. */
@@ -34,7 +33,7 @@ export class IdleIndexer {
     this.#core = core;
     this.#options = options;
     // After a failure, the next search does the work and reports the error.
-    this.#check = schedulerOf(core.device).coalesce(options.delayMs ?? 5_000, () =>
+    this.#check = core.device.scheduler.coalesce(options.delayMs ?? 5_000, () =>
       this.#indexAll().catch(() => {}),
     );
     const restart = (): void => {

@@ -26,7 +26,6 @@ import { shownMs } from "../../engine/core/shown-ms.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { textToShow } from "../messages/mention-text.ts";
 import { lineageOf } from "../../model/note/derived-ids.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 import { translateMarkers } from "../../model/chat/markers.ts";
 
 /** The number of notes indexed per step. */
@@ -147,7 +146,7 @@ export class SpaceSearch {
       this.#reading = undefined;
     });
     // It may fail after the wait has ended. The next query reports that.
-    await schedulerOf(this.#core.device).within(waitMsMax, this.#reading);
+    await this.#core.device.scheduler.within(waitMsMax, this.#reading);
   }
 
   get #progress(): number {

@@ -14,7 +14,6 @@ import type { SpaceCatalog } from "../catalog/catalog.ts";
 import { NoteFiles } from "../files/note-files.ts";
 import type { OpenNotes } from "../notes/open-notes.ts";
 import { type IndexedNote, lastUpdates, loadTasks, saveTasks } from "./stored-tasks.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 /** The batch size. `prepare` leaves fewer changed notes than this until the list is opened. */
 const batchNotes = 25;
@@ -64,7 +63,7 @@ export class TaskIndex implements SpaceTasks {
     const refresh = async (): Promise<void> => {
       if (this.#watchers > 0) await this.#refresh();
     };
-    const soon = schedulerOf(core.device).coalesce(refreshEveryMs, refresh, "task list");
+    const soon = core.device.scheduler.coalesce(refreshEveryMs, refresh, "task list");
     const changed = (note?: DocumentId): void => {
       if (note === undefined) this.#isCompared = false;
       else this.#stale.add(note);
@@ -143,7 +142,7 @@ export class TaskIndex implements SpaceTasks {
       if (!sameValue(now, event.get())) event.set(now);
     };
     const tryRead = (): Promise<void> => read().catch(() => event.set("none"));
-    const soon = schedulerOf(this.#core.device).coalesce(0, tryRead, "task list");
+    const soon = this.#core.device.scheduler.coalesce(0, tryRead, "task list");
     return {
       get: () => event.get(),
       subscribe: (listener) => {
@@ -209,7 +208,7 @@ export class TaskIndex implements SpaceTasks {
         this.#isCompared = false;
         this.#status.set({ state: "failed" });
       });
-    return schedulerOf(this.#core.device).track("task list", this.#queue);
+    return this.#core.device.scheduler.track("task list", this.#queue);
   }
 
   async #trashTwins(): Promise<void> {

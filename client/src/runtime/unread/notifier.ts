@@ -24,7 +24,6 @@ import { notificationText } from "../../model/chat/notification-text.ts";
 import { pathOf } from "../../model/places/place.ts";
 import type { SpaceSummary } from "../../engine/api/app.ts";
 import type { Device } from "../app-core/device.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 import { stampOfName } from "../chat/api.ts";
 import { newsIn } from "./new-messages.ts";
 import {
@@ -95,7 +94,7 @@ export class Notifier {
   constructor(options: NotifierOptions) {
     const { onlookers, notifies, spaces, summaries } = options;
     this.#options = options;
-    this.#timer = schedulerOf(options.device).timer("notifications");
+    this.#timer = options.device.scheduler.timer("notifications");
     this.#initialSpaces = new WeakSet(spaces.get());
     const checkAll = () => spaces.get().forEach((space) => this.#requestCheck(space));
     this.#unsubscribers = [
@@ -177,7 +176,7 @@ export class Notifier {
         this.#isChecking = false;
         if (this.#pendingChecks.size > 0) this.#scheduleCheck();
       });
-      void schedulerOf(this.#options.device).track("notifications", checking);
+      void this.#options.device.scheduler.track("notifications", checking);
     });
   }
 
@@ -218,7 +217,7 @@ export class Notifier {
     const isWanted = deviceNotifiesOf(this.#options.notifies.get()) !== "off";
     if (isWanted && !onlookers.areThere && isLookedAtElsewhere(space)) {
       // Messages that arrive meanwhile are beyond `applied`, so the next check handles them.
-      await schedulerOf(device).sleep(readElsewhereMs);
+      await device.scheduler.sleep(readElsewhereMs);
       if (this.#closed || !this.#watched.has(space)) return;
     }
     const storedRow = await readNotifiedState(device.kv, leaderEpoch, tag);

@@ -14,7 +14,6 @@ import { Cell, sameValue } from "../../platform/observable.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { type Settings, UnreadFlags } from "./unread-flags.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 
 /** The highest unread count. Views show "more than" beyond it. */
 const unreadCountMax = 999;
@@ -56,7 +55,7 @@ export class ReadMarks {
   constructor(core: SpaceCore, settings: Settings) {
     this.#core = core;
     this.#flags = new UnreadFlags(settings, core.tag, (channel) => this.#recount(channel));
-    const scheduler = schedulerOf(core.device);
+    const { scheduler } = core.device;
     this.#count = scheduler.coalesce(
       (run) => {
         const restMs = Math.min(restMsMax, backoffFactor * this.#tookMs);

@@ -11,7 +11,6 @@ import { Writer } from "@skein/shared/bytes/writer.ts";
 import { encodeWhisperContent } from "@skein/shared/gossip/whisper-content.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { Timer } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 import type { SpaceAwareness } from "../../engine/core/engine-link.ts";
 import { sharesLocation } from "../../engine/peers/location-privacy.ts";
 import { ProviderError } from "../errors.ts";
@@ -49,7 +48,7 @@ export class AwarenessSync {
   constructor(options: AwarenessSyncOptions) {
     const { core, link, awareness } = options;
     this.#options = options;
-    this.#timer = schedulerOf(core.device).timer();
+    this.#timer = core.device.scheduler.timer();
     const onUpdate = ({ added, updated, removed }: Changes): void => {
       for (const client of removed) this.devices.delete(client);
       if ([...added, ...updated, ...removed].includes(awareness.clientID)) this.#sendSoon();

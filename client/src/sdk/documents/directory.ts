@@ -12,7 +12,6 @@ import {
 } from "../../engine/core/deleted-documents.ts";
 import { markDeleted } from "../../runtime/erasure/document-deletion.ts";
 import { keptDocuments } from "../../runtime/erasure/kept-documents.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 import { documentNamed, StoredDocument } from "../../engine/core/stored-document.ts";
 import { SkeinError } from "../errors.ts";
 import type { Lifetime } from "../lifetime.ts";
@@ -79,7 +78,7 @@ export function watchDocuments(
     reported = documents;
     listener(documents);
   };
-  const task = schedulerOf(core.device).coalesce(refreshEveryMs, () =>
+  const task = core.device.scheduler.coalesce(refreshEveryMs, () =>
     life.read(host, refresh, stopped).catch((error: unknown) => {
       if (!signal.aborted && !life.isClosing) core.device.onBug(error);
     }),

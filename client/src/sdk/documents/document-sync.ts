@@ -4,7 +4,6 @@ import type { Cell } from "../../platform/observable.ts";
 import type { Timer } from "../../platform/scheduler.ts";
 import { deletedDocuments, liveDocument } from "../../engine/core/deleted-documents.ts";
 import { EditPace } from "../../engine/core/edit-pace.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 import { StoredDocument } from "../../engine/core/stored-document.ts";
 import { ProviderError } from "../errors.ts";
 import type { DocumentAuthors } from "./authors.ts";
@@ -59,8 +58,8 @@ export class DocumentSync {
     const { platform, troubles } = core.device;
     this.#options = options;
     this.#pace = new EditPace(core);
-    this.#throttle = schedulerOf(core.device).timer("saving a document");
-    this.#compaction = schedulerOf(core.device).timer();
+    this.#throttle = core.device.scheduler.timer("saving a document");
+    this.#compaction = core.device.scheduler.timer();
     this.#session = this.#newSession(id);
     this.#backup = new EditBackup(core, id, this.#session.binding.format);
     void this.read();

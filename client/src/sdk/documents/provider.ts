@@ -4,7 +4,6 @@ import * as Y from "yjs";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { Cell, derived, Events, type Observable } from "../../platform/observable.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 import { documentNamed } from "../../engine/core/stored-document.ts";
 import { ProviderError, SkeinError } from "../errors.ts";
 import { untilCaughtUp } from "../follow-move.ts";
@@ -145,7 +144,7 @@ export class DocumentProvider<Shared extends SharedDocument>
       awareness: this.awareness,
       origin: this,
       onTabLeft: () =>
-        schedulerOf(this.host.core.device).after(
+        this.host.core.device.scheduler.after(
           recoverAfterMs,
           () => void commitBackups(this.host, this.id),
         ),

@@ -2,7 +2,6 @@
 import { usesRecovery } from "../../engine/devices/recovery-use.ts";
 import { withRemovalLock } from "../../engine/devices/removal-lock.ts";
 import { goneKey } from "../../engine/devices/signed-out.ts";
-import { schedulerOf } from "../../engine/core/engine-device.ts";
 import { DocumentProvider } from "../documents/provider.ts";
 import { departureOf } from "../documents/space-state.ts";
 import { SkeinError } from "../errors.ts";
@@ -32,7 +31,7 @@ export async function erase(context: DeviceContext, force: boolean): Promise<voi
   await life.close();
   if (app !== undefined) {
     // A failing disk or relay must not prevent the erasure.
-    await schedulerOf(app.engine.device).within(
+    await app.engine.device.scheduler.within(
       announcedWithinMs,
       announce(app).catch(() => {}),
     );
