@@ -323,7 +323,7 @@ class Device {
 
   /** Whether a note is completely loaded. */
   async has(document: DocumentId): Promise<boolean> {
-    const { pending, snapshot } = await this.#models.document(this.#space.tag, document);
+    const { pending, snapshot } = await this.#models.documents.document(this.#space.tag, document);
     return !pending && snapshot !== undefined;
   }
 

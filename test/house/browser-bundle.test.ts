@@ -3,7 +3,6 @@ import { relative } from "node:path";
 import { gzipSync } from "node:zlib";
 import { expect, it } from "vitest";
 import { openSkein } from "@skein/client/sdk/browser/index.ts";
-import { DocumentReads } from "@skein/shared/device/document-reads.ts";
 import { bundleBrowser } from "../../scripts/package/browser.ts";
 import { root } from "../../scripts/workspace.ts";
 import { buildSdkPage, initialChunks } from "../support/sdk-page.ts";
@@ -40,9 +39,8 @@ it("skein/browser needs no worker, asset or ICU formatter", () => {
   expect(allCode.match(/new Worker|import\.meta|\{\w+, (plural|select|number).*/g)).toBeNull();
 });
 
-it("the skein/browser bundle implements every database query that it calls, except the channel list query", () => {
-  const called = new Set(allCode.match(/(?<=(?<![\w-])models\.)\w+/g));
-  expect([...called].filter((name) => !(name in DocumentReads.prototype))).toEqual(["channels"]);
+it("skein/browser calls none of the app's queries, which its device lacks", () => {
+  expect(allCode.match(/device\.queries\b|\bqueries\b[^}]*\} = [\w.#]*device/g)).toBeNull();
 });
 
 it("skein/browser adds at most 236 KB to a page, gzipped and excluding Yjs", async () => {

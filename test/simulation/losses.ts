@@ -4,7 +4,7 @@
  * device must report this, other copies of its log must not change, and no other device may be
  * affected.
  */
-import { KvDeviceStore } from "@skein/shared/read-models/device-store.ts";
+import { appStore } from "@skein/shared/read-models/device-store.ts";
 import { damageOf, mostElsewhere } from "./rot.ts";
 import type { SimDevice } from "./sim-device.ts";
 import type { World } from "./world.ts";
@@ -27,7 +27,7 @@ export async function lossesOf(world: World): Promise<ReadonlyMap<SimDevice, Los
 }
 
 async function hasSpare({ ground }: World, device: SimDevice, seq: number): Promise<boolean> {
-  const store = new KvDeviceStore(device.disk.inspect(), ground.suite);
+  const store = appStore(device.disk.inspect(), ground.suite);
   const spare = await store.readSpares(ground.space.tag, device.replica, seq, seq);
   return spare !== undefined;
 }

@@ -457,7 +457,7 @@ async function contentOf(
   const models = new ReadModels(device.disk.inspect());
   const page = await models.messagesBefore(tag, channel, undefined, 100_000);
   const named = async (document: DocumentId): Promise<string[]> => {
-    const { snapshot, updates } = await models.document(tag, document);
+    const { snapshot, updates } = await models.documents.document(tag, document);
     const shown = updates.map((update) => world.books.nameOf(update) ?? "?");
     if (snapshot === undefined) return shown;
     if (!world.ground.options.documents) {

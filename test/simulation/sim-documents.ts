@@ -309,8 +309,8 @@ export class SimDocuments {
   async #pull(open: OpenDocuments): Promise<void> {
     const { tag } = this.#ground.space;
     const [updates, changes] = await Promise.all([
-      this.#models.updatesAfter(tag, note, open.noteTo),
-      this.#models.updatesAfter(tag, catalog, open.catalogTo),
+      this.#models.documents.updatesAfter(tag, note, open.noteTo),
+      this.#models.documents.updatesAfter(tag, catalog, open.catalogTo),
     ]);
     if (this.#closed || this.#open !== open) return;
     if (updates === undefined || changes === undefined) return this.#pullSnapshots(open);
@@ -327,7 +327,7 @@ export class SimDocuments {
   async #pullSnapshots(open: OpenDocuments): Promise<void> {
     const { tag } = this.#ground.space;
     const [state, anew] = await Promise.all([
-      this.#models.document(tag, note),
+      this.#models.documents.document(tag, note),
       openCatalog(this.#models, this.#ground),
     ]);
     if (this.#closed || this.#open !== open) return anew.catalog.close();
@@ -494,7 +494,7 @@ async function openFrom(
   session: (state: Pick<SessionOptions, "tail" | "snapshot">) => SessionOptions,
 ): Promise<OpenDocuments> {
   const [noteState, { catalog: opened, upTo }] = await Promise.all([
-    models.document(ground.space.tag, note),
+    models.documents.document(ground.space.tag, note),
     openCatalog(models, ground),
   ]);
   const tail = authors.authored(noteState.updates);
@@ -510,7 +510,7 @@ async function openCatalog(
   models: ReadModels,
   ground: Ground,
 ): Promise<{ readonly catalog: Catalog<CatalogActor>; readonly upTo: number }> {
-  const { snapshot, updates, upTo } = await models.document(ground.space.tag, catalog);
+  const { snapshot, updates, upTo } = await models.documents.document(ground.space.tag, catalog);
   const tail = changesOf(ground, updates);
   const opened = new Catalog<CatalogActor>({ general: channel, snapshot: snapshot?.bytes, tail });
   return { catalog: opened, upTo };

@@ -4,7 +4,7 @@
  */
 import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
-import { KvDeviceStore } from "@skein/shared/read-models/device-store.ts";
+import { appStore } from "@skein/shared/read-models/device-store.ts";
 import { expire } from "@skein/shared/read-models/expiring.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { LogStore } from "@skein/shared/log/store.ts";
@@ -64,7 +64,7 @@ export async function checkGone(
   };
   for (const device of devices) {
     const who = `device ${device.index}`;
-    const store = new KvDeviceStore(device.disk.inspect(), ground.suite);
+    const store = appStore(device.disk.inspect(), ground.suite);
     const shown = new Set(await shownBy(device));
     for (const write of books.waiting) {
       if (write.disappears && shown.has(write.name)) ground.violated(`${who} shows what is gone`);

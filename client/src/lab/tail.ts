@@ -19,7 +19,7 @@ export class Tail {
   /** The updates since the last call. Undefined if all entries were reapplied: call `all`. */
   async news(): Promise<readonly TailUpdate[] | undefined> {
     const { tag } = this.#ports.space;
-    const after = await this.#models.updatesAfter(tag, this.#document, this.#upTo);
+    const after = await this.#models.documents.updatesAfter(tag, this.#document, this.#upTo);
     if (after === undefined) return undefined;
     this.#upTo = after.upTo;
     return after.updates;
@@ -27,7 +27,10 @@ export class Tail {
 
   /** All updates from the beginning. The lab makes no snapshots. */
   async all(): Promise<readonly TailUpdate[]> {
-    const { updates, upTo } = await this.#models.document(this.#ports.space.tag, this.#document);
+    const { updates, upTo } = await this.#models.documents.document(
+      this.#ports.space.tag,
+      this.#document,
+    );
     this.#upTo = upTo;
     return updates;
   }

@@ -87,7 +87,7 @@ export async function readArrival(
   channel: DocumentId,
   arrival: Arrival,
 ): Promise<MessageRecord | undefined> {
-  const stored = await device.models.message(tag, channel, orderKey(arrival));
+  const stored = await device.queries.message(tag, channel, orderKey(arrival));
   return stored?.timeMs === arrival.timeMs ? stored : undefined;
 }
 

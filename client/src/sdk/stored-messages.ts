@@ -51,7 +51,7 @@ export async function olderMessages(
   let end = (await new ChannelAmendments(core, id).find(stamp)) ?? stamp;
   const newestFirst: Message[] = [];
   while (newestFirst.length < limit) {
-    const { messages } = await core.device.models.messagesBefore(
+    const { messages } = await core.device.queries.messagesBefore(
       core.tag,
       id,
       orderKey(end),

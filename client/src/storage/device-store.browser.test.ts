@@ -4,7 +4,7 @@
  */
 import { deleteDB } from "idb";
 import { DeviceLog } from "@skein/shared/device/device-log.ts";
-import { KvDeviceStore } from "@skein/shared/read-models/device-store.ts";
+import { appStore } from "@skein/shared/read-models/device-store.ts";
 import type { KvUnderTest } from "@skein/shared/device/kv.contract.ts";
 import { type Kv, KvFailure } from "@skein/shared/device/kv.ts";
 import {
@@ -94,7 +94,7 @@ describe("device store transactions", () => {
       await work();
       return asked.join();
     };
-    const store = new KvDeviceStore(kv, testSuite);
+    const store = appStore(kv, testSuite);
     const log = new TestLog(ana);
     const entry = new TestSpace().write(ana, documents.note, [noteUpdate("words")]);
     const after = advanced(nothingApplied, [entry]);
@@ -144,7 +144,7 @@ describe("device store transactions", () => {
       vi.stubGlobal("indexedDB", bucket.indexedDB);
       const kv = await opened("full");
       try {
-        const store = new KvDeviceStore(kv, testSuite);
+        const store = appStore(kv, testSuite);
         const log = new TestLog(ana);
         const epoch = await store.takeLeadership();
         await store.append(space, [log.run(1)]);

@@ -10,7 +10,7 @@ import { orderKey } from "@skein/shared/crdt/order-key.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import { amendmentStores, putAmendment } from "@skein/shared/read-models/amendment-rows.ts";
 import { indexReplies } from "@skein/shared/read-models/reply-indexing.ts";
-import { KvDeviceStore } from "@skein/shared/read-models/device-store.ts";
+import { appStore } from "@skein/shared/read-models/device-store.ts";
 import { putExpiry } from "@skein/shared/read-models/expiry-rows.ts";
 import {
   dueEntries,
@@ -56,6 +56,7 @@ import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
 import { TestLog } from "@skein/shared/log/test-log.contract.ts";
 import type { ReceiptRow } from "../engine/core/receipt-rows.ts";
 import { wordsOf } from "../model/search/message-scan.ts";
+import type { ProjectingStore } from "@skein/shared/device/projecting-store.ts";
 
 const receipts: ReceiptRow = {
   storedTo: 3,
@@ -66,7 +67,7 @@ const plainRecord = { form: 1, upgrade: (value: unknown) => value };
 
 /** Fills an empty database deterministically. */
 export async function fillDevice(kv: Kv): Promise<void> {
-  const store = new KvDeviceStore(kv, testSuite);
+  const store = appStore(kv, testSuite);
   const models = new ReadModels(kv);
   const log = new TestLog(ana);
   const epoch = await store.takeLeadership();
@@ -135,7 +136,7 @@ export async function fillDevice(kv: Kv): Promise<void> {
   await words.lease(documents.channel, "one");
   await words.keep(documents.channel, "one", { from: 0, to: 5, words: wordsOf([said]) });
   await words.lease(documents.channel, "two");
-  const { upTo } = await models.document(space, documents.note);
+  const { upTo } = await models.documents.document(space, documents.note);
   const noteWords = {
     form: 2,
     text: "one, two",
@@ -167,7 +168,7 @@ const drafted = { name: "a.png", object: fileObject, preview };
 const amended = { id: { replica: ana, seq: 2, index: 1 }, lamport: 5 };
 
 /** Creates a space with a partly loaded snapshot, with one pending part of each kind. */
-async function beginWithSnapshot(store: KvDeviceStore, epoch: number): Promise<void> {
+async function beginWithSnapshot(store: ProjectingStore, epoch: number): Promise<void> {
   const publicKey = filled(32, 7);
   const replica = replicaIdOf(testSuite, publicKey);
   const stored = (plain: Uint8Array): Stored => ({ digest: partDigest(testSuite, plain), object });
@@ -215,7 +216,7 @@ const object = { key: filled(32, 0x71), size: 9, chunks: [blobId(filled(32, 0x72
 
 /** Reads all the data that schema `version` stored, independently of its storage format. */
 export async function readDevice(kv: Kv, version: number): Promise<unknown> {
-  const store = new KvDeviceStore(kv, testSuite);
+  const store = appStore(kv, testSuite);
   const models = new ReadModels(kv);
   return {
     heads: await store.heads(space),
@@ -232,11 +233,11 @@ export async function readDevice(kv: Kv, version: number): Promise<unknown> {
     leader: await store.takeLeadership(),
     snapshot: version >= 2 && {
       applied: await store.applied(snapshotSpace),
-      pending: (await models.pending(snapshotSpace)).map((part) =>
+      pending: (await models.documents.pending(snapshotSpace)).map((part) =>
         version >= 11 ? part : openEnded(part),
       ),
       page: await models.messagesBefore(snapshotSpace, documents.channel, undefined, 9),
-      note: await models.document(snapshotSpace, documents.note),
+      note: await models.documents.document(snapshotSpace, documents.note),
       piece: await new SnapshotStore(kv, snapshotSpace).get(blobId(filled(32, 0x72))),
       checkpoint: await new SnapshotStore(kv, snapshotSpace).checkpoint(),
       held: await new SnapshotStore(kv, snapshotSpace).held(),

@@ -27,7 +27,7 @@ import { appendUpdates } from "./tail-rows.ts";
 export interface Projection {
   /** The stores that it writes. Keys start with the space, so that the engine can clear them. */
   readonly stores: readonly string[];
-  /** Extends the engine's `placementOf` by the application's kinds. */
+  /** Where its operations go. Other kinds are `parked`, unless the engine places them. */
   readonly placementOf: PlacementOf;
   /** Stores the `projected` operations, which may lack `timeMs`. Returns the writes under way. */
   apply(tx: Writing, space: SpaceTag, operations: readonly PlacedOperation[]): Promise<void>[];
@@ -45,6 +45,22 @@ export interface Projection {
 
 /** For a program that has only CRDT documents. It parks the operations of any application. */
 export const documentsOnly: Projection = { stores: [], placementOf, apply: () => [] };
+
+/** Gives each operation to the first projection that does not park its kind. */
+export function combineProjections(all: readonly Projection[]): Projection {
+  const ownerOf = (kind: number): Projection | undefined =>
+    all.find((each) => each.placementOf(kind) !== "parked");
+  const restoring = all.find((each) => each.restoreMessages !== undefined);
+  return {
+    ...restoring,
+    stores: all.flatMap((each) => each.stores),
+    placementOf: (kind) => ownerOf(kind)?.placementOf(kind) ?? placementOf(kind),
+    apply: (tx, space, operations) =>
+      [...Map.groupBy(operations, ({ kind }) => ownerOf(kind))].flatMap(
+        ([owner, own]) => owner?.apply(tx, space, own) ?? [],
+      ),
+  };
+}
 
 /** The stores that `applyEntries` changes. */
 export const appliedStores = (projection: Projection): readonly string[] => [

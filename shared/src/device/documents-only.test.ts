@@ -1,6 +1,6 @@
 /** The engine without the app's projection and rules, in a space that the app also writes to. */
 import { expect, it } from "vitest";
-import { KvDeviceStore } from "../read-models/device-store.ts";
+import { appStore } from "../read-models/device-store.ts";
 import { ReadModels } from "../read-models/read-models.ts";
 import { appProjection } from "../read-models/projection.ts";
 import { DocumentReads } from "./document-reads.ts";
@@ -58,7 +58,7 @@ it("a client without chat support stores note updates, and sets messages aside u
   expect(updates.map(({ payload }) => textOfUpdate(payload))).toEqual(["edit"]);
   expect(await reads.parked(space)).toMatchObject([post("hello")]);
 
-  await new KvDeviceStore(kv, suite).replayParked(space, epoch);
+  await appStore(kv, suite).replayParked(space, epoch);
   expect(await allMessages(new ReadModels(kv), documents.channel)).toMatchObject([
     { text: "hello" },
   ]);

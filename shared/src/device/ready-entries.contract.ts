@@ -158,15 +158,15 @@ export async function readAll(kv: Kv, tag = space): Promise<Record<string, unkno
   const models = new ReadModels(kv);
   const all: Record<string, unknown> = {
     channels: await models.channels(tag),
-    parked: await models.parked(tag),
-    clocks: await models.clocks(tag),
+    parked: await models.documents.parked(tag),
+    clocks: await models.documents.clocks(tag),
     catalog: await models.catalog(tag),
-    tails: await models.tails(tag),
+    tails: await models.documents.tails(tag),
   };
   for (const [name, document] of Object.entries(documents)) {
     all[`${name} messages`] = await allMessages(models, document, tag);
-    all[`${name} state`] = await models.document(tag, document);
-    all[`${name} operations`] = await models.operations(tag, document);
+    all[`${name} state`] = await models.documents.document(tag, document);
+    all[`${name} operations`] = await models.documents.operations(tag, document);
   }
   return all;
 }

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { Random } from "../env.ts";
 import { TestLog } from "../log/test-log.contract.ts";
-import { KvDeviceStore } from "../read-models/device-store.ts";
+import { appStore } from "../read-models/device-store.ts";
 import { contractStores, kvContract } from "./kv.contract.ts";
 import { MemoryDisk } from "./memory-kv.ts";
 import { ana, space } from "./ready-entries.contract.ts";
@@ -80,7 +80,7 @@ it("leaves a row that cannot be decrypted unchanged, and re-encrypts the others"
 
 it("reading backup copies of entries stops at a corrupted copy, but throws for one encrypted with an unknown key", async () => {
   const raw = new MemoryDisk(deviceStores).open();
-  const store = new KvDeviceStore(sealedKv(raw, new RowSeal(keys, random), none), testSuite);
+  const store = appStore(sealedKv(raw, new RowSeal(keys, random), none), testSuite);
   const log = new TestLog(ana);
   const base = await store.writerBase(space, ana);
   await store.appendOwn(space, base, [log.run(1), log.run(1)], 2, new Map());

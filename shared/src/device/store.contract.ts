@@ -8,7 +8,7 @@ import { registerName } from "../id/id.ts";
 import { TestLog } from "../log/test-log.contract.ts";
 import type { StoredRegister } from "../log/store.ts";
 import { labelled, type VerifyingSuite } from "../log/suite.ts";
-import { KvDeviceStore } from "../read-models/device-store.ts";
+import { appStore } from "../read-models/device-store.ts";
 import { type Durability, type Key, type Kv, KvFailure, type Reading, type Writing } from "./kv.ts";
 import type { KvUnderTest } from "./kv.contract.ts";
 import { type Segment, segmentLimits } from "./log-segments.ts";
@@ -35,6 +35,7 @@ import {
 } from "./ready-entries.contract.ts";
 import { stores } from "./stores.ts";
 import type { AppliedState, ReadyEntry, WriterBase } from "./store.ts";
+import type { ProjectingStore } from "./projecting-store.ts";
 
 export const testSuite: VerifyingSuite = {
   id: 1,
@@ -52,7 +53,7 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
   };
   const freshStore = async () => {
     const { kv } = await fresh();
-    return { kv, store: new KvDeviceStore(kv, testSuite) };
+    return { kv, store: appStore(kv, testSuite) };
   };
 
   describe(`${name} as a device store`, () => {
@@ -94,7 +95,7 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
       test("are committed durably in one transaction, like received entries", async () => {
         const { kv } = await fresh();
         const durabilities: Durability[] = [];
-        const store = new KvDeviceStore(recording(kv, durabilities), testSuite);
+        const store = appStore(recording(kv, durabilities), testSuite);
         const base = await store.writerBase(space, ana);
         expect(durabilities).toEqual([]);
         await store.appendOwn(space, base, [new TestLog(ana).run(1)], 1, new Map());
@@ -140,9 +141,7 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
 
       test("from three tabs are appended in sequence, without loss or duplicates", async () => {
         const { kv, connect } = await fresh();
-        const tabs = [kv, await connect(), await connect()].map(
-          (tab) => new KvDeviceStore(tab, testSuite),
-        );
+        const tabs = [kv, await connect(), await connect()].map((tab) => appStore(tab, testSuite));
         const log = new TestLog(ana);
         const appended: number[] = [];
         await Promise.all(
@@ -227,7 +226,7 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
     });
 
     describe("backup copies of entries", () => {
-      const typed = async (store: KvDeviceStore, count: number) => {
+      const typed = async (store: ProjectingStore, count: number) => {
         const log = new TestLog(ana);
         for (let seq = 1; seq <= count; seq++) {
           const base = await store.writerBase(space, ana);
@@ -303,7 +302,7 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
       test("rolls back if any write fails, and can be retried", async () => {
         const { kv } = await fresh();
         const limit = { writes: Number.POSITIVE_INFINITY, kind: "quota" as const };
-        const store = new KvDeviceStore(failing(kv, limit), testSuite);
+        const store = appStore(failing(kv, limit), testSuite);
         const epoch = await store.takeLeadership();
         const { entries } = story();
         const [early, late] = [entries.slice(0, 5), entries.slice(5)];
@@ -343,7 +342,7 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
     describe("a leader tab (invariant 3)", () => {
       test("gets a higher fencing token than all earlier leaders", async () => {
         const { kv, connect } = await fresh();
-        const [one, two] = [kv, await connect()].map((tab) => new KvDeviceStore(tab, testSuite));
+        const [one, two] = [kv, await connect()].map((tab) => appStore(tab, testSuite));
         expect(await one?.takeLeadership()).toBe(1);
         expect(await two?.takeLeadership()).toBe(2);
         expect(await one?.takeLeadership()).toBe(3);
@@ -351,8 +350,8 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
 
       test("that was frozen while another took over changes nothing", async () => {
         const { kv, connect } = await fresh();
-        const frozen = new KvDeviceStore(kv, testSuite);
-        const other = new KvDeviceStore(await connect(), testSuite);
+        const frozen = appStore(kv, testSuite);
+        const other = appStore(await connect(), testSuite);
         const stale = await frozen.takeLeadership();
         const { entries } = story();
         const [early, late] = [entries.slice(0, 4), entries.slice(4)];
@@ -474,7 +473,7 @@ export async function appliedAtOnce(
   subject: Pick<KvUnderTest, "kv">,
   entries: readonly ReadyEntry[],
 ): Promise<Record<string, unknown>> {
-  const store = new KvDeviceStore(subject.kv, testSuite);
+  const store = appStore(subject.kv, testSuite);
   const epoch = await store.takeLeadership();
   const after = advanced(nothingApplied, entries);
   await store.apply(space, epoch, nothingApplied, entries, after);

@@ -5,7 +5,7 @@ import { documentId, type ReplicaId, spaceTag } from "../id/id.ts";
 import { dependenciesMax } from "../log/plain.ts";
 import { zeroHash } from "../log/chain.ts";
 import { replicaIdOf } from "../log/replica-key.ts";
-import { KvDeviceStore } from "../read-models/device-store.ts";
+import { appStore } from "../read-models/device-store.ts";
 import type { Kv } from "./kv.ts";
 import type { Segment } from "./log-segments.ts";
 import { MemoryDisk } from "./memory-kv.ts";
@@ -13,6 +13,7 @@ import { openHeld } from "./open-held.ts";
 import type { AppliedState } from "./store.ts";
 import { deviceStores, stores } from "./stores.ts";
 import { Writer, type WriterOptions, type WrittenEntry } from "./writer.ts";
+import { ProjectingStore } from "./projecting-store.ts";
 
 const space = spaceTag(new Uint8Array(16).fill(1));
 const document = documentId(new Uint8Array(8).fill(2));
@@ -37,7 +38,7 @@ async function newWriter(
       replica: replicaIdOf(suite, pair.publicKey),
       ...pair,
     },
-    store: new KvDeviceStore(kv, suite),
+    store: appStore(kv, suite),
     lock: (body) => body(),
     onAppended: () => {},
     onTrouble,
@@ -162,7 +163,7 @@ describe("a log writer", () => {
         replica: replicaIdOf(suite, pair.publicKey),
         ...pair,
       },
-      store: new KvDeviceStore(kv, suite),
+      store: appStore(kv, suite),
       lock: (body) => body(),
       mayBeTakenBack: () => true,
       onAppended: () => {},
@@ -204,7 +205,7 @@ describe("a log writer", () => {
     const replica = replicaIdOf(suite, pair.publicKey);
     const keyring = new Keyring(suite, space, random.bytes(32));
     const operation = { kind: 0x30, payload: new Uint8Array(3) };
-    const append = (store: KvDeviceStore): Promise<WrittenEntry> =>
+    const append = (store: ProjectingStore): Promise<WrittenEntry> =>
       new Writer({
         env: { clock: { now: () => 1_000 }, random },
         sealer: { keyring, space, replica, ...pair },
@@ -219,7 +220,7 @@ describe("a log writer", () => {
     await before.write([stores.applied], "relaxed", async (tx) => {
       tx.put(stores.applied, space, applied);
     });
-    const store = new KvDeviceStore(before, suite);
+    const store = appStore(before, suite);
     const first = await append(store);
     expect(first.lamport).toBe(41);
 
@@ -228,7 +229,7 @@ describe("a log writer", () => {
     const { publicKey } = pair;
     const hashes = [first.head.hash];
     const verified = { ...run, publicKey, previous: zeroHash, hashes };
-    const restored = new KvDeviceStore(new MemoryDisk(deviceStores).open(), suite);
+    const restored = appStore(new MemoryDisk(deviceStores).open(), suite);
     await restored.append(space, [verified]);
     const second = await append(restored);
     expect(second.head.to).toBe(2);
@@ -236,13 +237,13 @@ describe("a log writer", () => {
 
     // If that entry is corrupted, writing does not wait for its repair.
     const damaged = new MemoryDisk(deviceStores).open();
-    await new KvDeviceStore(damaged, suite).append(space, [verified]);
+    await appStore(damaged, suite).append(space, [verified]);
     await damaged.write([stores.segments], "strict", async (tx) => {
       const key = [space, replica, 1];
       const segment = (await tx.get(stores.segments, key)) as Segment;
       tx.put(stores.segments, key, { ...segment, check: new Uint8Array(32) });
     });
-    expect((await append(new KvDeviceStore(damaged, suite))).head.to).toBe(2);
+    expect((await append(appStore(damaged, suite))).head.to).toBe(2);
   });
 
   describe("with entries that may share a commit", () => {
@@ -255,8 +256,8 @@ describe("a log writer", () => {
       const keyring = new Keyring(suite, space, random.bytes(32));
       const commits: number[] = [];
       let isBroken = false;
-      class Watched extends KvDeviceStore {
-        override async appendOwn(...given: Parameters<KvDeviceStore["appendOwn"]>) {
+      class Watched extends ProjectingStore {
+        override async appendOwn(...given: Parameters<ProjectingStore["appendOwn"]>) {
           if (isBroken) throw new Error("no room");
           commits.push(given[2].length);
           return super.appendOwn(...given);

@@ -84,7 +84,7 @@ export async function eraseQueued(options: ErasingOptions, nowMs: number): Promi
   const range = beginningWith(keyring.space, queuedErasures);
   const rows = await kv.read([stores.expiries], (tx) => tx.range(stores.expiries, range));
   if (rows.length === 0) return true;
-  const pending = await new ReadModels(kv).pending(keyring.space);
+  const pending = await new ReadModels(kv).documents.pending(keyring.space);
   // A pending snapshot part would restore the text.
   const incomplete = new Set(pending.map(({ document }) => document));
   let isDone = true;

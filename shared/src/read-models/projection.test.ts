@@ -7,7 +7,7 @@ import { describe, expect, test } from "vitest";
 import { orderKey } from "../crdt/order-key.ts";
 import { covers, mergeVectors } from "../clock/version-vector.ts";
 import type { DocumentId, ReplicaId } from "../id/id.ts";
-import { KvDeviceStore } from "./device-store.ts";
+import { appStore } from "./device-store.ts";
 import { type Kv, KvFailure } from "../device/kv.ts";
 import { MemoryDisk } from "../device/memory-kv.ts";
 import type { MessageRecord } from "./message-rows.ts";
@@ -29,6 +29,7 @@ import { dice, roller, shuffled, storyOf } from "../device/stories.contract.ts";
 import type { Application, ReadyEntry } from "../device/store.ts";
 import { appliedAtOnce, failing, testSuite } from "../device/store.contract.ts";
 import { deviceStores } from "../device/stores.ts";
+import type { ProjectingStore } from "../device/projecting-store.ts";
 
 const authors = [ana, ben, cleo] as const;
 
@@ -41,14 +42,14 @@ const freshDisk = () => new MemoryDisk(deviceStores, { losesPower: true });
 /** A tab that applies `entries` in order while it is the leader. */
 class Tab {
   readonly kv: Kv;
-  readonly #store: KvDeviceStore;
+  readonly #store: ProjectingStore;
   readonly #entries: readonly ReadyEntry[];
   #epoch = 0;
   #state = nothingApplied;
 
   constructor(kv: Kv, entries: readonly ReadyEntry[]) {
     this.kv = kv;
-    this.#store = new KvDeviceStore(kv, testSuite);
+    this.#store = appStore(kv, testSuite);
     this.#entries = entries;
   }
 

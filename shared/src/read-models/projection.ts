@@ -1,10 +1,15 @@
 /**
- * The app's `Projection`: it stores the messages, amendments and files of channels as the rows that
- * views read. Everything runs in the caller's transaction.
+ * The projections of chat, the catalog and note history. Chat's stores the messages, amendments and
+ * files of channels as the rows that views read. Everything runs in the caller's transaction.
  */
 import { expiryOf } from "../chat/amendment.ts";
 import { textChangedAt } from "../crdt/op/amendment.ts";
-import { appliedStores, applyEntries, type Projection } from "../device/applying.ts";
+import {
+  appliedStores,
+  applyEntries,
+  combineProjections,
+  type Projection,
+} from "../device/applying.ts";
 import type { Writing } from "../device/kv.ts";
 import type { PlacedOperation } from "../device/placement.ts";
 import type { ReadyEntry } from "../device/store.ts";
@@ -20,16 +25,12 @@ import { putFileRow } from "./file-rows.ts";
 import { channelCounts, insertMessages, placeMessages } from "./message-rows.ts";
 import { invalidateSearchIndex } from "./search-index-rows.ts";
 
-/** @param known the operation kinds of an app version. */
-export const projectionOf = (known: ModelOf): Projection => ({
+const chatModels: ReadonlySet<string> = new Set(["channel", "amendment", "file"]);
+
+export const chatProjection: Projection = {
   stores: [...chatStores, stores.words, stores.expiries],
-  placementOf(kind) {
-    const model = known(kind);
-    return model === "channel" || model === "amendment" || model === "file" || model === "fields"
-      ? "projected"
-      : model;
-  },
-  apply: (tx, space, operations) => place(tx, space, operations, known),
+  placementOf: (kind) => (chatModels.has(modelOf(kind)) ? "projected" : "parked"),
+  apply: place,
   restoreCounts: (tx, space, channel, counts) => tx.put(stores.channels, [space, channel], counts),
   async restoreMessages(tx, space, channel, messages, appliedAtMs) {
     const kept = messages.map((message) => ({ ...message, appliedAtMs }));
@@ -37,9 +38,32 @@ export const projectionOf = (known: ModelOf): Projection => ({
     // They were counted when the manifest was installed.
     await placeMessages(tx, space, channel, kept, newest);
   },
-});
+};
 
-export const appProjection: Projection = projectionOf(modelOf);
+export const catalogProjection: Projection = {
+  stores: [],
+  placementOf: (kind) => (modelOf(kind) === "fields" ? "projected" : "parked"),
+  apply: appendItemFields,
+};
+
+/** Named and moved versions are stored as they are. */
+export const historyProjection: Projection = {
+  stores: [],
+  placementOf: (kind) => (modelOf(kind) === "whole" ? "whole" : "parked"),
+  apply: () => [],
+};
+
+export const appProjection: Projection = combineProjections([
+  chatProjection,
+  catalogProjection,
+  historyProjection,
+]);
+
+/** The projection of an app version that knows fewer kinds. */
+export const projectionOf = (known: ModelOf): Projection => ({
+  ...appProjection,
+  placementOf: (kind) => (known(kind) === "parked" ? "parked" : appProjection.placementOf(kind)),
+});
 
 /** The stores that `project` changes. */
 export const projectedStores: readonly string[] = appliedStores(appProjection);
@@ -49,21 +73,15 @@ export const project = (
   tx: Writing,
   space: SpaceTag,
   entries: readonly ReadyEntry[],
-  known: ModelOf = modelOf,
-): Promise<void> => applyEntries(projectionOf(known), tx, space, entries);
+): Promise<void> => applyEntries(appProjection, tx, space, entries);
 
-function place(
-  tx: Writing,
-  space: SpaceTag,
-  placed: readonly PlacedOperation[],
-  known: ModelOf,
-): Promise<void>[] {
-  const { messages, amendments, files } = effectsOf(placed, known);
+function place(tx: Writing, space: SpaceTag, placed: readonly PlacedOperation[]): Promise<void>[] {
+  const { messages, amendments, files } = effectsOf(placed);
   for (const [channel, list] of amendments) {
     for (const amendment of list) putAmendment(tx, space, channel, amendment);
   }
   for (const operation of placed) {
-    const expiry = known(operation.kind) === "amendment" ? expiryOf(operation) : undefined;
+    const expiry = modelOf(operation.kind) === "amendment" ? expiryOf(operation) : undefined;
     if (expiry !== undefined) putExpiry(tx, space, operation.document, operation, expiry);
   }
   for (const [channel, list] of files) {
@@ -77,7 +95,6 @@ function place(
   ];
   const channels = new Set([...messages.keys(), ...files.keys(), ...amendments.keys()]);
   return [
-    ...appendItemFields(tx, space, placed),
     ...[...channels].map((channel) =>
       invalidateSearchIndex(tx, space, channel, changedLamports(channel)),
     ),

@@ -3,7 +3,7 @@ import { afterEach, describe, expect, test } from "vitest";
 import { type OrderKey, orderKey } from "../crdt/order-key.ts";
 import { segmentLimits } from "../chat/segment.ts";
 import { DeviceLog } from "../device/device-log.ts";
-import { KvDeviceStore } from "./device-store.ts";
+import { appStore } from "./device-store.ts";
 import type { Kv } from "../device/kv.ts";
 import type { KvUnderTest } from "../device/kv.contract.ts";
 import type { MessageRecord } from "./message-rows.ts";
@@ -39,16 +39,17 @@ import type { Amendment } from "../crdt/op/amendment.ts";
 import { encodeAmendment } from "../chat/amendment.ts";
 import { stores } from "../device/stores.ts";
 import { TestLog } from "../log/test-log.contract.ts";
+import type { ProjectingStore } from "../device/projecting-store.ts";
 
 /** A leader that applies entries in the order given. */
 class Applying {
   readonly models: ReadModels;
-  readonly store: KvDeviceStore;
+  readonly store: ProjectingStore;
   readonly kv: Kv;
   readonly epoch: number;
   #state: AppliedState = nothingApplied;
 
-  private constructor(kv: Kv, store: KvDeviceStore, epoch: number) {
+  private constructor(kv: Kv, store: ProjectingStore, epoch: number) {
     this.kv = kv;
     this.store = store;
     this.epoch = epoch;
@@ -56,7 +57,7 @@ class Applying {
   }
 
   static async over({ kv }: KvUnderTest): Promise<Applying> {
-    const store = new KvDeviceStore(kv, testSuite);
+    const store = appStore(kv, testSuite);
     return new Applying(kv, store, await store.takeLeadership());
   }
 
@@ -144,7 +145,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         const broken: Operation = { kind: 0x30, payload: filled(3, 0xff) };
         await device.apply(new TestSpace().write(ana, documents.channel, [broken]));
         expect(await device.models.channel(space, documents.channel)).toBeUndefined();
-        expect(await device.models.parked(space)).toEqual([]);
+        expect(await device.models.documents.parked(space)).toEqual([]);
       });
 
       test("is read page by page in both directions, and message by message", async () => {
@@ -380,7 +381,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         const { lamport, appliedAtMs } = entry;
         const shared = { lamport, kind: 0x40, nonce: nonceOf(ana), timeMs: 99_000, appliedAtMs };
         const id = { replica: ana, seq: 2 };
-        expect(await device.models.document(space, documents.note)).toEqual({
+        expect(await device.models.documents.document(space, documents.note)).toEqual({
           snapshot: undefined,
           pending: false,
           updates: [
@@ -389,7 +390,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
           ],
           upTo: 2,
         });
-        expect(await device.models.document(space, documents.catalog)).toEqual({
+        expect(await device.models.documents.document(space, documents.catalog)).toEqual({
           snapshot: undefined,
           pending: false,
           updates: [],
@@ -405,7 +406,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
           const entry = told.write(ana, documents.note, [noteUpdate("words")]);
           await device.apply({ ...entry, nonces: new Map([[entry.seq, nonce]]) });
         }
-        const { updates } = await device.models.document(space, documents.note);
+        const { updates } = await device.models.documents.document(space, documents.note);
         expect(updates.map(({ nonce }) => nonce)).toEqual(nonces);
         // Neither entry recorded a time.
         expect(updates.map(({ timeMs }) => timeMs)).toEqual([undefined, undefined]);
@@ -414,10 +415,10 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
       test("keeps updates in the order in which they were applied, over many rows", async () => {
         const device = await leader();
         const texts = await writeNote(device, 300, 7);
-        const { updates, upTo } = await device.models.document(space, documents.note);
+        const { updates, upTo } = await device.models.documents.document(space, documents.note);
         expect(updates.map(({ payload }) => textOfUpdate(payload))).toEqual(texts);
         expect(upTo).toBe(300);
-        expect(await device.models.tails(space)).toEqual([
+        expect(await device.models.documents.tails(space)).toEqual([
           {
             document: documents.note,
             updates: 300,
@@ -435,7 +436,8 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         const device = await leader();
         const { store, epoch, models } = device;
         await writeNote(device, 500, 100);
-        const wants = async () => (await models.tails(space)).map((tail) => tail.wantsSnapshot);
+        const wants = async () =>
+          (await models.documents.tails(space)).map((tail) => tail.wantsSnapshot);
         expect(await wants()).toEqual([true]);
         await store.replaceTail(space, epoch, documents.note, utf8("the first"), 1);
         expect(await wants()).toEqual([false]);
@@ -445,7 +447,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         const device = await leader();
         const texts = await writeNote(device, 150, 40);
         for (const after of [0, 1, 63, 64, 65, 149, 150]) {
-          const found = await device.models.updatesAfter(space, documents.note, after);
+          const found = await device.models.documents.updatesAfter(space, documents.note, after);
           expect(found?.updates.map(({ payload }) => textOfUpdate(payload))).toEqual(
             texts.slice(after),
           );
@@ -462,18 +464,20 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
           expect(await store.replaceTail(space, epoch, documents.note, bytes, upTo)).toBe(
             "applied",
           );
-          const state = await device.models.document(space, documents.note);
+          const state = await device.models.documents.document(space, documents.note);
           expect(state.snapshot).toEqual({ bytes, upTo, vector: new Map([[ana, upTo]]) });
           expect(state.upTo).toBe(150);
           const left = state.updates.map(({ payload }) => textOfUpdate(payload));
           expect(left).toEqual(texts.slice(upTo));
-          const [length] = await device.models.tails(space);
+          const [length] = await device.models.documents.tails(space);
           expect(length?.updates).toBe(150 - upTo);
           expect(length?.bytes).toBe(
             state.updates.reduce((sum, { payload }) => sum + payload.length, 0),
           );
-          expect(await device.models.updatesAfter(space, documents.note, upTo - 1)).toBeUndefined();
-          const rest = await device.models.updatesAfter(space, documents.note, upTo);
+          expect(
+            await device.models.documents.updatesAfter(space, documents.note, upTo - 1),
+          ).toBeUndefined();
+          const rest = await device.models.documents.updatesAfter(space, documents.note, upTo);
           expect(rest?.updates).toEqual(state.updates);
         }
       });
@@ -494,7 +498,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         expect(await store.replaceTail(space, epoch, documents.note, utf8("old"), 2)).toBe("moved");
         expect(await store.replaceTail(space, epoch, documents.note, utf8("old"), 1)).toBe("moved");
         await store.replaceTail(space, epoch, documents.note, utf8("one to three"), 3);
-        const state = await models.document(space, documents.note);
+        const state = await models.documents.document(space, documents.note);
         expect(state.snapshot).toEqual({
           bytes: utf8("one to three"),
           upTo: 3,
@@ -521,7 +525,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
           noteUpdate("fine too", 1),
         ]);
         await device.apply(...told.entries);
-        const { updates } = await device.models.document(space, documents.note);
+        const { updates } = await device.models.documents.document(space, documents.note);
         expect(updates.map(({ payload }) => textOfUpdate(payload))).toEqual(["fine", "fine too"]);
         expect(updates.map(({ id }) => id.index)).toEqual([0, 4]);
       });
@@ -554,7 +558,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         const join = told.write(ben, documents.membership, [membership(0x13, "join")], [ana]);
         const setting = told.write(cleo, documents.membership, [membership(0x50, "setting")]);
         await device.apply(introduce, invite, join, setting);
-        const kept = await device.models.operations(space, documents.membership);
+        const kept = await device.models.documents.operations(space, documents.membership);
         const keptAs = (entry: ReadyEntry, index: number, timeMs?: number): KeptOperation => {
           const { replica, seq, lamport, hash, deps, appliedAtMs } = entry;
           const operation = entry.operations[index];
@@ -571,7 +575,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
           keptAs(join, 0),
         ]);
         expect(join.deps).toEqual([{ replica: ana, seq: 2 }]);
-        expect(await device.models.operations(space, documents.note)).toEqual([]);
+        expect(await device.models.documents.operations(space, documents.note)).toEqual([]);
       });
 
       test("take their time from their author's latest valid timestamp earlier in the log, if there is one", async () => {
@@ -589,9 +593,9 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
             membership(0x11, "d"),
           ]),
         );
-        const kept = await device.models.operations(space, documents.membership);
+        const kept = await device.models.documents.operations(space, documents.membership);
         expect(kept.map(({ timeMs }) => timeMs)).toEqual([undefined, 10, 10, 20]);
-        expect(await device.models.clocks(space)).toEqual(
+        expect(await device.models.documents.clocks(space)).toEqual(
           new Map([
             [ana, 20],
             [ben, 7],
@@ -609,7 +613,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
       await device.apply(
         ...many.map((author) => told.write(author, documents.membership, [membership(0x11, "a")])),
       );
-      const kept = await device.models.operations(space, documents.membership);
+      const kept = await device.models.documents.operations(space, documents.membership);
       expect(kept.map(({ timeMs }) => timeMs)).toEqual(many.map((_, at) => 1_000 + at));
     });
 
@@ -647,7 +651,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
       expect(await models.amendments(space, channel, at, at)).toEqual([
         { id, lamport: at, op: answer },
       ]);
-      expect(await models.parked(space)).toEqual([]);
+      expect(await models.documents.parked(space)).toEqual([]);
       expect(await models.channel(space, channel)).toMatchObject({ count: 4 });
     });
 
@@ -692,7 +696,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
           told.write(ana, documents.channel, [{ kind, payload: utf8(`kind ${kind}`) }]);
         }
         await device.apply(...told.entries);
-        const parked = await device.models.parked(space);
+        const parked = await device.models.documents.parked(space);
         expect(parked.map(({ kind, document }) => [kind, document])).toEqual(
           [0x3f, 0x4f, 0x0f, 0x99, 70_000].map((kind) => [kind, documents.channel]),
         );
@@ -701,7 +705,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         const [, ...others] = parked;
         expect(others).toHaveLength(4);
         expect(await device.store.replayParked(space, device.epoch)).toBe("applied");
-        expect(await device.models.parked(space)).toEqual(parked);
+        expect(await device.models.documents.parked(space)).toEqual(parked);
       });
 
       test("are applied by a version that knows them, as if they had never been deferred", async () => {
@@ -737,10 +741,10 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
             tx.put(stores.parked, key, { ...row, kind: row.kind - 0x1_0000 });
           }
         });
-        expect(await device.models.parked(space)).toHaveLength(5);
+        expect(await device.models.documents.parked(space)).toHaveLength(5);
 
         expect(await device.store.replayParked(space, device.epoch)).toBe("applied");
-        const parked = await device.models.parked(space);
+        const parked = await device.models.documents.parked(space);
         expect(parked.map(({ kind }) => kind)).toEqual([0x99]);
         const knowing = await leader();
         await knowing.apply(...entries);
@@ -750,8 +754,8 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
               Promise.all([
                 allMessages(models, document),
                 models.channel(space, document),
-                models.document(space, document),
-                models.operations(space, document),
+                models.documents.document(space, document),
+                models.documents.operations(space, document),
               ]),
             ),
           );

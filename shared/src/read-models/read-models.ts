@@ -47,11 +47,13 @@ export interface BesideMessages {
 
 const channelStores = [stores.messages, stores.pending] as const;
 
-export class ReadModels extends DocumentReads {
+export class ReadModels {
+  /** The engine's queries. */
+  readonly documents: DocumentReads;
   readonly #kv: Kv;
 
   constructor(kv: Kv) {
-    super(kv);
+    this.documents = new DocumentReads(kv);
     this.#kv = kv;
   }
 

@@ -62,8 +62,8 @@ export async function digestSpace(options: DigestOptions): Promise<SpaceDigests 
     await addMessages(digest, models, space, channel, isPermanent);
     documents.set(channel, digest.end());
   }
-  for (const { document } of await models.tails(space)) {
-    const { snapshot, updates } = await models.document(space, document);
+  for (const { document } of await models.documents.tails(space)) {
+    const { snapshot, updates } = await models.documents.document(space, document);
     // An erased document leaves an empty row, which a later member does not have.
     if (snapshot === undefined && updates.length === 0) continue;
     if (updates.some(({ kind }) => kind === itemFieldsKind)) {
@@ -80,7 +80,7 @@ export async function digestSpace(options: DigestOptions): Promise<SpaceDigests 
   }
   for (const record of records) {
     const digest = new Digest(suite);
-    for (const operation of await models.operations(space, record)) {
+    for (const operation of await models.documents.operations(space, record)) {
       digest.add(operation, (to) => to.varint(operation.kind).bytes(operation.payload));
     }
     documents.set(record, digest.end());

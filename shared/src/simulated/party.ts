@@ -8,19 +8,18 @@ import { Keyring } from "../crypto/keyring.ts";
 import type { EntrySealer } from "../crypto/seal.ts";
 import type { SigningKey, SigningPair, Suite } from "../crypto/suite.ts";
 import type { ModelOf } from "../read-models/operation-kinds.ts";
-import { KvDeviceStore } from "../read-models/device-store.ts";
+import { appStore } from "../read-models/device-store.ts";
 import type { Gate } from "../device/gate.ts";
 import { type Kv, KvFailure } from "../device/kv.ts";
 import type { SpaceAccess } from "../device/link.ts";
 import { RegisterValues, type RegisterTopic, topicName } from "../device/register-topics.ts";
-import { ReadModels } from "../read-models/read-models.ts";
 import { OwnRegisterStore } from "../device/own-register-store.ts";
 import type { RegisterPace } from "../device/register-pace.ts";
 import type { CutLimits } from "../device/snapshot/channel-format.ts";
 import type { SnapshotEngines } from "../device/snapshot/checkpoint-builder.ts";
 import type { Installation } from "../device/snapshot/installation.ts";
-import { readOnlySnapshotBlobs } from "../device/snapshot/coordinator.ts";
-import { SnapshotKeeper } from "../read-models/snapshot/keeper.ts";
+import { readOnlySnapshotBlobs, SnapshotCoordinator } from "../device/snapshot/coordinator.ts";
+import { snapshotRules } from "../read-models/snapshot/snapshot-rules.ts";
 import type { MemberOf } from "../device/snapshot/offers.ts";
 import type { SnapshotPolicy } from "../device/snapshot/policy.ts";
 import { SnapshotStore } from "../device/snapshot/stored-snapshots.ts";
@@ -40,6 +39,8 @@ import { type BlobShelf, noShelf } from "../sync/blob-requests.ts";
 import type { Listed } from "../sync/comparison.ts";
 import type { Session } from "../sync/session.ts";
 import { isAddressed } from "../log/addressed.ts";
+import type { ProjectingStore } from "../device/projecting-store.ts";
+import { DocumentReads } from "../device/document-reads.ts";
 
 /** Admits every device, for tests that are not about membership. */
 const openGate: Gate = {
@@ -82,7 +83,7 @@ export interface SnapshotOptions {
 
 /** One tab of a device. It can write, and can become the leader. */
 export class Tab implements ReplicaHost {
-  readonly store: KvDeviceStore;
+  readonly store: ProjectingStore;
   readonly replicaId: ReplicaId;
   readonly writer: Writer;
   readonly keyring: Keyring;
@@ -98,7 +99,7 @@ export class Tab implements ReplicaHost {
   /** The logs that were split, each with its branch. */
   readonly splits: [ReplicaId, ReplicaId][] = [];
   /** Set while this tab is the leader and snapshots are enabled. */
-  keeper: SnapshotKeeper | undefined;
+  keeper: SnapshotCoordinator | undefined;
   readonly upkeepTroubles: SnapshotMaintenanceProblem[] = [];
   readonly arrivals: { readonly author: ReplicaId; readonly witnesses: number }[] = [];
   readonly troubles: unknown[] = [];
@@ -131,7 +132,7 @@ export class Tab implements ReplicaHost {
   constructor(options: TabOptions) {
     this.#options = options;
     const { env, suite, kv, space, pair, lock, known } = options;
-    this.store = new KvDeviceStore(kv, suite, known);
+    this.store = appStore(kv, suite, known);
     this.replicaId = replicaIdOf(suite, pair.publicKey);
     this.keyring = new Keyring(suite, space.tag, space.contentKey);
     this.board = new RegisterValues(this.keyring);
@@ -220,14 +221,15 @@ export class Tab implements ReplicaHost {
     isPartial: boolean,
   ): Promise<void> {
     const { env, kv, space, gate, onBug } = this.#options;
-    this.keeper = new SnapshotKeeper({
+    this.keeper = new SnapshotCoordinator({
+      rules: snapshotRules,
       env,
       self: this.replicaId,
       leaderEpoch: this.leaderEpoch,
       keyring: this.keyring,
       gate: gate ?? openGate,
       store: this.store,
-      models: new ReadModels(kv),
+      models: new DocumentReads(kv),
       shelf: new SnapshotStore(kv, space.tag),
       board: this.board,
       desk,

@@ -12,7 +12,7 @@ import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
 import { Keyring } from "@skein/shared/crypto/keyring.ts";
 import { openRun, sealEntry } from "@skein/shared/crypto/seal.ts";
 import type { Suite } from "@skein/shared/crypto/suite.ts";
-import { KvDeviceStore } from "@skein/shared/read-models/device-store.ts";
+import { appStore } from "@skein/shared/read-models/device-store.ts";
 import type { Kv } from "@skein/shared/device/kv.ts";
 import { RelayLink } from "@skein/shared/device/link.ts";
 import type { Env } from "@skein/shared/env.ts";
@@ -190,7 +190,7 @@ async function measureParts(world: World): Promise<Parts> {
   const open = performance.now() - openFrom;
 
   const kv = await freshKv("parts");
-  const device = new KvDeviceStore(kv, suite);
+  const device = appStore(kv, suite);
   const storeFrom = performance.now();
   // Store one flow control window at a time, which is how much arrives during a commit.
   for (let at = 0; at < verified.length; at += runsPerWindow) {
@@ -209,7 +209,7 @@ async function measureTogether(world: World): Promise<number> {
   for await (const run of relayRuns(world)) runs.push(copied(run));
   const keyring = new Keyring(suite, space.tag, space.contentKey);
   const kv = await freshKv("together");
-  const device = new KvDeviceStore(kv, suite);
+  const device = appStore(kv, suite);
   const checked = async (run: VerifiedRun): Promise<VerifiedRun> => {
     const placed = { space: space.tag, run, previous: run.previous };
     const { hashes, isSigned } = await checkRun(suite, placed, run.publicKey);

@@ -8,7 +8,7 @@ import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
 import { readSummaries } from "@skein/client/runtime/conversations/idle-rows.ts";
 import { databaseName } from "@skein/client/storage/idb-kv.ts";
 import { relayOrigin } from "@skein/client/transport/address.ts";
-import { KvDeviceStore } from "@skein/shared/read-models/device-store.ts";
+import { appStore } from "@skein/shared/read-models/device-store.ts";
 import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";
 import { type SnapshotPolicy, snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import { deviceStores } from "@skein/shared/device/stores.ts";
@@ -77,7 +77,7 @@ async function fill(disk: MemoryDisk, origin: string, company: Company): Promise
     await untilSynced(app, tag);
     const { core } = spaceOf(app, tag);
     app.close();
-    const store = new KvDeviceStore(kv, core.device.suite);
+    const store = appStore(kv, core.device.suite);
     for (let at = 0; at < atOnce; at++) await addMember(core, { kv, store }, count + at);
     app = await start(disk, origin);
   }

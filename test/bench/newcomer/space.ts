@@ -17,7 +17,7 @@ import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import { deviceStores } from "@skein/shared/device/stores.ts";
 import type { Writer } from "@skein/shared/device/writer.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
-import { KvDeviceStore } from "@skein/shared/read-models/device-store.ts";
+import { appStore } from "@skein/shared/read-models/device-store.ts";
 import { freePort } from "../../support/free-port.ts";
 import { spaceOf, startRelay, until } from "../chat/history.ts";
 import { addMember } from "../company/members.ts";
@@ -91,7 +91,7 @@ async function fill(
   app.close();
 
   const kv = disk.open();
-  const store = new KvDeviceStore(kv, space.core.device.suite);
+  const store = appStore(kv, space.core.device.suite);
   const { general } = space.core.documents;
   for (let number = 0; number < writers; number++) {
     const writer = await addMember(space.core, { kv, store }, number);

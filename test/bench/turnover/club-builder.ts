@@ -13,7 +13,7 @@ import { entriesWithin } from "@skein/shared/clock/version-vector.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { isRefusal } from "@skein/shared/log/refusal.ts";
 import type { StoredRegister } from "@skein/shared/log/store.ts";
-import { KvDeviceStore } from "@skein/shared/read-models/device-store.ts";
+import { appStore } from "@skein/shared/read-models/device-store.ts";
 import { parseKeyCheckpoint } from "@skein/shared/space/key-checkpoint.ts";
 import { closingBy } from "@skein/shared/space/membership-closing.ts";
 import { freePort } from "../../support/free-port.ts";
@@ -58,7 +58,7 @@ export async function buildClub(
   });
   const { tag } = core;
   const kv = founder.disk.open();
-  const store = new KvDeviceStore(kv, core.device.suite);
+  const store = appStore(kv, core.device.suite);
   const people: People = { current: [], former: [] };
 
   for (let number = 1; number <= size.years; number++) {

@@ -129,4 +129,4 @@ async function assertSameMessages(a: LiveSpace, b: LiveSpace): Promise<void> {
 }
 
 const messageCount = async ({ core }: LiveSpace): Promise<number | undefined> =>
-  (await core.device.models.channel(core.tag, core.documents.general))?.count;
+  (await core.device.queries.channel(core.tag, core.documents.general))?.count;

@@ -134,7 +134,7 @@ it("an expired message disappears with its edits, reactions and pins, and other 
       eventually,
     );
     const { device, tag } = person.space.core;
-    expect((await device.models.channel(tag, person.channel.id))?.count).toBe(3);
+    expect((await device.queries.channel(tag, person.channel.id))?.count).toBe(3);
   }
   expect(await found("seven")).toBe(0);
   expect(await found("ever")).toBe(2);
@@ -163,7 +163,7 @@ it.each(["open", "closed"])(
     ana.channel.changeDraft({ text: "half a sen", edit });
     if (state === "closed") ana.channel.close();
     const { device, tag } = ana.space.core;
-    const kept = () => device.models.draft(tag, ana.channel.id);
+    const kept = () => device.queries.draft(tag, ana.channel.id);
     await vi.waitFor(async () => expect(await kept()).toContain("for a week!"), eventually);
     daysLater(8, ana);
     await vi.waitFor(async () => expect(await kept()).not.toContain("for a week"), eventually);
@@ -181,9 +181,9 @@ it("ending an edit in one tab keeps another tab's newer draft", async () => {
   await vi.waitFor(() => expect(ana.channel.nameOf(key)).toBeDefined(), eventually);
   ana.channel.changeDraft({ edit: { message: ana.channel.nameOf(key) ?? "", text: "Plums!" } });
   const { device, tag } = ana.space.core;
-  const kept = () => device.models.draft(tag, ana.channel.id);
+  const kept = () => device.queries.draft(tag, ana.channel.id);
   await vi.waitFor(async () => expect(await kept()).toContain("Plums!"), eventually);
-  await device.models.changeDraft(tag, ana.channel.id, () => "a long letter");
+  await device.queries.changeDraft(tag, ana.channel.id, () => "a long letter");
   ana.channel.remove(key);
   await vi.waitFor(() => expect(ana.channel.draft.get().edit).toBeUndefined(), eventually);
   expect(draftOf(decodeParts(await kept()))).toEqual({ text: "a long letter" });
@@ -209,7 +209,7 @@ it("a draft edit is kept even if the device does not have the edited message yet
   const edit = { message: `99@${"ab".repeat(16)}:7:0`, text: "Plums!" };
   ana.channel.changeDraft({ edit });
   ana.channel.close();
-  const kept = () => device.models.draft(tag, ana.channel.id);
+  const kept = () => device.queries.draft(tag, ana.channel.id);
   await vi.waitFor(async () => expect(await kept()).toContain("Plums!"), eventually);
   expect((await openGeneral(ana.space)).draft.get().edit).toEqual(edit);
 });
@@ -264,7 +264,7 @@ it("an ordinary member's device erases only their own expired messages from the 
   const back = await another(ana);
   await vi.waitFor(async () => {
     const { device, tag } = back.space.core;
-    expect(await device.models.channel(tag, back.channel.id)).toBeUndefined();
+    expect(await device.queries.channel(tag, back.channel.id)).toBeUndefined();
   }, eventually);
   relay.start();
   await atRelay(2);
@@ -344,7 +344,7 @@ it("a restarted device neither shows expired messages nor counts them as unread"
   await vi.waitFor(() => expect(unread()).toBe(1), eventually);
   await vi.waitFor(async () => {
     const { device, tag } = back.space.core;
-    expect((await device.models.channel(tag, back.channel.id))?.count).toBe(1);
+    expect((await device.queries.channel(tag, back.channel.id))?.count).toBe(1);
   }, eventually);
 });
 
@@ -467,8 +467,8 @@ it("a conversation stays listed after all its messages have expired", async () =
   await vi.waitFor(() => expect(ben.space.conversations.get()[0]?.unread).toBe(1), eventually);
   const his = spaceOf(ben.tab, tag);
   daysLater(2, { ...ben, space: his });
-  const { models } = his.core.device;
-  await vi.waitFor(async () => expect((await models.channels(tag)).size).toBe(0), eventually);
+  const { queries } = his.core.device;
+  await vi.waitFor(async () => expect((await queries.channels(tag)).size).toBe(0), eventually);
   ben.tab.close();
   const back = await another(ben);
   await vi.waitFor(() => expect(names(back)).toEqual(["Ana"]), eventually);
@@ -512,7 +512,7 @@ it("an edit of a message far back in the history expires with that message", asy
   world.aheadMs += 30 * dayMs;
   for (const { space } of [ana, ben]) space.syncNow();
   const { device, tag } = ben.space.core;
-  const left = () => device.models.amendments(tag, ben.channel.id, 0, 1_000_000);
+  const left = () => device.queries.amendments(tag, ben.channel.id, 0, 1_000_000);
   await vi.waitFor(async () => expect(await left()).toEqual([]), eventually);
 });
 

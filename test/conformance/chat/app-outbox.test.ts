@@ -233,7 +233,7 @@ it("unsent changes to a message can be cancelled, and attachments are cancelled 
   await ana.space.takeBack(itemOf(ana, "👍").key);
   expect(reactions(ana)).toEqual([]);
   const { tag, core } = ana.space;
-  const count = async () => (await core.device.models.channel(tag, ana.channel.id))?.count;
+  const count = async () => (await core.device.queries.channel(tag, ana.channel.id))?.count;
   await ana.space.takeBack(itemOf(ana, "regretted").key);
   expect(await count()).toBe(1);
   const files = await ana.space.files();

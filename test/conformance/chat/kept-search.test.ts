@@ -102,8 +102,8 @@ it("a later search does not reindex unchanged messages or notes", async () => {
   await write("quinces");
   expect(await foundAnew(ana, "plum")).toEqual(plums.toReversed());
 
-  const { models } = ana.space.core.device;
-  const [pages, notes] = [vi.spyOn(models, "messagesBefore"), vi.spyOn(models, "document")];
+  const { models, queries } = ana.space.core.device;
+  const [pages, notes] = [vi.spyOn(queries, "messagesBefore"), vi.spyOn(models, "document")];
   expect(await foundAnew(ana, "plum")).toEqual(plums.toReversed());
   expect(await foundAnew(ana, "quince")).toEqual(["quinces"]);
   // One read each time, to check for newer messages.
@@ -295,7 +295,7 @@ it("interrupted search indexing can be finished later, after which a search read
   expect(await cache(Infinity)).toBe(true);
   // One step, to see that nothing is newer.
   expect(await cache(1)).toBe(true);
-  const pages = vi.spyOn(core.device.models, "messagesBefore");
+  const pages = vi.spyOn(core.device.queries, "messagesBefore");
   expect(await foundAnew(ana, "plum")).toEqual(plums.toReversed());
   expect(pages).toHaveBeenCalledTimes(1);
 });

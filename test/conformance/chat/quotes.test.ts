@@ -45,7 +45,7 @@ beforeEach(async () => {
 });
 afterEach(() => world.end());
 
-const watchSingleReads = () => vi.spyOn(ana.space.core.device.models, "message");
+const watchSingleReads = () => vi.spyOn(ana.space.core.device.queries, "message");
 const keyOf = (channel: OpenChannel, words: string): string =>
   channel.messages.get().find(({ text }) => text === words)?.key ?? "";
 

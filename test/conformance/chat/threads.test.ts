@@ -221,8 +221,8 @@ it("a thread drops its expired first message without being notified of the expir
   await untold(ana, ben, async () => {
     world.aheadMs += 2 * dayMs;
     for (const each of [ana, ben]) each.space.syncNow();
-    const { models } = ana.space.core.device;
-    const count = async () => (await models.channel(space.tag, channel.id))?.count;
+    const { queries } = ana.space.core.device;
+    const count = async () => (await queries.channel(space.tag, channel.id))?.count;
     await expect.poll(count, eventually).toBe(1);
     await channel.post("Yes", keyOf(channel, "Plums?"));
   });
@@ -247,7 +247,7 @@ it("a thread stays together after its first message expires", async () => {
   world.aheadMs += 5 * dayMs;
   space.syncNow();
   const { device, tag } = space.core;
-  const count = async () => (await device.models.channel(tag, channel.id))?.count;
+  const count = async () => (await device.queries.channel(tag, channel.id))?.count;
   await vi.waitFor(async () => expect(await count()).toBe(3), eventually);
   const thread = await space.openThread(channel.id, channel.nameOf(keyOf(channel, "No"))!);
   expect(thread?.messages.get().map(({ text }) => text)).toEqual(answers);

@@ -163,7 +163,7 @@ it("erases one of an import's files, also if an earlier version wrote them into 
   const options = { signal: new AbortController().signal, onProgress: () => {}, fileBytesMax: 99 };
   await ana.space.importNotes({ name: "Vault", files, leftOut: [] }, options);
   await idle(ana);
-  const entries = await core.device.models.files(
+  const entries = await core.device.queries.files(
     core.tag,
     ana.space.notes.get().find(({ title }) => title === "A")!.id,
     0,

@@ -773,11 +773,11 @@ describe("a device's local data", () => {
     const [ana] = await talking(world, "Ana");
     const { device, tag } = ana.space.core;
     const later = '\0{"form":3,"words":[]}';
-    await device.models.changeDraft(tag, ana.channel.id, () => later);
+    await device.queries.changeDraft(tag, ana.channel.id, () => later);
     const { channel } = await another(ana);
     expect(channel.draft.get().text).toBe("");
     channel.close();
-    expect(await device.models.draft(tag, ana.channel.id)).toBe(later);
+    expect(await device.queries.draft(tag, ana.channel.id)).toBe(later);
   });
 
   it("keeps drafts until they are sent and committed", async () => {

@@ -34,7 +34,7 @@ it("sent text is cleared from the composer of the tab that the user switched to"
 it("an inactive tab does not overwrite a draft typed in another", async () => {
   const [first] = await talking(world, "Ana");
   const { device, tag } = first.space.core;
-  const kept = () => device.models.draft(tag, first.channel.id);
+  const kept = () => device.queries.draft(tag, first.channel.id);
   first.channel.changeDraft({ text: "Hello and" });
   first.tab.active.set(false);
   const second = await follower(first);
@@ -49,10 +49,10 @@ it("an inactive tab does not overwrite a draft typed in another", async () => {
 it("leaving a tab saves its draft, even if another tab saved one meanwhile", async () => {
   const [ana] = await talking(world, "Ana");
   const { device, tag } = ana.space.core;
-  await device.models.changeDraft(tag, ana.channel.id, () => "the rest of a message that waited");
+  await device.queries.changeDraft(tag, ana.channel.id, () => "the rest of a message that waited");
   ana.channel.changeDraft({ text: "Pasted" });
   ana.tab.active.set(false);
-  expect(await device.models.draft(tag, ana.channel.id)).toContain("Pasted");
+  expect(await device.queries.draft(tag, ana.channel.id)).toContain("Pasted");
 });
 
 it("a file evicted by one tab shows as not downloaded in all tabs", async () => {

@@ -57,14 +57,14 @@ async function takeBack(seq: number): Promise<void> {
 
 /** Delays the results of that kind of database query until `meanwhile` finishes. */
 async function overtaken<T>(
-  asked: keyof ReadModels,
+  asked: Exclude<keyof ReadModels, "documents">,
   reading: () => Promise<T>,
   meanwhile: () => Promise<unknown>,
 ): Promise<T> {
-  const { models } = ana.space.core.device;
-  const ask = models[asked].bind(models) as (...given: unknown[]) => Promise<never>;
+  const { queries } = ana.space.core.device;
+  const ask = queries[asked].bind(queries) as (...given: unknown[]) => Promise<never>;
   const [answered, done] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
-  const spy = vi.spyOn(models, asked).mockImplementation(async (...given: unknown[]) => {
+  const spy = vi.spyOn(queries, asked).mockImplementation(async (...given: unknown[]) => {
     const answer = await ask(...given);
     answered.resolve();
     await done.promise;
@@ -122,7 +122,7 @@ it("a message cancelled during the reload after a leader tab's crash is not show
   const seq = await written(ana.channel.post("regretted"));
   const { core } = ana.space;
   // They are read last.
-  const pins = vi.spyOn(core.device.models, "pins");
+  const pins = vi.spyOn(core.device.queries, "pins");
   const readAgain = () => {
     core.onMissed.emit();
     return vi.waitFor(() => expect(pins).toHaveBeenCalled(), eventually);

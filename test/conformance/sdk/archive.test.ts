@@ -192,7 +192,7 @@ it("a deleted attachment is eventually removed from the relay, even if the space
   await world.settle(ana.space);
   await deleteMessage(ana.space, "only.txt");
   await expect
-    .poll(() => core.device.models.filesBefore(tag, ana.channel.id, undefined, 1), patiently)
+    .poll(() => core.device.queries.filesBefore(tag, ana.channel.id, undefined, 1), patiently)
     .toEqual([]);
   await world.settle(ana.space);
   await world.idle(31);

@@ -320,7 +320,7 @@ it("a recovered device fetches all of 1,100 disappearing messages, more than fit
   await publish();
   const space = await recover();
   await world.settle(space);
-  const counts = await space.core.device.models.channels(space.tag);
+  const counts = await space.core.device.queries.channels(space.tag);
   expect(counts.get(ana.channel.id)?.count).toBe(1_125);
 });
 

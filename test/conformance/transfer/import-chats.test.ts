@@ -346,7 +346,7 @@ async function importer() {
       );
       removals.finish();
       await vi.waitFor(async () => {
-        const { messages } = await core.device.models.messagesBefore(core.tag, id, undefined, 99);
+        const { messages } = await core.device.queries.messagesBefore(core.tag, id, undefined, 99);
         expect(messages[place]?.text).toBe("");
       }, eventually);
     },

@@ -16,7 +16,6 @@ import * as Y from "yjs";
 import { readEpochs } from "@skein/client/engine/keys/key-change.ts";
 import { decodeRetiredList, readRetiredList } from "@skein/server/sync/retired-list.ts";
 import { SnapshotSource } from "@skein/shared/device/snapshot/source.ts";
-import { KvDeviceStore } from "@skein/shared/read-models/device-store.ts";
 import { isRetired } from "@skein/shared/space/epoch-operation.ts";
 import { joined, openGeneral, spaceOf, type Talker, textsIn } from "../../support/app-people.ts";
 import { idle } from "../../support/chatting.ts";
@@ -24,6 +23,7 @@ import { untilReads } from "../../support/note-places.ts";
 import { recoverableOnDevice } from "../../support/recoverable.ts";
 import { releasesSince } from "../../upgrade/fixture.ts";
 import { documentsOf, eagerSnapshots, formerMembers, type TeamFacts } from "../../upgrade/team.ts";
+import { ProjectingStore } from "@skein/shared/device/projecting-store.ts";
 
 const factsOf = (old: UpgradedWorld) =>
   JSON.parse(String(old.bytes("team-facts.json"))) as TeamFacts;
@@ -181,8 +181,8 @@ describe.each(releasesSince("0.5.0"))("given a team's data from release %s,", (_
     old.world.snapshots = eagerSnapshots;
     // The entries apply between the start of the verification and the manifest's arrival.
     const [requested, applied] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
-    const applying = vi.spyOn(KvDeviceStore.prototype, "apply");
-    applying.mockImplementationOnce(async function (this: KvDeviceStore, ...parts) {
+    const applying = vi.spyOn(ProjectingStore.prototype, "apply");
+    applying.mockImplementationOnce(async function (this: ProjectingStore, ...parts) {
       await requested.promise;
       return this.apply(...parts);
     });

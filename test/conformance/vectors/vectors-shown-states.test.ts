@@ -67,7 +67,7 @@ describe("the hashes that devices exchange to compare their content", () => {
     const { id: note, doc } = await ana.space.openNote(await ana.space.createNote("Plums"));
     doc.getMap("any").set("word", "jam");
     await vi.waitFor(async () => {
-      const tails = await models.tails(space);
+      const tails = await models.documents.tails(space);
       expect(tails.map(({ document }) => document)).toContain(note);
     }, eventually);
     const digests = await digestSpace({ kv, store, suite, space, engines, records: [] });
@@ -84,7 +84,7 @@ describe("the hashes that devices exchange to compare their content", () => {
 
     const opened = new YjsDocument();
     defineNote(opened.doc);
-    const { updates } = await models.document(space, note);
+    const { updates } = await models.documents.document(space, note);
     opened.apply(new NoteAuthors(suite, note).authored(updates));
     const engineState = H("skein/engine-state/1", canonicalDocument(opened));
     expect(toHex(digests?.documents.get(note) ?? new Uint8Array())).toBe(short(engineState));

@@ -35,10 +35,9 @@ export interface EngineDevice {
   readonly suite: WebSuite;
   readonly kv: Kv;
   readonly store: ProjectingStore;
-  readonly models: DocumentReads & {
-    /** The documents of the application's projection, which can also have read marks. */
-    channels?(space: SpaceTag): Promise<ReadonlyMap<DocumentId, unknown>>;
-  };
+  readonly models: DocumentReads;
+  /** Lists the documents in the features' read models, which can also have read marks. */
+  readonly projectedDocuments?: (space: SpaceTag) => Promise<Iterable<DocumentId>>;
   readonly tabs: TabChannel;
   readonly troubles: Troubles;
   readonly privacy: ReadPrivacy;

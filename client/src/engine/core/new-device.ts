@@ -6,7 +6,10 @@ import { TabChannel } from "./tabs.ts";
 import { TypingScheduler, type TypingWaits } from "./typing-scheduler.ts";
 
 type DeviceParts = Required<
-  Omit<EngineDevice, "env" | "tabs" | "privacy" | "shown" | "previewed" | "typing">
+  Omit<
+    EngineDevice,
+    "env" | "tabs" | "privacy" | "shown" | "previewed" | "typing" | "projectedDocuments"
+  >
 >;
 
 export function newDevice<Parts extends DeviceParts>(parts: Parts): Parts & EngineDevice {

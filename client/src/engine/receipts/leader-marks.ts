@@ -137,10 +137,10 @@ export class LeaderMarks {
   async #documents(): Promise<DocumentId[]> {
     const { device, tag } = this.#options.core;
     const [channels, notes] = await Promise.all([
-      device.models.channels?.(tag),
+      device.projectedDocuments?.(tag),
       device.models.tails(tag),
     ]);
-    return [...(channels?.keys() ?? []), ...notes.map(({ document }) => document)];
+    return [...(channels ?? []), ...notes.map(({ document }) => document)];
   }
 }
 

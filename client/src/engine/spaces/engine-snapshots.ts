@@ -4,10 +4,10 @@
  */
 import { topicName } from "@skein/shared/device/register-topics.ts";
 import type { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
-import type {
-  KeeperHost,
-  KeeperOptions,
-  KeptReplica,
+import {
+  type KeeperHost,
+  type KeeperOptions,
+  type KeptReplica,
   SnapshotCoordinator,
 } from "@skein/shared/device/snapshot/coordinator.ts";
 import type {
@@ -68,8 +68,8 @@ type ContentHooks =
   | "onKept";
 
 /** The part of snapshots that depends on what a space contains. */
-export interface SnapshotContent extends Pick<KeeperHost, ContentHooks> {
-  readonly Coordinator: new (options: KeeperOptions) => SnapshotCoordinator;
+export interface SnapshotContent
+  extends Pick<KeeperHost, ContentHooks>, Pick<KeeperOptions, "rules"> {
   /** Excludes the entries that relays must keep. Undefined postpones the pruning. */
   limitPruning(relays: readonly Session[], pruning: Pruning): Promise<Pruning | undefined>;
   /** Whether the space has connected documents, whose snapshots follow bytes as well as entries. */
@@ -109,7 +109,8 @@ export class EngineSnapshots {
     const isLacking = lacksOldKeys(device.suite, core.record.get());
     const policy = isLacking ? { ...usual, worthEntries: 1 } : usual;
     this.idleAtMs = () => this.#writtenAtMs + policy.idleAfterMs;
-    this.keeper = new content.Coordinator({
+    this.keeper = new SnapshotCoordinator({
+      ...(content.rules && { rules: content.rules }),
       env,
       self: core.replica,
       leaderEpoch,

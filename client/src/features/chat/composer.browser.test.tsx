@@ -96,7 +96,7 @@ async function show(channel: DocumentId | undefined, beside?: ReactNode): Promis
 
 const message = (text: string) => page.getByRole("article").filter({ hasText: text });
 const waiting = (text: string) => message(text).getByRole("button", { name: /^Waiting/ });
-const onDisk = () => space.core.device.models.draft(space.tag, general);
+const onDisk = () => space.core.device.queries.draft(space.tag, general);
 const draftOnDisk = async () => draftOf(decodeParts(await onDisk()));
 
 async function say(text: string): Promise<void> {
@@ -606,7 +606,7 @@ it("when another tab starts editing a message, this tab's edit field shows that 
   other.close();
   await expect.poll(onDisk, eventually).toBe("");
   active.set(false);
-  await space.core.device.models.changeDraft(space.tag, general, () =>
+  await space.core.device.queries.changeDraft(space.tag, general, () =>
     encodeParts([{ id: "other", field: "edit", text: null, about: message }]),
   );
   active.set(true);

@@ -56,7 +56,7 @@ export async function readCatalog(core: SpaceCore): Promise<StoredCatalog> {
   await device.platform.loadAutomerge();
   const [main, first, external] = await verifiedStates(core);
   const readTo = { catalog: main.upTo, firstCatalog: first.upTo, catalogFields: external.upTo };
-  const row = await device.models.catalog(tag);
+  const row = await device.queries.catalog(tag);
   const fields = newFieldStore(core);
   for (const each of [...convertedFields(core, first), ...fieldsIn(external.updates)])
     fields.add(each);

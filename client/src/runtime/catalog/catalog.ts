@@ -545,7 +545,7 @@ export class SpaceCatalog {
   async #isRowBehind(): Promise<boolean> {
     const { device, tag } = this.#core;
     const [row, { upTo, pending }] = await Promise.all([
-      device.models.catalog(tag),
+      device.queries.catalog(tag),
       catalogProgress(this.#core),
     ]);
     const storedTo = viewInRow(row) === undefined ? 0 : (row?.upTo ?? 0);
@@ -561,7 +561,7 @@ export class SpaceCatalog {
   }
 
   async #readRow(): Promise<void> {
-    const row = await this.#core.device.models.catalog(this.#core.tag);
+    const row = await this.#core.device.queries.catalog(this.#core.tag);
     const view = viewInRow(row);
     if (row === undefined || view === undefined) return;
     if (this.#engine !== undefined || this.#closed) return;

@@ -7,7 +7,7 @@ import { viewInRow } from "./catalog-row.ts";
  * Undefined if the catalog (the list of channels) cannot be read yet.
  */
 export async function longestLifetimeDays(core: SpaceCore): Promise<number | undefined> {
-  const row = await core.device.models.catalog(core.tag);
+  const row = await core.device.queries.catalog(core.tag);
   const { upTo, pending } = await catalogProgress(core);
   if (upTo === 0 && pending === undefined) return 0;
   const isCurrent = row !== undefined && row.upTo >= upTo && pending === undefined;

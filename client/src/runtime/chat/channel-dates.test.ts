@@ -23,7 +23,7 @@ it("jumping to a time finds the right message among thousands that four authors 
   await kv.write([stores.channels, stores.messages], "relaxed", (tx) =>
     insertMessages(tx, tag, channel, messages),
   );
-  const core = { tag, device: { models: new ReadModels(kv) } } as SpaceCore;
+  const core = { tag, device: { queries: new ReadModels(kv) } } as SpaceCore;
   for (const at of [0, 511, 512, 900, 1_000, 1_900, 2_990]) {
     expect((await messageSince(core, channel, beginMs + at))?.text).toBe(String(at));
   }
@@ -68,7 +68,7 @@ it.each([
       await kv.write([stores.channels, stores.messages], "relaxed", (tx) =>
         insertMessages(tx, tag, channel, messages),
       );
-      const core = { tag, device: { models: new ReadModels(kv) } } as SpaceCore;
+      const core = { tag, device: { queries: new ReadModels(kv) } } as SpaceCore;
       const days = Array.from({ length: 33 }, (_each, at) => 3 * at).filter(
         (day) => Math.abs(20 * day - burstAt) > 20,
       );
@@ -93,7 +93,7 @@ it.each([4_000, 8_000, 10_000])(
     await kv.write([stores.channels, stores.messages], "relaxed", (tx) =>
       insertMessages(tx, tag, channel, messages),
     );
-    const core = { tag, device: { models: new ReadModels(kv) } } as SpaceCore;
+    const core = { tag, device: { queries: new ReadModels(kv) } } as SpaceCore;
     expect((await messageSince(core, channel, beginMs + 700))?.text).toBe("700");
   },
 );

@@ -28,10 +28,11 @@ export async function messageSince(
   channel: DocumentId,
   atMs: number,
 ): Promise<MessageRecord | undefined> {
-  const { models } = core.device;
-  const counts = await models.channel(core.tag, channel);
+  const { queries } = core.device;
+  const counts = await queries.channel(core.tag, channel);
   if (counts === undefined) return undefined;
-  const read = (key: OrderKey, limit: number) => models.messagesFrom(core.tag, channel, key, limit);
+  const read = (key: OrderKey, limit: number) =>
+    queries.messagesFrom(core.tag, channel, key, limit);
   const keyAt = (lamport: number) => timeKey(Math.max(0, lamport)) as OrderKey;
   const isSince = ({ timeMs }: MessageRecord): boolean => shownMs(timeMs) >= atMs;
 
@@ -50,7 +51,7 @@ export async function messageSince(
    */
   const sampleAroundGap = async (lamport: number, last: MessageRecord) => {
     const [before, at, after] = await Promise.all([
-      models.messagesBefore(core.tag, channel, keyAt(lamport), sampleSize),
+      queries.messagesBefore(core.tag, channel, keyAt(lamport), sampleSize),
       read(keyAt(lamport), sampleSize),
       read(`${orderKey(last)}\0` as OrderKey, sampleSize),
     ]);
@@ -94,7 +95,7 @@ export async function messageSince(
     const next = messages[scanBatchSize];
     if (found !== undefined && (next === undefined || next.lamport > high)) return found;
     if (next === undefined) {
-      return pending === undefined ? models.message(core.tag, channel, counts.newest) : undefined;
+      return pending === undefined ? queries.message(core.tag, channel, counts.newest) : undefined;
     }
     key = orderKey(next);
   }

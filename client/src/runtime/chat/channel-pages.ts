@@ -134,14 +134,14 @@ export class ChannelPages {
   #before(key: OrderKey | undefined, limit: number) {
     const { core, channel } = this.#options;
     const read = (before: OrderKey | undefined) =>
-      core.device.models.messagesBefore(core.tag, channel, before, limit);
+      core.device.queries.messagesBefore(core.tag, channel, before, limit);
     return this.#filled(read(key), limit, ([first]) => first && read(orderKey(first)));
   }
 
   #from(key: OrderKey, limit: number) {
     const { core, channel } = this.#options;
     const read = (from: OrderKey) =>
-      core.device.models.messagesFrom(core.tag, channel, from, limit);
+      core.device.queries.messagesFrom(core.tag, channel, from, limit);
     return this.#filled(read(key), limit, (messages) => {
       const last = messages.at(-1);
       return last && read(`${orderKey(last)}\0` as OrderKey);

@@ -490,9 +490,9 @@ export class LiveChannel implements OpenChannel {
     const { core, channel } = this.#options;
     const shown = this.#window.messages;
     for (const { id } of await this.#amendments.vanished(shown)) await this.#removeEntry(id);
-    const page = await core.device.models.messagesBefore(core.tag, channel, undefined, applyMax);
+    const page = await core.device.queries.messagesBefore(core.tag, channel, undefined, applyMax);
     const holeTo =
-      page.pending && (await core.device.models.pendingTo(core.tag, channel, page.pending));
+      page.pending && (await core.device.queries.pendingTo(core.tag, channel, page.pending));
     // The logs were reapplied during the read. The stale page would look like a gap, and the
     // reapplied entries may not have been announced either.
     if (read.isVoid) return this.#amendments.reads.run((next) => this.#readNewest(next));

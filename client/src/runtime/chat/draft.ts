@@ -105,7 +105,7 @@ export class StoredDraft {
   async #read(): Promise<void> {
     const { device, tag } = this.#core;
     const before = this.#shown.get();
-    const stored = await device.models.draft(tag, this.#channel);
+    const stored = await device.queries.draft(tag, this.#channel);
     const left = this.#readFallback();
     const parts = decodeParts(withChanges(stored, [...left, ...this.#changes]));
     const shown: DraftPart[] = [];
@@ -238,7 +238,7 @@ export class StoredDraft {
     const changes = this.#changes;
     this.#isDirty = false;
     device.troubles.pendingText.set(this, () => this.now.get().edit?.text ?? this.now.get().text);
-    device.models
+    device.queries
       .changeDraft(tag, this.#channel, (stored) => withChanges(stored, changes))
       .then(
         () => {

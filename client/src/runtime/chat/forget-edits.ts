@@ -31,5 +31,5 @@ export async function forgetEditsIn(
     if (rest === "" && left !== "") marks.removeItem(key);
     else if (rest !== null) marks.setItem(key, rest);
   });
-  await device.models.changeDraft(tag, channel, (stored) => without(stored, decodeParts));
+  await device.queries.changeDraft(tag, channel, (stored) => without(stored, decodeParts));
 }

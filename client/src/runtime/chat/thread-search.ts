@@ -96,7 +96,7 @@ export class ThreadSearch {
     let keys: OrderKey[] = [];
     let next: number | ReplyRow | undefined = earliest(timesByName.values(), 0);
     for (let reads = 1; next !== undefined && messages.length <= repliesMax; reads++) {
-      const page = await device.models.answersAfter(tag, this.#channel, next, indexPageSize);
+      const page = await device.queries.answersAfter(tag, this.#channel, next, indexPageSize);
       for (const answer of page) {
         if (!timesByName.has(nameOfStamp(answer.answered))) continue;
         keys.push(orderKey(answer));
@@ -105,7 +105,7 @@ export class ThreadSearch {
       next = placeAfter(page, timesByName.values());
       const isLast = next === undefined || reads === readsMax;
       if (keys.length > 0 && (isLast || messages.length + keys.length > repliesMax)) {
-        messages.push(...(await device.models.messagesAt(tag, this.#channel, keys.sort())));
+        messages.push(...(await device.queries.messagesAt(tag, this.#channel, keys.sort())));
         keys = [];
       }
       if (isLast) break;

@@ -44,9 +44,9 @@ export async function postLeftAssignments(space: Commentable): Promise<void> {
       if (space.tree.get().get(note) === undefined) return;
       // That page may have closed between the commit and deleting the record.
       await core.untilApplied(core.head.get(), appliedWithinMs);
-      const { models, suite } = core.device;
+      const { queries, suite } = core.device;
       const channel = commentsOn(suite, note);
-      const { messages } = await models.messagesBefore(core.tag, channel, undefined, searchedMax);
+      const { messages } = await queries.messagesBefore(core.tag, channel, undefined, searchedMax);
       const isPosted = messages.some(
         ({ id, text }) =>
           id.replica === core.log &&

@@ -4,7 +4,7 @@
  * engine parks their operations, and this moves them to the read models that erasing works on.
  */
 import type { DoneErasure, ErasedDocuments } from "@skein/shared/device/snapshot/erasures.ts";
-import { KvDeviceStore } from "@skein/shared/read-models/device-store.ts";
+import { appStore } from "@skein/shared/read-models/device-store.ts";
 import { readErasures } from "@skein/shared/read-models/erasing.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { ChannelRules } from "../rules/channel-rules.ts";
@@ -17,6 +17,7 @@ import type { EngineServices } from "../../engine/leader/engine-services.ts";
 import type { EngineHost } from "../../engine/leader/engine-space.ts";
 import { LeaderModeration } from "../moderation/leader-moderation.ts";
 import type { EngineSnapshots } from "../../engine/spaces/engine-snapshots.ts";
+import type { ProjectingStore } from "@skein/shared/device/projecting-store.ts";
 
 /** Gives the space the rules that say who is an owner. The engine keeps them current afterwards. */
 export async function addRules(core: EngineCore): Promise<RuledCore> {
@@ -32,7 +33,7 @@ export class DocumentsErasure {
   readonly #core: RuledCore;
   readonly #leaderEpoch: number;
   readonly #host: EngineHost;
-  readonly #store: KvDeviceStore;
+  readonly #store: ProjectingStore;
   readonly #expiry: LeaderExpiry;
   readonly #moderation: LeaderModeration;
 
@@ -46,7 +47,7 @@ export class DocumentsErasure {
     this.#core = core;
     this.#leaderEpoch = leaderEpoch;
     this.#host = host;
-    this.#store = new KvDeviceStore(core.device.kv, core.device.suite);
+    this.#store = appStore(core.device.kv, core.device.suite);
     this.#expiry = new LeaderExpiry({
       core,
       request: (request) => host.request(request),

@@ -3,7 +3,7 @@ import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { Manifest } from "@skein/shared/device/snapshot/manifest.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import { readErasures } from "@skein/shared/read-models/erasing.ts";
-import { SnapshotKeeper } from "@skein/shared/read-models/snapshot/keeper.ts";
+import { snapshotRules } from "@skein/shared/read-models/snapshot/snapshot-rules.ts";
 import { LeaderBackfill } from "../backfill/leader-backfill.ts";
 import { mayOrderDrops } from "../chat/body-drops.ts";
 import { enginesOf } from "../comparison/state-comparison.ts";
@@ -52,7 +52,7 @@ export class LeaderSnapshots extends EngineSnapshots {
     let afterInstalling: (() => Promise<unknown>) | undefined;
     let isFirstCatalogSaved = false;
     super(options, {
-      Coordinator: SnapshotKeeper,
+      rules: snapshotRules,
       engines: () => enginesOf(core),
       compress: (manifest) => compressMembership({ ...options, source: this.keeper }, manifest),
       decompress: (author, manifest) =>

@@ -1,5 +1,5 @@
 /** Opens the database and assembles the `Device` that all services of a tab share. */
-import { KvDeviceStore } from "@skein/shared/read-models/device-store.ts";
+import { appStore } from "@skein/shared/read-models/device-store.ts";
 import { ReadModels } from "@skein/shared/read-models/read-models.ts";
 import { CannotOpenDatabase } from "../../storage/cannot-open.ts";
 import { databaseName } from "../../storage/idb-kv.ts";
@@ -13,6 +13,7 @@ import type { AppOptions, LiveApp } from "./app.ts";
 import { trackTransactions } from "../../engine/core/pending-work.ts";
 import { Scheduler } from "../../platform/scheduler.ts";
 import { newDevice } from "../../engine/core/new-device.ts";
+import type { SpaceTag } from "@skein/shared/id/id.ts";
 
 /** @param app undefined until the app has been created from the result. */
 export async function openDevice(
@@ -56,14 +57,17 @@ export async function openDevice(
     onUnsealed: (error) => troubles.storage("sealing", error),
   });
   const kv = trackTransactions(lock.kv, scheduler);
+  const queries = new ReadModels(kv);
   const device: Device = {
     ...newDevice({
       name,
       platform: { ...platform, marks: lock.marks },
       suite,
       kv,
-      store: new KvDeviceStore(kv, suite),
-      models: new ReadModels(kv),
+      store: appStore(kv, suite),
+      models: queries.documents,
+      queries,
+      projectedDocuments: async (space: SpaceTag) => (await queries.channels(space)).keys(),
       troubles,
       relay,
       scheduler,

@@ -2,7 +2,6 @@
  * The snapshots of a device that has no code for chat, notes or the catalog. It loads any snapshot,
  * but builds and verifies them only while the space has nothing except connected documents.
  */
-import { SnapshotCoordinator } from "@skein/shared/device/snapshot/coordinator.ts";
 import { advanceYjs } from "@skein/shared/device/snapshot/yjs-state.ts";
 import { hasOnlyDocuments } from "../../engine/core/only-documents.ts";
 import type { EngineCore } from "../../engine/core/engine-core.ts";
@@ -10,7 +9,6 @@ import type { SnapshotContent } from "../../engine/spaces/engine-snapshots.ts";
 
 export function documentSnapshots(core: EngineCore): SnapshotContent {
   return {
-    Coordinator: SnapshotCoordinator,
     engines: async () => ({
       unread: core.catalogDocuments,
       advance: async (document, snapshot, updates) =>

@@ -56,7 +56,7 @@ async function actAsOwner(context: NotesContext): Promise<boolean> {
 async function deleteMessage(core: SpaceCore, channel: DocumentId, stamp: Stamp): Promise<boolean> {
   const stored = await new ChannelAmendments(core, channel).find(stamp);
   if (stored === undefined || !core.rules.mayModerate) return true;
-  const all = await core.device.models.amendments(core.tag, channel, stamp.lamport, stamp.lamport);
+  const all = await core.device.queries.amendments(core.tag, channel, stamp.lamport, stamp.lamport);
   const amended = new AmendedMessage(stored, all, authorsIn(core));
   if (amended.isDeleted) return true;
   const isErased = await isErasedAtRelay(core, core.catchUp.sessions, stored.id);

@@ -43,7 +43,7 @@ export async function commentsOf(
   note: DocumentId,
 ): Promise<readonly Message[]> {
   const channel = commentsOn(device.suite, note);
-  return (await device.models.messagesBefore(tag, channel, undefined, commentsMax)).messages;
+  return (await device.queries.messagesBefore(tag, channel, undefined, commentsMax)).messages;
 }
 
 function advanced(

@@ -20,8 +20,8 @@ interface StoredCatalog {
 
 export async function readStoredCatalog(core: SpaceCore): Promise<StoredCatalog> {
   const { readCatalog } = await import("../catalog/catalog-engine.ts");
-  const { models, suite } = core.device;
-  const withMessages = await models.channels(core.tag);
+  const { queries, suite } = core.device;
+  const withMessages = await queries.channels(core.tag);
   const { catalog } = await readCatalog(core);
   const { view, damage } = catalog;
   catalog.close();

@@ -43,7 +43,7 @@ export async function readThreads(
   const pages: (readonly AmendedMessage[])[] = [];
   let before: OrderKey | undefined;
   for (let hasMore = true; hasMore;) {
-    const page = await device.models.messagesBefore(tag, channel, before, pageMessages);
+    const page = await device.queries.messagesBefore(tag, channel, before, pageMessages);
     pages.push(await amendedMessages(core, channel, page.messages));
     const [first] = page.messages;
     before = first && orderKey(first);

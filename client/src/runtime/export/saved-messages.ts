@@ -29,7 +29,7 @@ export async function savedMessages(
 ): Promise<readonly SavedMessage[]> {
   const authors = authorsIn(core);
   const nameOf = ({ id, lamport }: Stamp) => nameOfStamp({ id: signedId(authors, id), lamport });
-  const pinning = await core.device.models.pins(core.tag, channel);
+  const pinning = await core.device.queries.pins(core.tag, channel);
   const pins = new Set(
     pinnedIn(pinning.filter((each) => !core.rules.isRefused(channel, each))).map(nameOf),
   );
@@ -80,10 +80,10 @@ async function readChannel(core: SpaceCore, channel: DocumentId): Promise<readon
   const pages: (readonly ReadMessage[])[] = [];
   let before: OrderKey | undefined;
   for (let hasMore = true; hasMore;) {
-    const page = await device.models.messagesBefore(tag, channel, before, pageMessages);
+    const page = await device.queries.messagesBefore(tag, channel, before, pageMessages);
     const [first] = page.messages;
     const [from, to] = [first?.lamport ?? 0, page.messages.at(-1)?.lamport ?? 0];
-    const files = Map.groupBy(await device.models.files(tag, channel, from, to), messageOf);
+    const files = Map.groupBy(await device.queries.files(tag, channel, from, to), messageOf);
     const amended = await amendedMessages(core, channel, page.messages);
     pages.push(
       amended

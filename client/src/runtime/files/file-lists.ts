@@ -34,8 +34,8 @@ export async function filesIn(
   channel: DocumentId,
   before: OrderKey | undefined,
 ): Promise<FilePage> {
-  const { models } = core.device;
-  const placed = await models.filesBefore(core.tag, channel, before, pageFiles);
+  const { queries } = core.device;
+  const placed = await queries.filesBefore(core.tag, channel, before, pageFiles);
   const shown = placed.filter(({ id }) => !core.rules.isBlocked(core.memberOf(id.replica)));
   const listed = await Promise.all(shown.map((each) => listedFile(core, { ...each, channel })));
   const last = placed.length < pageFiles ? undefined : placed.at(-1);
@@ -48,14 +48,14 @@ async function listedFile(
   { id, lamport, file, channel }: ChannelFile,
 ): Promise<ListedFile | undefined> {
   if (core.rules.isRefused(channel, { id, lamport })) return undefined;
-  const { models } = core.device;
+  const { queries } = core.device;
   const authors = authorsIn(core);
   const author = authors.memberOf(id.replica);
   const authorName = author === undefined ? "" : core.nameOf(author);
   // The file belongs to a note, not a message (note-files.ts).
   if (id.index < file.back) return { channel, message: "", file, authorName, atMs: 0 };
   const stamp = { id: { ...id, index: id.index - file.back }, lamport };
-  const message = await models.message(core.tag, channel, orderKey(stamp));
+  const message = await queries.message(core.tag, channel, orderKey(stamp));
   const [amended] = await amendedMessages(core, channel, message ? [message] : []);
   if (message === undefined || amended === undefined || amended.isDeleted) return undefined;
   return {

@@ -135,7 +135,7 @@ export class LeaderFiles implements LeaderFeature {
       for (const operation of operations) {
         const lamport = deletedAt(operation);
         if (document === undefined || lamport === undefined) continue;
-        for (const placed of await device.models.files(tag, document, lamport, lamport)) {
+        for (const placed of await device.queries.files(tag, document, lamport, lamport)) {
           if (await this.#isDeleted(document, placed)) deleted.push(...objectsOf(placed.file));
         }
       }
@@ -145,11 +145,11 @@ export class LeaderFiles implements LeaderFeature {
 
   async #isDeleted(channel: DocumentId, { id, lamport, file }: PlacedFile): Promise<boolean> {
     const core = this.#core;
-    const { models } = core.device;
+    const { queries } = core.device;
     const stamp = { id: { ...id, index: id.index - file.back }, lamport };
     const [message, amendments] = await Promise.all([
-      models.message(core.tag, channel, orderKey(stamp)),
-      models.amendments(core.tag, channel, lamport, lamport),
+      queries.message(core.tag, channel, orderKey(stamp)),
+      queries.amendments(core.tag, channel, lamport, lamport),
     ]);
     return (
       message !== undefined && new AmendedMessage(message, amendments, authorsIn(core)).isDeleted

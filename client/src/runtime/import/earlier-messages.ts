@@ -22,13 +22,13 @@ export async function earlierMessages(
   channel: DocumentId,
   signal: AbortSignal,
 ): Promise<EarlierMessage[]> {
-  const { models } = core.device;
+  const { queries } = core.device;
   await untilCurrent(core, signal);
   const pages: EarlierMessage[][] = [];
   let before: OrderKey | undefined;
   do {
     signal.throwIfAborted();
-    const { messages, hasMore, pending } = await models.messagesBefore(
+    const { messages, hasMore, pending } = await queries.messagesBefore(
       core.tag,
       channel,
       before,
@@ -40,7 +40,7 @@ export async function earlierMessages(
       );
     const [first] = messages;
     const files = Map.groupBy(
-      await models.files(core.tag, channel, first?.lamport ?? 0, messages.at(-1)?.lamport ?? 0),
+      await queries.files(core.tag, channel, first?.lamport ?? 0, messages.at(-1)?.lamport ?? 0),
       ({ id, file }) => keyOfId({ ...id, index: id.index - file.back }),
     );
     pages.push(

@@ -94,7 +94,7 @@ export class EarlierNotes {
     const { device, tag } = this.#core;
     const held: PlacedFile[] = [];
     for (const note of candidates.length > 0 ? notes : [])
-      held.push(...(await device.models.files(tag, note, 0, lamportMax)));
+      held.push(...(await device.queries.files(tag, note, 0, lamportMax)));
     const byName = Map.groupBy(held, ({ file }) => file.name);
     const isEqual = async (blob: Blob, { file }: PlacedFile): Promise<boolean> => {
       if (blob.size !== file.object.size) return false;

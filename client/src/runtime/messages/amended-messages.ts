@@ -20,7 +20,7 @@ export async function amendedMessages(
   const [first, last] = [messages[0], messages.at(-1)];
   if (first === undefined || last === undefined) return [];
   const { device, tag } = core;
-  const all = await device.models.amendments(tag, channel, first.lamport, last.lamport);
+  const all = await device.queries.amendments(tag, channel, first.lamport, last.lamport);
   const byTime = Map.groupBy<number, Delivered<Amendment>>(all, amendedAt);
   const authors = authorsIn(core, channel);
   const nowMs = device.env.clock.now();

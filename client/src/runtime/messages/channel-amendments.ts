@@ -292,9 +292,9 @@ export class ChannelAmendments {
 
   /** Loads the pins, but not the pinned messages. */
   readPins(): Promise<void> {
-    const { models } = this.#core.device;
+    const { queries } = this.#core.device;
     return this.reads.run(async ({ stands }) => {
-      this.add((await models.pins(this.#core.tag, this.#channel)).filter(stands));
+      this.add((await queries.pins(this.#core.tag, this.#channel)).filter(stands));
     });
   }
 
@@ -365,7 +365,7 @@ export class ChannelAmendments {
 
   /** Reads a message from the database. In a forked log, it may be stored under a branch's id. */
   find(stamp: Stamp): Promise<Message | undefined> {
-    return findMessage(this.#core, this.#core.device.models, this.#channel, stamp);
+    return findMessage(this.#core, this.#core.device.queries, this.#channel, stamp);
   }
 
   #quotedBy(messages: readonly Message[]): Stamp[] {
@@ -385,7 +385,7 @@ export class ChannelAmendments {
   #readTimes(first: number, last: number): Promise<void> {
     const { device, tag } = this.#core;
     return this.reads.run(async ({ stands }) => {
-      const beside = await device.models.besideMessages(tag, this.#channel, first, last);
+      const beside = await device.queries.besideMessages(tag, this.#channel, first, last);
       this.add(beside.amendments.filter(stands));
       this.#addReplies(beside.answers.filter(stands));
       this.addFiles(beside.files.filter(stands));

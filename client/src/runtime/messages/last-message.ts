@@ -31,13 +31,13 @@ export async function readLast(
   channel: DocumentId,
   hidden: Observable<ReadonlySet<string>> = new Cell(new Set<string>()),
 ): Promise<ChannelEnd> {
-  const { models, privacy } = core.device;
+  const { queries, privacy } = core.device;
   await Promise.all([core.ready, privacy.known(core.tag)]);
   const amendments = new ChannelAmendments(core, channel);
   const views = new MessageViews(core, amendments, hidden);
   let hasOnlyBlocked = false;
   for (const limit of [1, searchedMax]) {
-    const { messages, hasMore } = await models.messagesBefore(core.tag, channel, undefined, limit);
+    const { messages, hasMore } = await queries.messagesBefore(core.tag, channel, undefined, limit);
     await amendments.readScattered(messages);
     for (const stored of messages.toReversed()) {
       const [message] = views.standing([views.of(rowOf(stored))]);

@@ -62,18 +62,23 @@ async function setAnnouncementOnly(
 async function deleteMessagesOf(core: SpaceCore, member: MemberId): Promise<number> {
   await requireOwner(core);
   const { tag } = core;
-  const { models } = core.device;
+  const { models, queries } = core.device;
   if ((await models.pending(tag)).length > 0) throw new Error(t("The history is still loading."));
   const authors = authorsIn(core);
   let count = 0;
-  for (const [channel, counts] of await models.channels(tag)) {
+  for (const [channel, counts] of await queries.channels(tag)) {
     if (![...counts.authors.keys()].some((log) => authors.memberOf(log) === member)) continue;
     let before: OrderKey | undefined;
     do {
-      const { messages, hasMore } = await models.messagesBefore(tag, channel, before, pageMessages);
+      const { messages, hasMore } = await queries.messagesBefore(
+        tag,
+        channel,
+        before,
+        pageMessages,
+      );
       const [first, last] = [messages[0], messages.at(-1)];
       if (first === undefined || last === undefined) break;
-      const amendments = await models.amendments(tag, channel, first.lamport, last.lamport);
+      const amendments = await queries.amendments(tag, channel, first.lamport, last.lamport);
       const theirs = messages
         .filter(({ id }) => authors.memberOf(id.replica) === member)
         .map((message) => new AmendedMessage(message, amendments, authors))

@@ -9,7 +9,7 @@ const withCarriers = new WeakSet<SpaceCore>();
 export async function hasCarriers(core: SpaceCore): Promise<boolean> {
   if (withCarriers.has(core)) return true;
   const { device, tag, catalogDocuments, rules } = core;
-  const [tails, row] = await Promise.all([device.models.tails(tag), device.models.catalog(tag)]);
+  const [tails, row] = await Promise.all([device.models.tails(tag), device.queries.catalog(tag)]);
   const notes = viewInRow(row)?.notes.map(({ id }) => id) ?? [];
   const listed = new Set([...catalogDocuments, ...notes, ...rules.deletions.byNote.get().keys()]);
   const unlisted = tails.filter(({ document }) => !listed.has(document));

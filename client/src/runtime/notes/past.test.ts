@@ -51,7 +51,7 @@ class Desk {
     memberOf: (replica) => this.members.get(replica),
     signerOf: (log) => log,
     device: {
-      ...{ kv: this.kv, models: this.models, suite: suite as never },
+      ...{ kv: this.kv, models: this.models.documents, suite: suite as never },
       env: { clock: { now: () => this.nowMs } } as never,
     },
   };
@@ -66,7 +66,7 @@ class Desk {
   /** Compacts as the leader tab does when there are many updates. */
   async compact(): Promise<void> {
     await storeNoteHistory(this.core, note, new Map());
-    const { upTo } = await this.models.document(space, note);
+    const { upTo } = await this.models.documents.document(space, note);
     const bytes = this.people[0]?.session.snapshot();
     if (bytes === undefined) throw new Error("something is in no log yet");
     const scope = [stores.documents, stores.tails, stores.snapshots, stores.pending];

@@ -36,7 +36,7 @@ export async function moveEarlyPosts(core: SpaceCore): Promise<void> {
   if ((core.vector.get().get(core.log) ?? 0) < last) return;
   const moves = await copy(core, entries);
   // The stored draft may edit or reply to a message that was rewritten.
-  await device.models.changeDraft(tag, core.documents.general, (draft) =>
+  await device.queries.changeDraft(tag, core.documents.general, (draft) =>
     draft.replaceAll(/\d+@[0-9a-f]{32}:\d+:\d+/g, (name) => {
       const stamp = stampOfName(name);
       return stamp ? nameOfStamp(movedStamp(stamp, core.replica, moves)) : name;

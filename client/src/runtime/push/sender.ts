@@ -215,12 +215,12 @@ export class PushSender {
 
   async #plan(from: number, to: number, recipients: readonly Recipient[]): Promise<PlannedPush[]> {
     const { core, tag } = this.#space;
-    const { models, env } = core.device;
+    const { queries, env } = core.device;
     const planned: PlannedPush[] = [];
-    for (const [channel, { authors }] of await models.channels(tag)) {
+    for (const [channel, { authors }] of await queries.channels(tag)) {
       if ((authors.get(core.log)?.seqs.at(-1) ?? 0) <= from) continue;
       const others = new Set([...authors.keys()].filter((log) => log !== core.log));
-      const { messages } = await models.unread(
+      const { messages } = await queries.unread(
         tag,
         channel,
         new Map([[core.log, from]]),

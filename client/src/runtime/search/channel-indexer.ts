@@ -167,7 +167,7 @@ export class ChannelIndexer {
    */
   async #lease(): Promise<string | undefined> {
     const { device, tag } = this.#core;
-    const counts = await device.models.channel(tag, this.#channel);
+    const counts = await device.queries.channel(tag, this.#channel);
     if (!this.#isWorthCaching(counts?.count ?? 0)) return undefined;
     const lease = toHex(device.env.random.bytes(8));
     await this.#cache.lease(this.#channel, lease);
@@ -195,7 +195,7 @@ export class ChannelIndexer {
     const { device, tag } = this.#core;
     let before = gap.to === openEnd ? undefined : (timeKey(gap.to + 1) as OrderKey);
     for (let read: readonly Message[] = []; ;) {
-      const page = await device.models.messagesBefore(tag, this.#channel, before, this.#batchSize);
+      const page = await device.queries.messagesBefore(tag, this.#channel, before, this.#batchSize);
       read = [...page.messages, ...read];
       const [oldest] = read;
       const isPartial = page.pending !== undefined && (oldest?.lamport ?? openEnd) >= gap.from;
@@ -218,7 +218,7 @@ export class ChannelIndexer {
     const [first, last] = [amended[0]?.message, amended.at(-1)?.message];
     if (first === undefined || last === undefined) return [];
     const { device, tag } = this.#core;
-    const placed = await device.models.files(tag, this.#channel, first.lamport, last.lamport);
+    const placed = await device.queries.files(tag, this.#channel, first.lamport, last.lamport);
     const filesByMessage = Map.groupBy(placed, ({ id, file }) =>
       keyOfId({ ...id, index: id.index - file.back }),
     );

@@ -57,7 +57,7 @@ export class IdleIndexer {
     const { device, tag } = this.#core;
     const { messagesMin = 500 } = this.#options;
     if (!(await this.#mayContinue())) return;
-    for (const [channel, { count }] of await device.models.channels(tag)) {
+    for (const [channel, { count }] of await device.queries.channels(tag)) {
       if (count - (this.#counts.get(channel) ?? 0) < messagesMin) continue;
       const { cacheChannel } = await import("./cache-channel.ts");
       this.#counts.set(channel, count);

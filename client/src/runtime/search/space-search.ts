@@ -191,7 +191,7 @@ export class SpaceSearch {
   async #list(): Promise<void> {
     const { device, tag, catalogDocuments } = this.#core;
     const [channels, notes] = await Promise.all([
-      device.models.channels(tag),
+      device.queries.channels(tag),
       device.models.tails(tag),
     ]);
     for (const channel of channels.keys()) this.#channel(channel);
@@ -299,7 +299,7 @@ export class SpaceSearch {
 
   async #message(channel: DocumentId, key: OrderKey): Promise<AmendedMessage | undefined> {
     const { device, tag } = this.#core;
-    const message = await device.models.message(tag, channel, key);
+    const message = await device.queries.message(tag, channel, key);
     return message && (await amendedMessages(this.#core, channel, [message]))[0];
   }
 

@@ -30,7 +30,7 @@ export async function trashTwins(
     // Devices can rank twins differently while they are apart, and must not trash both.
     if (surplus < kept) continue;
     const comments = commentsOn(device.suite, surplus);
-    const { messages } = await device.models.messagesBefore(tag, comments, undefined, 1);
+    const { messages } = await device.queries.messagesBefore(tag, comments, undefined, 1);
     if (messages.length === 0 && (await textOf(surplus)) === (await textOf(kept)))
       await catalog.trashNote(surplus, true);
   }

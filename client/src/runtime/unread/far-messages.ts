@@ -54,7 +54,7 @@ async function messagesOf(
   const found = operations.map(async (operation, index) => {
     if (postOf(operation) === undefined) return undefined;
     const key = orderKey({ id: { replica, seq, index }, lamport });
-    return core.device.models.message(core.tag, channel, key);
+    return core.device.queries.message(core.tag, channel, key);
   });
   return (await Promise.all(found)).filter((message) => message !== undefined);
 }

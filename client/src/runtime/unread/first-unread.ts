@@ -123,7 +123,7 @@ export class FirstUnread {
   /** Marks everything as read. Resolves with the read mark that covers all messages by others. */
   async readAll(): Promise<VersionVector> {
     const core = this.#core;
-    const counts = await core.device.models.channel(core.tag, this.#channel);
+    const counts = await core.device.queries.channel(core.tag, this.#channel);
     if (this.#readState.flag() !== undefined) await this.#setFlag(undefined);
     this.begin(undefined);
     const own = core.ownReplicas();

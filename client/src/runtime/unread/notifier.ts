@@ -243,7 +243,7 @@ export class Notifier {
         quietHoursOf(this.#options.quiet.get()),
         timeOf(device.env.clock.now()),
       );
-      const channels = await device.models.channels(tag);
+      const channels = await device.queries.channels(tag);
       for (const channel of channels.keys()) {
         const found = await this.#channelNotification(space, channel, { seen, applied, notifies });
         const before = shown.get(this.#tagOf(tag, channel));

@@ -173,7 +173,7 @@ export class ReadMarks {
   async lookForMessages(): Promise<void> {
     if (this.hasMessages.get()) return;
     const { device, tag } = this.#core;
-    if ((await device.models.channels(tag)).size > 0) this.hasMessages.set(true);
+    if ((await device.queries.channels(tag)).size > 0) this.hasMessages.set(true);
   }
 
   close(): void {
@@ -229,7 +229,7 @@ export class ReadMarks {
     this.#isStale = false;
     this.#name = core.nameOf(core.me);
     if (isWhole) {
-      const channels = await core.device.models.channels(core.tag);
+      const channels = await core.device.queries.channels(core.tag);
       for (const channel of channels.keys()) this.#stale.add(channel);
     }
     const channels = [...this.#stale];

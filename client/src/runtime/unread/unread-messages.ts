@@ -29,8 +29,8 @@ export async function unreadMessages(
   const joined = outline?.since ?? unreadSince(core);
   if (joined === undefined) return undefined;
   const since = orderKey(joined);
-  const { models } = core.device;
+  const { queries } = core.device;
   const bounds = { since, from };
   const own = outline ? new Set(outline.own) : core.ownReplicas();
-  return { since, ...(await models.unread(core.tag, channel, mark, own, countMax, bounds)) };
+  return { since, ...(await queries.unread(core.tag, channel, mark, own, countMax, bounds)) };
 }

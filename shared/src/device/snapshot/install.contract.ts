@@ -4,7 +4,7 @@ import { orderKey } from "../../crdt/order-key.ts";
 import type { Amendment } from "../../crdt/op/amendment.ts";
 import { afterEach, describe, expect, test } from "vitest";
 import { branchIdOf } from "../../log/branch.ts";
-import { KvDeviceStore } from "../../read-models/device-store.ts";
+import { appStore } from "../../read-models/device-store.ts";
 import { undo, undoneStores } from "../../read-models/erasure.ts";
 import type { KvUnderTest } from "../kv.contract.ts";
 import { type Durability, type Kv, KvFailure } from "../kv.ts";
@@ -62,7 +62,7 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
     return subject.kv;
   };
   const leading = async (kv: Kv) => {
-    const store = new KvDeviceStore(kv, testSuite);
+    const store = appStore(kv, testSuite);
     return { kv, store, models: new ReadModels(kv), epoch: await store.takeLeadership() };
   };
 
@@ -147,8 +147,8 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
       expect(await store.sessionNonce(space, ben, 1)).toEqual(nonceOf(ben));
       expect(await store.sessionNonce(space, ben, 2)).toBeUndefined();
       expect(await models.channel(space, documents.channel)).toMatchObject({ count: 12 });
-      expect(await models.clocks(space)).toEqual(new Map([[ana, 1_000]]));
-      const operations = await models.operations(space, documents.membership);
+      expect(await models.documents.clocks(space)).toEqual(new Map([[ana, 1_000]]));
+      const operations = await models.documents.operations(space, documents.membership);
       expect(operations.map(({ kind, appliedAtMs }) => [kind, appliedAtMs])).toEqual([
         [0x10, 50],
         [0x13, 50],
@@ -166,10 +166,10 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
       expect(page.messages).toHaveLength(segment.count);
       const older = channelPart().segments.at(-2);
       expect(page).toMatchObject({ hasMore: true, pending: older?.first });
-      const { pending, snapshot } = await models.document(space, note);
+      const { pending, snapshot } = await models.documents.document(space, note);
       expect([pending, snapshot]).toEqual([true, undefined]);
 
-      const parts = await models.pending(space);
+      const parts = await models.documents.pending(space);
       expect(parts.map(({ row }) => row.kind).sort()).toEqual([
         "engine",
         "parked",
@@ -185,7 +185,7 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
         expect(await store.fill(space, epoch, part, bytes, 60)).toBe("applied");
         expect(await store.fill(space, epoch, part, bytes, 61)).toBe("moved");
       }
-      expect(await models.pending(space)).toEqual([]);
+      expect(await models.documents.pending(space)).toEqual([]);
       expect(await store.isPartial(space)).toBe(false);
       const whole = await models.messagesBefore(space, channel, undefined, 50);
       expect(whole).toMatchObject({ hasMore: false, pending: undefined });
@@ -193,7 +193,7 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
         Array.from({ length: 12 }, (_, number) => `message ${number}`),
       );
       const { vector } = enginePart();
-      const state = await models.document(space, note);
+      const state = await models.documents.document(space, note);
       const bytes = bytesOf(enginePart());
       expect(state).toEqual({
         snapshot: { bytes, upTo: 1, vector },
@@ -201,7 +201,7 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
         upTo: 1,
         pending: false,
       });
-      const [parked] = await models.parked(space);
+      const [parked] = await models.documents.parked(space);
       expect(parked).toMatchObject({ kind: 0x99, payload: filled(2, 9), appliedAtMs: 60 });
     });
 
@@ -224,7 +224,9 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
 
       await store.install(space, epoch, nothingApplied, installation());
       const installed = await dump(kv);
-      const part = (await models.pending(space)).find(({ row }) => row.kind === "segment");
+      const part = (await models.documents.pending(space)).find(
+        ({ row }) => row.kind === "segment",
+      );
       if (part === undefined) throw new Error("a segment is pending");
       expect(await store.fill(space, epoch, part, bytesOf(segment), 1)).toBe("refused");
       expect(await store.fill(space, epoch, part, new Uint8Array(), 1)).toBe("refused");
@@ -321,7 +323,7 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
       expect(await dump(kv)).toEqual(before);
       expect(await store.install(space, next, nothingApplied, installation())).toBe("applied");
       expect(await store.install(space, next, nothingApplied, installation())).toBe("moved");
-      const [part] = await models.pending(space);
+      const [part] = await models.documents.pending(space);
       if (part === undefined) throw new Error("something is pending");
       expect(await store.fill(space, epoch, part, new Uint8Array(), 1)).toBe("fenced");
     });
@@ -368,7 +370,7 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
       // Everything was applied here, and the note was open.
       const applied = advanced(nothingApplied, sealed(story.entries));
       await store.apply(space, epoch, nothingApplied, sealed(story.entries), applied);
-      const { upTo } = await models.document(space, documents.note);
+      const { upTo } = await models.documents.document(space, documents.note);
 
       expect(await store.install(space, epoch, applied, installation())).toBe("applied");
       const state = await store.applied(space);
@@ -386,8 +388,8 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
       await store.apply(space, epoch, state, sealed(more), advanced(state, sealed(more)));
       expect(await models.channel(space, documents.channel)).toMatchObject({ count: 14 });
       // A tab with the note open is told to reload it, and then to wait for its snapshot.
-      expect(await models.updatesAfter(space, documents.note, upTo)).toBeUndefined();
-      const note = await models.document(space, documents.note);
+      expect(await models.documents.updatesAfter(space, documents.note, upTo)).toBeUndefined();
+      const note = await models.documents.document(space, documents.note);
       expect(note).toMatchObject({ pending: true, upTo: upTo + 2 });
       expect(note.updates).toHaveLength(1);
       const lost = utf8("without what is to come");
@@ -404,8 +406,11 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
       await store.install(space, epoch, applied, installation());
       const state = await store.applied(space);
       await store.apply(space, epoch, state, sealed([more]), advanced(state, sealed([more])));
-      expect(await models.updatesAfter(space, documents.catalog, 1)).toBeUndefined();
-      const { snapshot, updates, upTo, pending } = await models.document(space, documents.catalog);
+      expect(await models.documents.updatesAfter(space, documents.catalog, 1)).toBeUndefined();
+      const { snapshot, updates, upTo, pending } = await models.documents.document(
+        space,
+        documents.catalog,
+      );
       expect([snapshot, updates.length, upTo, pending]).toEqual([undefined, 1, 3, false]);
     });
 
@@ -418,13 +423,13 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
       const state = await store.applied(space);
       await store.apply(space, epoch, state, more, advanced(state, more));
       const length = async () =>
-        (await models.tails(space)).find(({ document }) => document === documents.note);
+        (await models.documents.tails(space)).find(({ document }) => document === documents.note);
       expect(await length()).toMatchObject({ updates: 500, wantsSnapshot: false });
-      const part = (await models.pending(space)).find(({ row }) => row.kind === "engine");
+      const part = (await models.documents.pending(space)).find(({ row }) => row.kind === "engine");
       if (part === undefined) throw new Error("the note is pending");
       await store.fill(space, epoch, part, bytesOf(enginePart()), 1);
       expect(await length()).toMatchObject({ updates: 500, wantsSnapshot: true });
-      expect(await models.document(space, documents.note)).toMatchObject({
+      expect(await models.documents.document(space, documents.note)).toMatchObject({
         snapshot: { upTo: 1 },
         upTo: 501,
       });
@@ -496,10 +501,10 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
       const parts = manifest.parts.map((part) => (part === parked ? older : part));
       const from = { ...installation(), manifest: { ...manifest, parts } };
       expect(await store.install(space, epoch, nothingApplied, from)).toBe("applied");
-      const part = (await models.pending(space)).find(({ row }) => row.kind === "parked");
+      const part = (await models.documents.pending(space)).find(({ row }) => row.kind === "parked");
       if (part === undefined) throw new Error("what was parked is pending");
       expect(await store.fill(space, epoch, part, bytes, 5)).toBe("applied");
-      expect(await models.parked(space)).toEqual([]);
+      expect(await models.documents.parked(space)).toEqual([]);
       const { messages } = await models.messagesFrom(space, part.document, "" as never, 9);
       expect(messages.map(({ text }) => text)).toEqual(["unknown once"]);
       expect(await models.amendments(space, part.document, 1, 1)).toEqual([{ ...later, op: edit }]);

@@ -7,7 +7,7 @@ import { describe, expect, it } from "vitest";
 import { firstKey, orderKey, stampOfKey } from "../../crdt/order-key.ts";
 import { covers } from "../../clock/version-vector.ts";
 import type { DocumentId, ReplicaId } from "../../id/id.ts";
-import { KvDeviceStore } from "../../read-models/device-store.ts";
+import { appStore } from "../../read-models/device-store.ts";
 import type { Kv } from "../kv.ts";
 import { MemoryDisk } from "../memory-kv.ts";
 import type { MessageRecord } from "../../read-models/message-rows.ts";
@@ -31,7 +31,7 @@ import {
 
 class Device {
   readonly kv: Kv = new MemoryDisk(deviceStores).open();
-  readonly store = new KvDeviceStore(this.kv, testSuite);
+  readonly store = appStore(this.kv, testSuite);
   readonly models = new ReadModels(this.kv);
   epoch = 0;
 

@@ -34,7 +34,7 @@ const models = new ReadModels(kv);
 let end = (): void => {};
 
 async function opened(note: number) {
-  const { snapshot } = await models.document(space, idOf(note));
+  const { snapshot } = await models.documents.document(space, idOf(note));
   if (snapshot === undefined) throw new Error("no such note");
   return new NoteSession<{ readonly client: number; readonly clock: number }>({
     clock: { now: () => 0 },

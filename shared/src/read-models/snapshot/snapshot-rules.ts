@@ -1,10 +1,9 @@
-/** The app's snapshots: the engine's coordinator, with the rules of chat and notes. */
+/** What snapshots do with the operations of chat and notes. */
 import { toHex } from "../../bytes/bytes.ts";
 import { amendmentOf } from "../../chat/amendment.ts";
 import { postOf } from "../../chat/post.ts";
 import type { RawOperation } from "../../crdt/crdt.ts";
 import { orderKey } from "../../crdt/order-key.ts";
-import { type KeeperOptions, SnapshotCoordinator } from "../../device/snapshot/coordinator.ts";
 import type { ForkPoint } from "../../device/snapshot/fork-point.ts";
 import type { RebaseRules } from "../../device/snapshot/rebase.ts";
 import { signerOf } from "../../log/branch.ts";
@@ -12,19 +11,15 @@ import { versionNameKind } from "../../note/note-kinds.ts";
 import { withMessagesMoved } from "../moved-messages.ts";
 import { modelOf } from "../operation-kinds.ts";
 import { checkpointRules } from "./checkpoint-rules.ts";
+import type { CheckpointRules } from "../../device/snapshot/checkpoint-builder.ts";
 
-const rebaseRules: RebaseRules = {
+export const snapshotRules: CheckpointRules & RebaseRules = {
+  ...checkpointRules,
   knows: (kind) => modelOf(kind) !== "parked",
   overwrittenKey,
   moved: withMessagesMoved,
   messageOf: postOf,
 };
-
-export class SnapshotKeeper extends SnapshotCoordinator {
-  constructor(options: KeeperOptions) {
-    super({ ...options, rules: { ...checkpointRules, ...rebaseRules } });
-  }
-}
 
 function overwrittenKey(operation: RawOperation, { log, sharedTo }: ForkPoint): string | undefined {
   // The first eight bytes identify the version.
