@@ -16,10 +16,10 @@ import {
 } from "./features/common/notification-destination.ts";
 import { watchPersistence } from "./features/common/persistence.ts";
 import { direction, language } from "./language/t.ts";
-import type { App } from "./runtime/api/app.ts";
-import { openApp } from "./runtime/compose/app.ts";
+import type { Engine } from "./engine/engine.ts";
+import { openApp } from "./runtime/open-app.ts";
 import { browserPage, revealPage } from "./platform/browser-page.ts";
-import { browserPlatform } from "./runtime/compose/platform.ts";
+import { browserPlatform } from "./runtime/browser-platform.ts";
 import { placeOf, takeInvite } from "./model/places/place.ts";
 import { watchAttention } from "./ui/attention.ts";
 import { afterFrames } from "./ui/frames.ts";
@@ -74,7 +74,7 @@ async function start(): Promise<void> {
   preventStrayFileDrops();
   const shown = Promise.withResolvers<void>();
   const place = placeOf(location.hash.slice(1));
-  let troubles: App["troubles"] | undefined;
+  let troubles: Engine["troubles"] | undefined;
   try {
     const app = await openApp({
       platform,
@@ -152,7 +152,7 @@ async function askForPassphrase(door: LockedDoor): Promise<void> {
  * Lets the convergence lab remote-control this tab, if the lab opened it. Such tabs use a separate
  * device identity.
  */
-function connectToLab(app: App): void {
+function connectToLab(app: Engine): void {
   const query = new URLSearchParams(location.search);
   const tab = Number(query.get("hand"));
   if (query.get("replica") !== "lab" || !Number.isInteger(tab) || tab < 1) return;

@@ -14,6 +14,7 @@ const eager = [
   "client/src/engine/devices/first-setup.ts",
   "client/src/engine/invites/invites.ts",
   "client/src/engine/keys/member-changes.ts",
+  "client/src/engine/leader/leader.ts",
   "client/src/engine/spaces/forget-space.ts",
   "client/src/engine/spaces/leaving.ts",
   "shared/src/device/snapshot/installation.ts",

@@ -5,8 +5,9 @@
  */
 import { createHash } from "node:crypto";
 import { nodePlatform } from "@skein/client/node/node-platform.ts";
-import type { Space } from "@skein/client/runtime/api/space.ts";
-import { type LiveApp, openApp } from "@skein/client/runtime/compose/app.ts";
+import type { Space } from "@skein/client/engine/space.ts";
+import type { Engine } from "@skein/client/engine/engine.ts";
+import { openApp } from "@skein/client/runtime/open-app.ts";
 import { relayOrigin } from "@skein/client/transport/address.ts";
 import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";
 import { deviceStores } from "@skein/shared/device/stores.ts";
@@ -111,7 +112,7 @@ async function sendFilm(
 
 /** A device of its own in this process, whose tab can be closed and opened again. */
 class Person {
-  app: LiveApp | undefined;
+  app: Engine | undefined;
   /** Bytes of file chunks sent over any transport. */
   sentBytes = 0;
   readonly #disk = new MemoryDisk(deviceStores);
@@ -123,7 +124,7 @@ class Person {
     this.#name = name;
   }
 
-  async open(): Promise<LiveApp> {
+  async open(): Promise<Engine> {
     const relay = relayOrigin(this.#origin);
     if (relay === undefined) throw new Error(`${this.#origin} is no address of a relay`);
     const kv = this.#disk.open();
@@ -182,9 +183,9 @@ async function meet(ana: Person, ben: Person): Promise<SpaceTag> {
 }
 
 function general(space: Space) {
-  const [first] = space.channels.get();
+  const [first] = space.chat.channels.get();
   if (first === undefined) throw new Error("a space without a channel");
-  return space.openChannel(first.id);
+  return space.chat.open(first.id);
 }
 
 const hashOf = (bytes: Uint8Array): string => createHash("sha256").update(bytes).digest("hex");

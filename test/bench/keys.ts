@@ -5,7 +5,7 @@
  */
 import { webcrypto } from "node:crypto";
 import { webSuite } from "@skein/client/engine/crypto/web-suite.ts";
-import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import { Keyring } from "@skein/shared/crypto/keyring.ts";
 import {
   introductionPayload,
@@ -132,8 +132,7 @@ async function openings(
   tag: SpaceTag,
   rounds: number,
 ): Promise<Openings> {
-  const isLevel = ({ sync }: LiveSpace) =>
-    sync.get().network.kind === "connected" && sync.get().equal;
+  const isLevel = ({ sync }: Space) => sync.get().network.kind === "connected" && sync.get().equal;
   const leading = await medianOf(rounds, async () => {
     const tab = await owner.tab();
     await until(() => isLevel(spaceOf(tab, tag)));
@@ -177,7 +176,7 @@ async function medianOf(rounds: number, open: (round: number) => Promise<Tab>): 
 /** Builds the first entry of a member who joins with the invite. */
 async function joins(
   suite: Suite,
-  { tag, core }: LiveSpace,
+  { tag, core }: Space,
   inviteSeed: Uint8Array,
   number: number,
 ): Promise<VerifiedRun> {

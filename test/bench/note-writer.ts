@@ -7,8 +7,9 @@ import type * as Y from "yjs";
 import { openFolder, type PeerFolder } from "@skein/client/node/peer-folder.ts";
 import { type NodePlatform, nodePlatform } from "@skein/client/node/node-platform.ts";
 import type { OpenNote } from "@skein/client/runtime/notes/api.ts";
-import { type LiveApp, openApp } from "@skein/client/runtime/compose/app.ts";
-import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import type { Engine } from "@skein/client/engine/engine.ts";
+import { openApp } from "@skein/client/runtime/open-app.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { relayOrigin } from "@skein/client/transport/address.ts";
 import { prefixed } from "../support/app-browser.ts";
@@ -21,11 +22,11 @@ export class NoteWriter {
   readonly #path: string;
   readonly #folder: PeerFolder;
   readonly #platform: NodePlatform;
-  readonly #app: LiveApp;
-  #space: LiveSpace | undefined;
+  readonly #app: Engine;
+  #space: Space | undefined;
   #note: OpenNote | undefined;
 
-  private constructor(path: string, folder: PeerFolder, platform: NodePlatform, app: LiveApp) {
+  private constructor(path: string, folder: PeerFolder, platform: NodePlatform, app: Engine) {
     this.#path = path;
     this.#folder = folder;
     this.#platform = platform;
@@ -55,7 +56,7 @@ export class NoteWriter {
     this.#space = this.#app.space(await this.#app.createSpace("Garden"));
     const space = this.#here;
     await until(() => space.sync.get().network.kind === "connected");
-    await this.#open(await space.createNote(title));
+    await this.#open(await space.catalog.createNote(title));
     const expiresMs = Date.now() + 3_600_000;
     const invite = await space.createInvite({ role: "editor", expiresMs, uses: undefined });
     if (invite.kind === "failed") throw new Error(invite.detail);
@@ -66,7 +67,7 @@ export class NoteWriter {
     const joined = await this.#app.join(link);
     if (typeof joined !== "string") throw new Error(`not let in: ${JSON.stringify(joined)}`);
     this.#space = this.#app.space(joined);
-    const find = () => this.#here.notes.get().find((note) => note.title === title)?.id;
+    const find = () => this.#here.catalog.notes.get().find((note) => note.title === title)?.id;
     await until(() => find() !== undefined);
     await this.#open(find() as DocumentId);
     await until(() => this.lines >= lines);
@@ -113,10 +114,10 @@ export class NoteWriter {
   }
 
   async #open(id: DocumentId): Promise<void> {
-    this.#note = await this.#here.openNote(id);
+    this.#note = await this.#here.notes.open(id);
   }
 
-  get #here(): LiveSpace {
+  get #here(): Space {
     if (this.#space === undefined) throw new Error("in no space");
     return this.#space;
   }

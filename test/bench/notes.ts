@@ -279,7 +279,7 @@ async function makingFigure(say: (words: string) => void, notes: number): Promis
   );
   const singles = 100;
   const singleMs = await timed(async () => {
-    for (let at = 0; at < singles; at++) await space.createNote(`Single ${at}`);
+    for (let at = 0; at < singles; at++) await space.catalog.createNote(`Single ${at}`);
   });
   await world.end();
   return {

@@ -16,8 +16,7 @@ const modules = chunks
   .map(([id]) => relative(root, id).replaceAll("\\", "/"));
 
 it("skein/browser loads no chat or notes code", () => {
-  const ofApp =
-    /\/(app-core|chat|notes?|catalog|messages|conversations|search|read-models|features|ui)\//;
+  const ofApp = /\/(chat|notes?|catalog|messages|conversations|search|read-models|features|ui)\//;
   expect(modules.filter((path) => ofApp.test(path)).toSorted()).toEqual([]);
 });
 

@@ -18,10 +18,11 @@ const order: readonly string[] = [
   ),
   ...within(
     "client/src/runtime",
-    `api rules app-core messages search catalog backfill people outbox files bridge notes comments history comparison mentions tasks
-     unread push chat moderation erasure conversations lock backup export import events reminders calls audiences departure
-     profiles documents compose`,
+    `api rules messages search catalog backfill people outbox files bridge notes comments history comparison mentions tasks
+     unread notifications push chat moderation erasure conversations lock backup export import events reminders calls audiences
+     departure profiles documents`,
   ),
+  "client/src/runtime",
   ...within("client/src", "node sdk ui"),
   ...within(
     "client/src/features",
@@ -46,7 +47,7 @@ const boundaries: readonly (readonly [from: RegExp, to: RegExp, reason: string])
   ],
   [
     /^client\/src\/features\//,
-    /^client\/src\/((engine|runtime)\/(?!api\/|.*api\.ts$)|storage\/|transport\/)/,
+    /^client\/src\/((engine|runtime)\/(?!api\/|.*api\.ts$|(engine|space)\.ts$)|storage\/|transport\/)/,
     "views reach the engine and its features through their APIs",
   ],
   [
@@ -56,9 +57,11 @@ const boundaries: readonly (readonly [from: RegExp, to: RegExp, reason: string])
   ],
 ];
 
-/** A feature's API lies below the services of all features. */
+/** A feature's API lies below the services of all features, and its entry files lie above them. */
 const layerOf = (path: string): string =>
-  path.replace(/^(client\/src\/runtime)\/\w+\/([\w-]+-)?api\.ts$/, "$1/api");
+  path
+    .replace(/^(client\/src\/runtime)\/\w+\/([\w-]+-)?api\.ts$/, "$1/api")
+    .replace(/^(client\/src\/runtime)\/\w+\/(feature|leader)\.ts$/, "$1");
 
 const rankOf = (path: string): number =>
   order.findIndex((layer) => `${layerOf(path)}/`.startsWith(`${layer}/`));

@@ -3,7 +3,7 @@
  * current members. The first device is the owner's, and retires them with the production code.
  */
 import { Scheduler } from "@skein/client/platform/scheduler.ts";
-import type { EngineCore } from "@skein/client/engine/core/engine-core.ts";
+import type { SpaceCore } from "@skein/client/engine/core/space-core.ts";
 import { knownCertificate } from "@skein/client/engine/core/key-record.ts";
 import {
   RetirementDelivery,
@@ -131,7 +131,7 @@ export class FormerMembers {
       },
     };
     return new RetirementDelivery(
-      { core: core as unknown as EngineCore, replica, request },
+      { core: core as unknown as SpaceCore, replica, request },
       retired,
     );
   }

@@ -15,7 +15,7 @@ import { LeaderKeys } from "@skein/client/engine/keys/leader-keys.ts";
 import type { LeaderPresence } from "@skein/client/engine/peers/leader-presence.ts";
 import { PresentDevices } from "@skein/client/engine/spaces/present-devices.ts";
 import { Cell, Events } from "@skein/client/platform/observable.ts";
-import type { SpaceCore } from "@skein/client/runtime/app-core/space-core.ts";
+import type { SpaceCore } from "@skein/client/engine/core/space-core.ts";
 import type { SpaceRecord } from "@skein/client/engine/core/space-records.ts";
 import { readEarlier, takeRotation } from "@skein/server/sync/rotations.ts";
 import { MemoryRelayStore } from "@skein/server/store/memory.ts";

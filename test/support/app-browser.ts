@@ -5,11 +5,12 @@ import { type Kv, KvFailure } from "@skein/shared/device/kv.ts";
 import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";
 import { deviceStores } from "@skein/shared/device/stores.ts";
 import type { Env } from "@skein/shared/env.ts";
-import { type AppOptions, type LiveApp, openApp } from "@skein/client/runtime/compose/app.ts";
+import { type AppOptions, openApp } from "@skein/client/runtime/open-app.ts";
+import type { Engine } from "@skein/client/engine/engine.ts";
 import { Cell } from "@skein/client/platform/observable.ts";
 import { NotificationTray } from "./notification-tray.ts";
 import type { Marks } from "@skein/client/platform/ports.ts";
-import type { Platform } from "@skein/client/engine/core/engine-device.ts";
+import type { Platform } from "@skein/client/engine/core/device.ts";
 import type { AppWorld } from "./app-world.ts";
 import { FakeCallDevice } from "./fake-call-media.ts";
 import { ObjectSocket } from "./object-socket.ts";
@@ -31,7 +32,7 @@ export class Browser {
   readonly #world: AppWorld;
   readonly #name: string;
   readonly #origin: string;
-  readonly #tabs = new Set<LiveApp>();
+  readonly #tabs = new Set<Engine>();
   readonly marks = new Map<string, string>();
   #count = 0;
   /** Numbers of tabs whose word reaches no other tab any more, as of one that is about to die. */
@@ -180,7 +181,7 @@ export class Browser {
     };
   }
 
-  get apps(): readonly LiveApp[] {
+  get apps(): readonly Engine[] {
     return [...this.#tabs];
   }
 
@@ -230,7 +231,7 @@ export class Browser {
 }
 
 export interface Tab {
-  readonly app: LiveApp;
+  readonly app: Engine;
   readonly number: number;
   readonly visible: Cell<boolean>;
   readonly active: Cell<boolean>;

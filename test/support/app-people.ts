@@ -5,9 +5,8 @@ import { readUnsentMarker } from "@skein/shared/device/unsent-marker.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { OpenChannel } from "@skein/client/runtime/chat/api.ts";
 import type { Role } from "@skein/client/engine/api/members.ts";
-import type { Space } from "@skein/client/runtime/api/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import type { Comparison } from "@skein/client/engine/api/sync.ts";
-import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
 import { textQuery } from "@skein/client/model/search/text-query.ts";
 import type { AppWorld, Browser, Tab } from "./app-world.ts";
 import { untilIdle } from "./idle.ts";
@@ -17,7 +16,7 @@ export const eventually = { timeout: 30_000, interval: 10 };
 export interface Person {
   readonly browser: Browser;
   readonly tab: Tab;
-  readonly space: LiveSpace;
+  readonly space: Space;
 }
 
 /** A person with the *general* channel open. */
@@ -86,7 +85,7 @@ export async function arrive(
   return { browser, tab };
 }
 
-export function spaceOf({ app }: Tab, tag: SpaceTag): LiveSpace {
+export function spaceOf({ app }: Tab, tag: SpaceTag): Space {
   const space = app.space(tag);
   if (space === undefined) throw new Error(`no space ${tag}`);
   return space;
@@ -103,7 +102,7 @@ export async function inviteFrom(space: Space, role: Role = "editor"): Promise<s
   return invite.url;
 }
 
-export async function joined(tab: Tab, link: string): Promise<LiveSpace> {
+export async function joined(tab: Tab, link: string): Promise<Space> {
   const tag = await tab.app.join(link);
   if (typeof tag !== "string") throw new Error(`${tag.reason}: ${tag.detail}`);
   return spaceOf(tab, tag);
@@ -112,7 +111,7 @@ export async function joined(tab: Tab, link: string): Promise<LiveSpace> {
 /**
  * Waits until the device and the relay have `count` certificates. Each one restarts the sessions.
  */
-export const untilNewKeys = ({ core }: LiveSpace, count: number) =>
+export const untilNewKeys = ({ core }: Space, count: number) =>
   vi.waitFor(() => {
     const { certificates, undelivered, ahead } = core.record.get();
     expect([certificates.length, undelivered, ahead]).toEqual([count, undefined, undefined]);
@@ -123,12 +122,12 @@ export const untilMembers = (space: Space, count: number) =>
   vi.waitFor(() => expect(space.members.get()).toHaveLength(count), eventually);
 
 /** Compares the state of all online devices, and returns the result. */
-export async function compared(space: LiveSpace): Promise<Comparison> {
-  const before = space.comparison.get()?.atMs;
-  const stop = space.compareStates();
+export async function compared(space: Space): Promise<Comparison> {
+  const before = space.comparison.result.get()?.atMs;
+  const stop = space.comparison.start();
   const over = await vi.waitFor(
     () => {
-      const comparison = space.comparison.get();
+      const comparison = space.comparison.result.get();
       if (comparison?.isOver !== true || comparison.atMs === before) throw new Error("not yet");
       return comparison;
     },
@@ -139,9 +138,9 @@ export async function compared(space: LiveSpace): Promise<Comparison> {
 }
 
 export function openGeneral(space: Space): Promise<OpenChannel> {
-  const [first] = space.channels.get();
+  const [first] = space.chat.channels.get();
   if (first === undefined) throw new Error("no channel");
-  return space.openChannel(first.id);
+  return space.chat.open(first.id);
 }
 
 /**
@@ -165,7 +164,7 @@ export async function postTogether(
  * Waits until the author's messages are stored. Received messages are displayed before they are
  * committed, so closing the tab earlier would drop them.
  */
-export const untilKept = ({ core }: LiveSpace, author: LiveSpace) =>
+export const untilKept = ({ core }: Space, author: Space) =>
   vi.waitFor(() => {
     const { log, head, pending } = author.core;
     expect(pending).toBe(0);

@@ -3,8 +3,7 @@
  * sockets. All code above the platform is the product's. It runs on real or virtual time (virtual/time.ts).
  */
 import "./virtual/time.ts";
-// A tab loads this on becoming the leader. Loading it now keeps compilation out of tests' time limits.
-import "@skein/client/runtime/compose/leader.ts";
+import "./leader-code.ts";
 import type { RegisterPace } from "@skein/shared/device/register-pace.ts";
 import type { SnapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import type { Env } from "@skein/shared/env.ts";

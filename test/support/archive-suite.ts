@@ -1,7 +1,7 @@
 /** Tests of a relay's long-term storage, shared by all durable stores. */
 import { expect, it, vi } from "vitest";
 import * as Y from "yjs";
-import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import { NoteFiles } from "@skein/client/runtime/files/note-files.ts";
 import { openStore, type StoreAddress, withStore } from "@skein/server/admin/context.ts";
 import { idleExpiry } from "@skein/server/admin/idle-expiry.ts";
@@ -42,24 +42,24 @@ export function archiveSuite(newStore: () => Promise<Settings> | Settings): void
     let [ana, ben] = await talking(world, "Ana", "Ben");
     const cem = await world.join("Cem", ana.space);
     const { tag } = ana.space;
-    const words = await ben.tab.app.recoveryWords();
+    const words = await ben.tab.app.account.recoveryWords();
     const texts = ["by-cem.txt"];
 
     await sendFile(cem, "by-cem.txt");
     const deleted = await sendFile(ana, "deleted.txt");
     const abandoned = await upload(ana.space, "abandoned.txt");
     const [diary, trashed] = [
-      await ana.space.createNote("Diary"),
-      await ana.space.createNote("Old"),
+      await ana.space.catalog.createNote("Diary"),
+      await ana.space.catalog.createNote("Old"),
     ];
     await append(ana.space, trashed, "In the trash");
     const inNote = await upload(ana.space, "in-note.txt");
     await new NoteFiles(ana.space.core, trashed).attach([inNote]);
     await append(ana.space, trashed, ` ${nameOfObject(inNote.object)}`);
-    await ana.space.trashNote(trashed, true);
+    await ana.space.catalog.trashNote(trashed, true);
     const direct = spaceOf(
       ana.tab,
-      await ana.tab.app.converse(tag, { kind: "direct", others: [ben.space.core.me] }),
+      await ana.tab.app.conversations.start(tag, { kind: "direct", others: [ben.space.core.me] }),
     );
     await sendFile({ space: direct, channel: await openGeneral(direct) }, "direct.txt");
     await world.settle(
@@ -125,7 +125,7 @@ export function archiveSuite(newStore: () => Promise<Settings> | Settings): void
       "round-2.txt",
     ]);
     expect(await intactFiles(conversation)).toEqual(["direct.txt"]);
-    const history = await space.openHistory(diary);
+    const history = await space.history.open(diary);
     await expect.poll(() => history.versions.get().length, patiently).toBeGreaterThanOrEqual(3);
   }, 300_000);
 
@@ -190,25 +190,25 @@ export async function chatUntilPruneOrder(
   return texts;
 }
 
-export async function append(space: LiveSpace, id: DocumentId, text: string): Promise<void> {
-  const note = await space.openNote(id);
+export async function append(space: Space, id: DocumentId, text: string): Promise<void> {
+  const note = await space.notes.open(id);
   note.doc.getXmlFragment(note.fragment).push([new Y.XmlText(text)]);
   await note.close();
 }
 
-export async function noteText(space: LiveSpace, id: DocumentId): Promise<string> {
-  const note = await space.openNote(id);
+export async function noteText(space: Space, id: DocumentId): Promise<string> {
+  const note = await space.notes.open(id);
   return note.doc.getXmlFragment(note.fragment).toJSON();
 }
 
-export async function allTexts(space: LiveSpace): Promise<string[]> {
+export async function allTexts(space: Space): Promise<string[]> {
   const channel = await openGeneral(space);
   await channel.loadOlder();
   return textsIn(channel).filter((text) => text !== "");
 }
 
 /** Downloads every file, and returns the sorted names of those with the right content. */
-export async function intactFiles(space: LiveSpace): Promise<string[]> {
+export async function intactFiles(space: Space): Promise<string[]> {
   const files = await space.files();
   const listed = await files.missing();
   for (const { file } of listed) files.fetch(file.object);

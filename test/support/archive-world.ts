@@ -1,7 +1,7 @@
 /** Whole apps on a relay that prunes, with a clock that skips days. */
 /* oxlint-disable vitest/no-standalone-expect -- tests call these methods */
 import { expect, onTestFinished, vi } from "vitest";
-import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import type { RelayStore } from "@skein/server/store/store.ts";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
@@ -93,7 +93,7 @@ export class ArchiveWorld<Store extends RelayStore = RelayStore> extends AppWorl
     }
   }
 
-  async join(name: string, host: LiveSpace, role?: "owner"): Promise<Talker> {
+  async join(name: string, host: Space, role?: "owner"): Promise<Talker> {
     const browser = this.browser(name);
     const tab = await browser.tab();
     await tab.app.introduce(name);
@@ -104,12 +104,12 @@ export class ArchiveWorld<Store extends RelayStore = RelayStore> extends AppWorl
 
   async recover(words: string | undefined): Promise<Tab> {
     const tab = await this.browser(`recovered ${this.#browsers.length}`).tab();
-    expect(await tab.app.link(words)).toBe("restored");
+    expect(await tab.app.account.link(words)).toBe("restored");
     return tab;
   }
 
   /** Waits until the devices and the relay have the same entries, and all files are uploaded. */
-  async settle(...spaces: readonly LiveSpace[]): Promise<void> {
+  async settle(...spaces: readonly Space[]): Promise<void> {
     await vi.waitFor(async () => {
       for (const { sync, core, tag } of spaces) {
         expect(sync.get()).toMatchObject({ equal: true, waiting: 0, missing: 0, coming: 0 });
@@ -124,12 +124,12 @@ export class ArchiveWorld<Store extends RelayStore = RelayStore> extends AppWorl
   }
 
   /** Moves the clock on until the device's daily renewal has made the relay reclaim. */
-  async untilReclaimed(space: LiveSpace): Promise<void> {
+  async untilReclaimed(space: Space): Promise<void> {
     const reclaims = vi.spyOn(this.store, "reclaimBlobs");
     await this.settle(space);
     await vi.waitFor(() => {
       this.aheadMs += 500;
-      space.syncNow();
+      space.network.syncNow();
       expect(reclaims).toHaveBeenCalledWith(space.tag, expect.anything(), expect.anything());
     }, patiently);
     await Promise.all(reclaims.mock.results.map(({ value }): unknown => value));
@@ -141,13 +141,13 @@ export class ArchiveWorld<Store extends RelayStore = RelayStore> extends AppWorl
   }
 }
 
-export const untilSpace = (tab: Tab, tag: SpaceTag): Promise<LiveSpace> =>
+export const untilSpace = (tab: Tab, tag: SpaceTag): Promise<Space> =>
   vi.waitFor(() => spaceOf(tab, tag), patiently);
 
 /** Two chunks long. */
 export const contentOfFile = (name: string): string => name.padEnd(200_000, name);
 
-export async function upload(space: LiveSpace, name: string): Promise<AttachedFile> {
+export async function upload(space: Space, name: string): Promise<AttachedFile> {
   const files = await space.files();
   const object = await files.keep(
     new Blob([contentOfFile(name)]),
@@ -169,7 +169,7 @@ export async function sendFile(
   return file;
 }
 
-export async function deleteMessage(space: LiveSpace, text: string): Promise<void> {
+export async function deleteMessage(space: Space, text: string): Promise<void> {
   const channel = await openGeneral(space);
   const message = await vi.waitUntil(
     () => channel.messages.get().find((each) => each.text === text),

@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import { expect, vi } from "vitest";
 import type { OpenChannel } from "@skein/client/runtime/chat/api.ts";
-import type { Space } from "@skein/client/runtime/api/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import { eventually, type Talker } from "./app-people.ts";
 

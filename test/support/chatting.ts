@@ -54,7 +54,11 @@ export async function conversationOf(
   second: Talker,
 ): Promise<[Talker, Talker]> {
   const others = [second.space.core.me];
-  const tag = await first.tab.app.converse(first.space.tag, { kind, name: "shed", others });
+  const tag = await first.tab.app.conversations.start(first.space.tag, {
+    kind,
+    name: "shed",
+    others,
+  });
   const enter = async (person: Talker): Promise<Talker> => {
     const space = await vi.waitFor(() => spaceOf(person.tab, tag), eventually);
     return { ...person, space, channel: await openGeneral(space) };

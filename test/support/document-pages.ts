@@ -1,7 +1,8 @@
 /** Pages that run the engine of `skein/browser` in an `AppWorld`. */
 import { setTimeout as sleep } from "node:timers/promises";
 import * as Y from "yjs";
-import { DocumentsApp, documentsDevice } from "@skein/client/runtime/compose/documents-app.ts";
+import { documentsFeature } from "@skein/client/runtime/documents/feature.ts";
+import { Engine } from "@skein/client/engine/engine.ts";
 import { baseSpaceFacade } from "@skein/client/sdk/base-space.ts";
 import { documentsFacade } from "@skein/client/sdk/documents.ts";
 import { Lifetime } from "@skein/client/sdk/lifetime.ts";
@@ -34,7 +35,7 @@ export class DocumentPages {
     const onBug = (error: unknown) => this.#open.has(crash) && this.world.bugs.push(error);
     const relay = this.relay.origin as RelayOrigin;
     const parts = { name, platform, kv: opened.kv, relay, onBug };
-    const app = new DocumentsApp(await documentsDevice(parts));
+    const app = await Engine.create({ ...parts, features: [documentsFeature()] });
     const life = new Lifetime();
     /** Nothing more is written. */
     const crash = (): void => {

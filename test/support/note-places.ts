@@ -4,7 +4,7 @@ import { type Content, Element, plainText, Text } from "@skein/client/model/cont
 import { LiveContent } from "@skein/client/model/content/live-content.ts";
 import { createFileDownloader } from "@skein/client/runtime/api/file-downloader.ts";
 import type { NotePlace, NoteSharing } from "@skein/client/runtime/audiences/sharing-api.ts";
-import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import { NoteFiles } from "@skein/client/runtime/files/note-files.ts";
 import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import { eventually, spaceOf } from "./app-people.ts";
@@ -23,7 +23,7 @@ export async function edit(
   { space, note }: NotePlace,
   change = (now: Content) => now,
 ): Promise<Content> {
-  const open = await spaceOf(tab, space).openNotes.carry(note);
+  const open = await spaceOf(tab, space).notes.loaded.carry(note);
   const live = new LiveContent(open.doc.getXmlFragment(open.fragment));
   live.put(change(live.content), undefined);
   const { content } = live;
@@ -37,11 +37,11 @@ export const append = (user: User, place: NotePlace, block: string | Element): P
 
 export async function written(
   user: User,
-  space: LiveSpace,
+  space: Space,
   title: string,
   text: string,
 ): Promise<NotePlace> {
-  const place = { space: space.tag, note: await space.createNote(title) };
+  const place = { space: space.tag, note: await space.catalog.createNote(title) };
   await append(user, place, text);
   return place;
 }
@@ -58,7 +58,7 @@ export const untilReads = (user: User, place: NotePlace, ...lines: string[]): Pr
   });
 
 export const sharingOf = ({ tab }: User, { space, note }: NotePlace): Promise<NoteSharing> =>
-  tab.app.openSharing(space, note);
+  tab.app.sharing.open(space, note);
 
 /** Resolves with the file's name in the text. */
 export async function attach(user: User, place: NotePlace, text: string): Promise<string> {

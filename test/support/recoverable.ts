@@ -1,6 +1,6 @@
 /** Everything that somebody with a space's keys can read from a device's or a relay's store, as one text. */
 import { decodeChange, free, getAllChanges, load } from "@automerge/automerge/slim";
-import type { EngineCore } from "@skein/client/engine/core/engine-core.ts";
+import type { SpaceCore } from "@skein/client/engine/core/space-core.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { Reader } from "@skein/shared/bytes/reader.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
@@ -47,7 +47,7 @@ export function textIn(value: unknown): string {
 }
 
 /** @param isOneSpace leaves out the rows of the device's other spaces. */
-export async function recoverableOnDevice(core: EngineCore, isOneSpace = false): Promise<string> {
+export async function recoverableOnDevice(core: SpaceCore, isOneSpace = false): Promise<string> {
   const { kv, store } = core.device;
   const all = isOneSpace
     ? beginningWith(core.tag)
@@ -61,11 +61,11 @@ export async function recoverableOnDevice(core: EngineCore, isOneSpace = false):
   return textIn([rows, opened]);
 }
 
-export const recoverableAtRelay = async (core: EngineCore, store: RelayStore): Promise<string> =>
+export const recoverableAtRelay = async (core: SpaceCore, store: RelayStore): Promise<string> =>
   textIn(await decrypted(core, store, (id) => store.blob(core.tag, id), []));
 
 async function decrypted(
-  { keyring, tag, device }: EngineCore,
+  { keyring, tag, device }: SpaceCore,
   logs: LogStore,
   getBlob: GetBlob,
   manifests: (Uint8Array | undefined)[],

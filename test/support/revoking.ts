@@ -1,6 +1,6 @@
 /** Revoking a device, and a client that holds its keys and ignores the revocation. */
 import { expect, vi } from "vitest";
-import type { SpaceCore } from "@skein/client/runtime/app-core/space-core.ts";
+import type { SpaceCore } from "@skein/client/engine/core/space-core.ts";
 import type { DeviceId } from "@skein/shared/id/id.ts";
 import { eventually, type Person } from "./app-people.ts";
 import type { Tab } from "./app-world.ts";
@@ -21,7 +21,7 @@ export function ignoreRevocations({ space }: Person, ...more: readonly SpaceCore
 }
 
 export async function revoke({ app }: Tab, lost: Person, words?: string): Promise<void> {
-  const manager = await app.deviceManager();
+  const manager = await app.devices.manager();
   expect(await manager.revoke(deviceOf(lost), words)).toBe("revoked");
 }
 
@@ -31,7 +31,7 @@ export async function untilProgress(
   lost: Person,
   expected: Readonly<Record<string, string>>,
 ): Promise<void> {
-  const progress = (await app.revocations()).progress(deviceOf(lost));
+  const progress = (await app.devices.revocations()).progress(deviceOf(lost));
   await vi.waitFor(() => {
     const rows = progress
       .get()

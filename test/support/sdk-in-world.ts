@@ -1,12 +1,9 @@
 /** The SDK's devices in an `AppWorld`, on the runtime of Node or of `skein/browser`. */
 import * as Y from "yjs";
-import { type LiveApp, openApp } from "@skein/client/runtime/compose/app.ts";
-import {
-  DocumentsApp,
-  documentsDevice,
-  type DocumentsSpace,
-} from "@skein/client/runtime/compose/documents-app.ts";
-import { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import { Engine } from "@skein/client/engine/engine.ts";
+import { openApp } from "@skein/client/runtime/open-app.ts";
+import { documentsFeature } from "@skein/client/runtime/documents/feature.ts";
+import { programFeatures } from "@skein/client/runtime/features.ts";
 import { baseSpaceFacade } from "@skein/client/sdk/base-space.ts";
 import { deviceFacade } from "@skein/client/sdk/device-facade.ts";
 import { documentsFacade } from "@skein/client/sdk/documents.ts";
@@ -38,14 +35,10 @@ export class SdkInWorld {
     const onBug = (error: unknown) => void (life.isClosing || this.#world.bugs.push(error));
     const app =
       this.#runtime === "skein"
-        ? await openApp({ platform, onBug })
-        : new DocumentsApp(await documentsDevice({ name, platform, kv, relay, onBug }));
-    if (app instanceof DocumentsApp) await app.begin();
-    const skein = await deviceFacade<
-      LiveSpace | DocumentsSpace,
-      LiveApp | DocumentsApp,
-      FullBrowserSpace
-    >({
+        ? await openApp({ platform, features: programFeatures, onBug })
+        : await Engine.create({ name, platform, kv, relay, onBug, features: [documentsFeature()] });
+    if (this.#runtime !== "skein") await app.begin();
+    const skein = await deviceFacade<FullBrowserSpace>({
       kv,
       options,
       relay,
@@ -53,8 +46,7 @@ export class SdkInWorld {
       defaultName: "Anonymous",
       start: async () => app,
       facadeOf(_, space) {
-        const peers = space instanceof LiveSpace ? space.notePeers : space.peers;
-        const documents = documentsFacade({ core: space.core, link: space.link, peers }, life);
+        const documents = documentsFacade(space, life);
         return Object.assign(baseSpaceFacade(app, space, life), documents);
       },
       close: async () => app.close(),

@@ -5,7 +5,7 @@ import type { AppWorld, Browser, Tab } from "./app-world.ts";
 import type { Linking, LinkOptions } from "@skein/client/engine/api/devices.ts";
 
 async function begun({ app }: Tab, carried?: string, options?: LinkOptions): Promise<Linking> {
-  const linking = await app.link(carried, options);
+  const linking = await app.account.link(carried, options);
   if (linking === "restored" || linking.kind !== "linking") throw new Error("no linking");
   return linking;
 }
@@ -33,7 +33,7 @@ export async function linked(tab: Tab, browser: Browser, options?: LinkOptions):
 /** Makes a linked or recovered device store the words, as the dialog "Protect words" can. */
 export async function storeWords({ app }: Tab, words: string | undefined): Promise<void> {
   const protection = { here: { kind: "words" }, removesElsewhere: false } as const;
-  expect(await (await app.deviceManager()).protect(words ?? "", protection)).toBe(true);
+  expect(await (await app.devices.manager()).protect(words ?? "", protection)).toBe(true);
 }
 
 /** Returns the same person on a second device that has fully synced the space. */
@@ -45,7 +45,7 @@ export async function alsoOn(
   const browser = world.browser(`${tab.app.me.get()?.name}’s ${which}`);
   const second = await linked(tab, browser);
   const there = await vi.waitFor(() => spaceOf(second, space.tag), eventually);
-  await vi.waitFor(() => expect(there.channels.get()).not.toEqual([]), eventually);
+  await vi.waitFor(() => expect(there.chat.channels.get()).not.toEqual([]), eventually);
   await vi.waitFor(() => expect(there.sync.get().equal).toBe(true), eventually);
   return { browser, tab: second, space: there, channel: await openGeneral(there) };
 }

@@ -145,7 +145,8 @@ export async function withFiles(files: Record<string, string | Uint8Array>) {
   const world = await syncedFolder();
   for (const [path, bytes] of Object.entries(files)) world.write(path, bytes);
   await world.sync();
-  const note = (title: string) => world.live.tree.get().notes.find((each) => each.title === title);
+  const note = (title: string) =>
+    world.live.catalog.tree.get().notes.find((each) => each.title === title);
   const id = (title: string) => note(title)?.id as DocumentId;
   const titles = async () => (await world.space.notes()).map(({ title }) => title).sort();
   const move = (from: string, to: string) => fs.renameSync(world.at(from), world.at(to));

@@ -1,11 +1,11 @@
 /** Ages a space of app-world.ts by rotating its keys. */
 import { expect } from "vitest";
-import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import { changeMember } from "@skein/client/engine/keys/key-change.ts";
 import { eventually } from "./app-people.ts";
 
 /** Rotates `count` times, and lets the relay catch up after every `batch`. */
-export async function rotate({ core, sync }: LiveSpace, count: number, batch = 1): Promise<void> {
+export async function rotate({ core, sync }: Space, count: number, batch = 1): Promise<void> {
   const isDelivered = (): boolean =>
     core.record.get().ahead === undefined && sync.get().network.kind === "connected";
   for (let done = 1; done <= count; done++) {

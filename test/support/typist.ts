@@ -1,7 +1,7 @@
 /** Changes an open note character by character, as an editor does, and reads its comments. */
 import { cutBy, entriesOf } from "@skein/client/model/history/cuts.ts";
 import type { OpenNote } from "@skein/client/runtime/notes/api.ts";
-import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { noteContent, noteCopies } from "@skein/shared/note/note-schema.ts";
 import * as Y from "yjs";
@@ -66,18 +66,18 @@ export class Typist {
 }
 
 export async function typeIn(
-  space: LiveSpace,
+  space: Space,
   note: DocumentId,
   type: (typist: Typist) => void,
 ): Promise<void> {
-  const open = await space.openNote(note);
+  const open = await space.notes.open(note);
   type(new Typist(open));
   await open.close();
 }
 
 /** The first message of each thread that the note shows. */
-export async function commentsIn(space: LiveSpace, note: DocumentId): Promise<string[]> {
-  const comments = await space.openComments(note);
+export async function commentsIn(space: Space, note: DocumentId): Promise<string[]> {
+  const comments = await space.comments.open(note);
   const texts = comments.threads.get().map(({ messages }) => messages[0]?.text ?? "");
   comments.close();
   return texts;

@@ -105,8 +105,8 @@ async function addDocuments(): Promise<void> {
 
 /** Ben erases a note after Ana has removed him offline. Cleo is saved before Ana restores it. */
 async function restoreErasedNote(): Promise<void> {
-  const note = await cleo.space.createNote("Contacts");
-  const open = await cleo.space.openNote(note);
+  const note = await cleo.space.catalog.createNote("Contacts");
+  const open = await cleo.space.notes.open(note);
   addParagraph(open, "Treasurer 555 0142");
   await open.close();
   await ana.space.setRole(ben.space.core.me, "owner");
@@ -115,8 +115,8 @@ async function restoreErasedNote(): Promise<void> {
   await ana.tab.app.setOffline(true);
   await untilAlone(ana);
   await ana.space.removeMember(ben.space.core.me, { endInvites: false });
-  await ben.space.trashNote(note, true);
-  await ben.space.deleteNotes([note]);
+  await ben.space.catalog.trashNote(note, true);
+  await ben.space.deletion.request([note]);
   for (const { space } of [ben, cleo, eve])
     await until(async () =>
       expect(await recoverableOnDevice(space.core)).not.toContain("Treasurer"),
@@ -144,18 +144,18 @@ async function addEvent(): Promise<string> {
 /** A personal pin, a reply that is read ahead, and a reminder that is due before the tests' clock starts. */
 async function addPersonalSettings(): Promise<void> {
   const { tag } = ana.space;
-  const id = await ana.space.createChannel("seeds");
+  const id = await ana.space.catalog.createChannel("seeds");
   await ana.tab.app.setSetting(channelPinKey(tag, id), channelPinValue(true));
-  const anas = { ...ana, channel: await ana.space.openChannel(id) };
+  const anas = { ...ana, channel: await ana.space.chat.open(id) };
   await anas.channel.post("Who has beans?");
   const message = anas.channel.nameOf(await keyOf(anas, "Who has beans?"))!;
   await idle(ana, eve);
-  const eves = await eve.space.openChannel(id);
+  const eves = await eve.space.chat.open(id);
   await eves.post("Unrelated");
   await idle(ana, eve);
   await eves.post("I do", eves.messages.get()[0]!.key);
   await idle(ana, eve);
-  const thread = (await ana.space.openThread(id, message))!;
+  const thread = (await ana.space.chat.openThread(id, message))!;
   thread.markRead!(
     await until(() => thread.messages.get().find(({ text }) => text === "I do")!.key),
   );
@@ -196,9 +196,9 @@ async function addSnapshot(): Promise<void> {
 
 /** Ana's page ends while a call rings and a note's last edit is unsaved. */
 async function closeDuringWork(): Promise<void> {
-  const open = await ana.space.openNote(await ana.space.createNote("Draft"));
+  const open = await ana.space.notes.open(await ana.space.catalog.createNote("Draft"));
   addParagraph(open, "Saved");
-  const direct = await ana.tab.app.converse(ana.space.tag, {
+  const direct = await ana.tab.app.conversations.start(ana.space.tag, {
     kind: "direct",
     others: [eve.space.core.me],
   });

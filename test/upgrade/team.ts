@@ -26,7 +26,7 @@ export const eagerSnapshots: SnapshotPolicy = {
 
 /** The SDK's methods for programs' documents and files. */
 export function documentsOf({ tab, space }: Person) {
-  const [{ core, link, notePeers: peers }, life] = [space, new Lifetime()];
+  const [{ core, link, peers }, life] = [space, new Lifetime()];
   return {
     ...baseSpaceFacade(tab.app, space, life),
     ...documentsFacade({ core, link, peers }, life),

@@ -7,7 +7,7 @@ import { AppWorld, type Browser, type RelayHost } from "../support/app-world.ts"
 import { exportArchive } from "@skein/client/features/export/export-archive.ts";
 import { createFileDownloader } from "@skein/client/runtime/api/file-downloader.ts";
 import type { NotePlace } from "@skein/client/runtime/audiences/sharing-api.ts";
-import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import { offersOf } from "@skein/shared/device/snapshot/offers.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { type Settings, tempFolder } from "../support/admin.ts";
@@ -140,12 +140,12 @@ export const inFirstSpace = ({ browser, tab }: Omit<Person, "space">): Promise<T
     return { browser, tab, space, channel: await openGeneral(space) };
   }, patiently);
 
-export const innerSpace = (space: LiveSpace, wanted: string): Promise<SpaceTag> =>
+export const innerSpace = (space: Space, wanted: string): Promise<SpaceTag> =>
   vi.waitFor(() => space.innerSpaces.get().find(({ kind }) => kind === wanted)!.space, patiently);
 
-export const noteNamed = (space: LiveSpace, name: string): Promise<NotePlace> =>
+export const noteNamed = (space: Space, name: string): Promise<NotePlace> =>
   vi.waitFor(() => {
-    const { id } = space.notes.get().find(({ title }) => title === name)!;
+    const { id } = space.catalog.notes.get().find(({ title }) => title === name)!;
     return { space: space.tag, note: id };
   }, patiently);
 
@@ -155,7 +155,7 @@ export const expectConfirmed = ({ space: { core } }: Person): Promise<void> =>
     .poll(() => offersOf(core.board.notices, (log) => core.memberOf(log)), patiently)
     .toMatchObject([{ witnesses: expect.arrayContaining([core.me]) as unknown, refusedBy: [] }]);
 
-async function exportOf(space: LiveSpace): Promise<Files> {
+async function exportOf(space: Space): Promise<Files> {
   const { archive } = await exportArchive("Garden", (target) =>
     space.exportTo(target, { bring: createFileDownloader() }),
   );

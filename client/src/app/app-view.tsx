@@ -3,7 +3,7 @@ import { useCallback, useEffect, useMemo, useRef, useState } from "react";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { t } from "../language/t.ts";
 import { shownTitle } from "../model/note/note-labels.ts";
-import type { App } from "../runtime/api/app.ts";
+import type { Engine } from "../engine/engine.ts";
 import { placeKeysOf } from "../platform/place-keys.ts";
 import { messageJumpRequest } from "../features/common/message-jump.ts";
 import { threadInList } from "../features/common/comment-requests.ts";
@@ -36,7 +36,7 @@ import { useMaybeObservable, useObservable } from "../ui/observable.ts";
 import { pageNavigation, pastedInvite } from "../ui/page-navigation.ts";
 import { showTheme, themeOf, themeSetting } from "../ui/theme.ts";
 import { isOnDevice } from "../runtime/audiences/api.ts";
-import type { Space } from "../runtime/api/space.ts";
+import type { Space } from "../engine/space.ts";
 
 const Onboarding = later(async () => (await import("./onboarding.tsx")).Onboarding);
 const Lab = later(async () => (await import("../lab/lab-view.tsx")).LabView);
@@ -59,7 +59,7 @@ const ShareDialog = later(
 const DialogInSpace = later(async () => (await import("./dialogs.tsx")).DialogInSpace);
 
 export interface AppViewProps {
-  readonly app: App;
+  readonly app: Engine;
   /** The invite link that the page was opened with, already removed from the address bar. */
   readonly invite: string | undefined;
   /** Content that another app shared with this one. */
@@ -226,13 +226,13 @@ function useSide(): readonly [Side | undefined, AppNavigation["setSide"]] {
   return [side, setSide];
 }
 
-/** Whether a space was deleted or left. `App.space` still returns it until the departure is sent. */
-function useIsGone(app: App, space: Space | undefined): boolean {
+/** Whether a space was deleted or left. `Engine.space` still returns it until the departure is sent. */
+function useIsGone(app: Engine, space: Space | undefined): boolean {
   return useMaybeObservable(useMemo(() => space && isOnDevice(app, space), [app, space])) === false;
 }
 
 /** In a guest space, which shares one note with outsiders, redirects every route to that note. */
-function useGuestPlace(app: App, place: Place): Place {
+function useGuestPlace(app: Engine, place: Place): Place {
   const space = place.kind === "start" ? undefined : app.space(place.space);
   const note = useMaybeObservable(space?.guestNote);
   return space && note && documentOf(place) !== note
@@ -253,13 +253,13 @@ function useFirstFrame(): boolean {
 }
 
 /** True once the initial content is visible. Non-essential parts wait for this. */
-function useShown(app: App): boolean {
+function useShown(app: Engine): boolean {
   const [isShown, setShown] = useState(false);
   useEffect(() => void app.shown.then(() => setShown(true)), [app]);
   return isShown;
 }
 
-function useTheme(app: App): void {
+function useTheme(app: Engine): void {
   const theme = useObservable(useMemo(() => app.setting(themeSetting), [app]));
   useEffect(() => {
     if (theme !== undefined) showTheme(themeOf(theme));
@@ -320,7 +320,7 @@ function useRestoreFocus(hasNoDialog: boolean): void {
  * replaces the route with that of the channel or note.
  */
 function useLinkedMessage(
-  app: App,
+  app: Engine,
   place: Place,
   go: AppNavigation["go"],
   setSide: AppNavigation["setSide"],
@@ -365,11 +365,11 @@ function useLastPlace(place: Place, exists: boolean, go: AppNavigation["go"]): v
   }, [tag, exists, document, path, isRoot, go]);
 }
 
-function useDocumentTitle(app: App, place: Place): void {
+function useDocumentTitle(app: Engine, place: Place): void {
   const spaces = useObservable(app.spaces);
   const space = place.kind === "start" ? undefined : app.space(place.space);
-  const notes = useMaybeObservable(space?.notes);
-  const channels = useMaybeObservable(space?.channels);
+  const notes = useMaybeObservable(space?.catalog.notes);
+  const channels = useMaybeObservable(space?.chat.channels);
   const document = documentOf(place);
   const note = notes?.find(({ id }) => id === document);
   const channel = channels?.find(({ id }) => id === document);

@@ -1,11 +1,13 @@
 import { expect, it } from "vitest";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { Overlay } from "../features/common/app-context.ts";
-import type { App } from "../runtime/api/app.ts";
+import type { Engine } from "../engine/engine.ts";
 import { dialogSpace } from "./dialog-space.ts";
 
 const [family, club, crew] = ["family", "club", "crew"] as [SpaceTag, SpaceTag, SpaceTag];
-const app = { space: (tag: SpaceTag) => ({ tag, within: tag === crew ? club : undefined }) } as App;
+const app = {
+  space: (tag: SpaceTag) => ({ tag, within: tag === crew ? club : undefined }),
+} as Engine;
 
 it.each<Overlay>([
   { kind: "archive channel", space: club, channel: "races" as DocumentId, isCurrent: false },

@@ -1,9 +1,9 @@
 /** Decides which space a dialog acts on. */
 import type { Overlay } from "../features/common/app-context.ts";
 import { documentOf, type Place } from "../model/places/place.ts";
-import type { App } from "../runtime/api/app.ts";
+import type { Engine } from "../engine/engine.ts";
 import { audienceWith } from "../runtime/audiences/api.ts";
-import type { Space } from "../runtime/api/space.ts";
+import type { Space } from "../engine/space.ts";
 
 /** The screen behind a dialog. */
 export interface Backdrop {
@@ -14,7 +14,7 @@ export interface Backdrop {
 }
 
 export function dialogSpace(
-  app: App,
+  app: Engine,
   overlay: Overlay,
   { place, space, open }: Backdrop,
 ): Space | undefined {

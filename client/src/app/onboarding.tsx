@@ -185,7 +185,7 @@ function SpaceStep({ name, onJoin, onLinkDone }: SpaceStepProps) {
           wide
           onPress={() =>
             attempt(
-              app.bringBack(removedSpace.tag).then((isRestored) => {
+              app.joining.bringBack(removedSpace.tag).then((isRestored) => {
                 if (isRestored) open(removedSpace.tag);
               }),
               t("It could not be opened. Please try again."),

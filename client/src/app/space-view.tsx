@@ -2,7 +2,7 @@
 import { useEffect, type ReactNode } from "react";
 import { FileText, MessageSquare, Settings, Users } from "lucide-react";
 import { t } from "../language/t.ts";
-import type { Space } from "../runtime/api/space.ts";
+import type { Space } from "../engine/space.ts";
 import { ChannelView } from "../features/chat/channel-view.tsx";
 import { CallLayer } from "../features/calls/lazy-calls.ts";
 import { MembersList } from "../features/presence/members-list.tsx";
@@ -221,11 +221,11 @@ function SidePart({
 }) {
   const { app } = useAppNavigation();
   const space = useSpace();
-  const conversations = useObservable(space.conversations);
+  const conversations = useObservable(space.conversations.rows);
   const spaceOfSide = (): Space => {
     // The sync panel always covers the whole space.
     if (side.kind === "sync") return space;
-    if ("note" in side && !open.tree.get().get(side.note))
+    if ("note" in side && !open.catalog.tree.get().get(side.note))
       return audienceWith(space, side.note)?.space ?? space;
     if (!("channel" in side)) return open;
     // A channel's panel stays open beside a note, so look up the channel's own space.

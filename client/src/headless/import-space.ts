@@ -2,19 +2,19 @@
 import { openAsBlob } from "node:fs";
 import { realpath } from "node:fs/promises";
 import { join, sep } from "node:path";
-import type { LiveApp } from "../runtime/compose/app.ts";
-import type { LiveSpace } from "../runtime/compose/space.ts";
+import type { Engine } from "../engine/engine.ts";
+import type { Space } from "../engine/space.ts";
 import { createFromSaved, type ImportOptions } from "../runtime/import/saved-space.ts";
 import type { FoundExport } from "./export-folder.ts";
 import type { Admit } from "../engine/spaces/space-entry.ts";
 
 /** Resolves once everything is on this device's disk. */
 export function importSpace(
-  app: LiveApp,
+  app: Engine,
   { file, folder }: FoundExport,
   options: ImportOptions,
   admit?: Admit,
-): Promise<LiveSpace> {
+): Promise<Space> {
   // The importing device goes away, so it must not be the primary (highest-ranking) owner.
   const host = {
     createSpace: (name: string) => app.createSpace(name, { ranked: false, admit }),

@@ -1,13 +1,13 @@
 /**
- * The entry point of `skein peer`: an ordinary device (runtime/compose/app.ts) that runs unattended
+ * The entry point of `skein peer`: an ordinary device (runtime/open-app.ts) that runs unattended
  * in Node, with its database in a folder. It logs one line per event and shuts down cleanly on a
  * signal.
  */
 import type { Kv } from "@skein/shared/device/kv.ts";
 import { nameFault } from "@skein/shared/space/name.ts";
 import { parseInviteLink } from "@skein/shared/space/invite-link.ts";
-import type { LiveApp } from "../runtime/compose/app.ts";
-import type { LiveSpace } from "../runtime/compose/space.ts";
+import type { Engine } from "../engine/engine.ts";
+import type { Space } from "../engine/space.ts";
 import { untilFilesAreSent } from "../engine/spaces/forget-space.ts";
 import { relayOrigin } from "../transport/address.ts";
 import { counted } from "../language/formatting.ts";
@@ -168,10 +168,10 @@ async function exportAll(
 }
 
 /** Resolves once conversations are listed. A direct one must first have its messages read. */
-async function conversationsOf(app: LiveApp): Promise<LiveSpace[]> {
-  const inner = spacesOf(app).flatMap((space) => space.inner.all.get());
+async function conversationsOf(app: Engine): Promise<Space[]> {
+  const inner = spacesOf(app).flatMap((space) => space.conversations.all.get());
   const conversations = inner.flatMap(({ tag }) => app.space(tag) ?? []);
-  for (const each of conversations) (await each.openChannel(each.core.documents.general)).close();
+  for (const each of conversations) (await each.chat.open(each.core.documents.general)).close();
   return conversations;
 }
 
@@ -213,7 +213,7 @@ async function importAll(
 }
 
 interface RunningDevice {
-  readonly app: LiveApp;
+  readonly app: Engine;
   readonly kv: Kv;
   /** True if the folder is open read-only, because another process may be using it. */
   readonly isReader: boolean;

@@ -1,6 +1,6 @@
 /** `skein peer --move-to`: switches to a relay's new address if no owner's notice can arrive. */
 import { codes } from "@skein/shared/protocol/codes.ts";
-import type { LiveSpace } from "../runtime/compose/space.ts";
+import type { Space } from "../engine/space.ts";
 import { certificatesToBring, showToken } from "../engine/core/relay-admission.ts";
 import { outdatedError } from "../sdk/outdated.ts";
 import type { RelayOrigin } from "../transport/address.ts";
@@ -8,12 +8,12 @@ import type { PeerTask } from "./options.ts";
 
 /** Returns an error message, or undefined on success. `token` is the new relay's, or empty. */
 export async function moveSpaces(
-  spaces: readonly LiveSpace[],
+  spaces: readonly Space[],
   { from, to }: Extract<PeerTask, { kind: "move" }>,
   token: string,
   say: (line: string) => void,
 ): Promise<string | undefined> {
-  const relayOf = ({ core }: LiveSpace): RelayOrigin | undefined => core.record.get().relays[0];
+  const relayOf = ({ core }: Space): RelayOrigin | undefined => core.record.get().relays[0];
   const relays = [...new Set(spaces.map(relayOf))];
   if (relays.length === 0) return "This peer is in no space.";
   if (from === undefined ? relays.length > 1 : !relays.includes(from)) {

@@ -2,8 +2,8 @@
 import type { Trouble } from "../engine/api/trouble.ts";
 import type { Network } from "../engine/api/sync.ts";
 import type { Observable } from "../platform/observable.ts";
-import type { LiveApp } from "../runtime/compose/app.ts";
-import type { LiveSpace } from "../runtime/compose/space.ts";
+import type { Engine } from "../engine/engine.ts";
+import type { Space } from "../engine/space.ts";
 import { troubleWords } from "../runtime/api/problem-text.ts";
 import { outdatedProblem } from "../sdk/outdated.ts";
 import { strandedAdvice } from "../sdk/unsendable.ts";
@@ -13,7 +13,7 @@ import { counted } from "../language/formatting.ts";
 const logAfterMs = 2_000;
 
 /** Logs connection changes and problems. Returns a function that stops it. */
-export function watchDevice(app: LiveApp, say: (line: string) => void): () => void {
+export function watchDevice(app: Engine, say: (line: string) => void): () => void {
   const logged = new Set<string>();
   let last = "";
 
@@ -41,7 +41,7 @@ export function watchDevice(app: LiveApp, say: (line: string) => void): () => vo
 }
 
 /** Logs when each space is fully synced. Returns a function that stops it. */
-export function watchSpaces(app: LiveApp, say: (line: string) => void): () => void {
+export function watchSpaces(app: Engine, say: (line: string) => void): () => void {
   const undo: (() => void)[] = [];
   const watched = new Set<string>();
   const check = (): void => {
@@ -60,13 +60,13 @@ export function watchSpaces(app: LiveApp, say: (line: string) => void): () => vo
 }
 
 /** Logs once that the space is fully synced, and again after each disconnection. */
-function watchSpace(space: LiveSpace, say: (line: string) => void): () => void {
+function watchSpace(space: Space, say: (line: string) => void): () => void {
   let isLogged = false;
   const tell = async (): Promise<void> => {
     // The list of notes and channels can lag seconds behind the log on a busy machine.
     await space.catalog.untilCurrent();
-    const notes = counted(space.notes.get().length, "note");
-    const channels = counted(space.channels.get().length, "channel");
+    const notes = counted(space.catalog.notes.get().length, "note");
+    const channels = counted(space.chat.channels.get().length, "channel");
     say(`“${space.name.get()}” is here in whole: ${notes}, ${channels}`);
   };
   const check = (): void => {
@@ -113,7 +113,7 @@ function describeNetwork(network: Network): string | undefined {
   }
 }
 
-function describeProblem(problem: Trouble, app: LiveApp): string {
+function describeProblem(problem: Trouble, app: Engine): string {
   if (problem.kind === "fork" && problem.isStranded === true) return strandedAdvice;
   switch (problem.kind) {
     case "storage full":

@@ -5,10 +5,10 @@
 import type * as Y from "yjs";
 import { concatBytes, toHex } from "@skein/shared/bytes/bytes.ts";
 import { canonicalState } from "@skein/shared/crdt/engine/yjs-canonical.ts";
-import type { App } from "../runtime/api/app.ts";
+import type { Engine } from "../engine/engine.ts";
 import type { OpenChannel } from "../runtime/chat/api.ts";
 import type { OpenNote } from "../runtime/notes/api.ts";
-import type { Space } from "../runtime/api/space.ts";
+import type { Space } from "../engine/space.ts";
 import { databaseName } from "../storage/idb-kv.ts";
 import { pathOf } from "../model/places/place.ts";
 import { addParagraph, paragraphsOf, textOf } from "./paragraphs.ts";
@@ -25,10 +25,10 @@ const shownCharacters = 80;
 const reloadAfterMs = 15_000;
 
 /** Puts this tab under the lab's control. `tab` is its number, from 1. */
-export async function serveLabCommands(app: App, tab: number): Promise<void> {
+export async function serveLabCommands(app: Engine, tab: number): Promise<void> {
   const [summary] = app.spaces.get();
   const space = summary === undefined ? undefined : app.space(summary.tag);
-  const [note] = space?.notes.get() ?? [];
+  const [note] = space?.catalog.notes.get() ?? [];
   if (space === undefined || note === undefined) {
     if (tab === 1) await begin(app);
     else await untilBegun();
@@ -37,11 +37,11 @@ export async function serveLabCommands(app: App, tab: number): Promise<void> {
     return;
   }
   location.hash = pathOf({ kind: "note", space: space.tag, note: note.id });
-  const [general] = space.channels.get();
+  const [general] = space.chat.channels.get();
   if (general === undefined) return;
   const open = {
-    note: await space.openNote(note.id),
-    channel: await space.openChannel(general.id),
+    note: await space.notes.open(note.id),
+    channel: await space.chat.open(general.id),
   };
   const channel = new BroadcastChannel(labChannelName);
   channel.addEventListener("message", ({ data }: MessageEvent<LabTabMessage>) => {
@@ -79,16 +79,16 @@ const untilBegun = (): Promise<void> =>
     setTimeout(resolve, reloadAfterMs);
   });
 
-async function begin(app: App): Promise<Space | undefined> {
+async function begin(app: Engine): Promise<Space | undefined> {
   if (app.me.get() === undefined) await app.introduce("Lab");
   const tag = app.spaces.get()[0]?.tag ?? (await app.createSpace("Lab"));
   const space = app.space(tag);
-  await space?.createNote("Written by several tabs");
+  await space?.catalog.createNote("Written by several tabs");
   return space;
 }
 
 async function runCommand(
-  app: App,
+  app: Engine,
   { note, channel }: Open,
   deed: LabTabCommand,
   word: string,

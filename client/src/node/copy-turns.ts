@@ -18,7 +18,7 @@ import type { Replica } from "@skein/shared/replica.ts";
 import { openWhisper } from "@skein/shared/sync/sealed-whisper.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import type { CopyCoordinator } from "../engine/core/copy-coordinator.ts";
-import type { EngineCore } from "../engine/core/engine-core.ts";
+import type { SpaceCore } from "../engine/core/space-core.ts";
 
 /** How long to listen for a copy that is already writing, by the evidence that one exists. */
 const listenMs = { none: 0, possible: 250, connected: 2_000 } as const;
@@ -29,12 +29,12 @@ const stepMs = 20;
 const stepMsMax = 250;
 const pendingDecryptionsMax = 4_096;
 
-const running = new WeakMap<EngineCore, CopyTurns>();
+const running = new WeakMap<SpaceCore, CopyTurns>();
 
 export class CopyTurns implements CopyCoordinator {
   /** When another copy last finished its turn. */
   advancedAtMs = 0;
-  readonly #core: EngineCore;
+  readonly #core: SpaceCore;
   readonly #replica: Replica;
   readonly #queue: TurnQueue;
   readonly #stopCounting: () => void;
@@ -54,11 +54,11 @@ export class CopyTurns implements CopyCoordinator {
   #pendingDecryptions = 0;
 
   /** Undefined until the space has started syncing. */
-  static of(core: EngineCore): CopyTurns | undefined {
+  static of(core: SpaceCore): CopyTurns | undefined {
     return running.get(core);
   }
 
-  constructor(core: EngineCore, replica: Replica) {
+  constructor(core: SpaceCore, replica: Replica) {
     this.#core = core;
     this.#replica = replica;
     this.#queue = new TurnQueue(toHex(core.nonce));

@@ -3,14 +3,14 @@
  * usually restarted with the same link, which may have expired by then, so used links are
  * remembered.
  */
-import type { LiveApp } from "../runtime/compose/app.ts";
+import type { Engine } from "../engine/engine.ts";
 import { isTransientRefusal, refusalWords } from "../engine/api/refusal-text.ts";
 
 const tryAgainMsMin = 1_000;
 const tryAgainMsMax = 60_000;
 
 export interface JoiningOptions {
-  readonly app: LiveApp;
+  readonly app: Engine;
   readonly link: string;
   /** The member's name, if this device has no identity yet. */
   readonly name: string;

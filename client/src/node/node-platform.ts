@@ -8,7 +8,7 @@ import { realEnv } from "../engine/core/page-platform.ts";
 import type { NewPeerSocket } from "../transport/peer-socket.ts";
 import type { RelayOrigin } from "../transport/address.ts";
 import { storableCrypto } from "./value-bytes.ts";
-import type { Platform } from "../engine/core/engine-device.ts";
+import type { Platform } from "../engine/core/device.ts";
 import { newTrackedSocket } from "./relay-sockets.ts";
 
 export interface NodePlatformOptions {

@@ -1,8 +1,8 @@
 /** Implements the SDK's methods that edit, delete and react to messages. */
 import type { Message as Row } from "../runtime/chat/api.ts";
 import type { LiveChannel } from "../runtime/chat/channel.ts";
-import type { LiveApp } from "../runtime/compose/app.ts";
-import type { LiveSpace } from "../runtime/compose/space.ts";
+import type { Engine } from "../engine/engine.ts";
+import type { Space } from "../engine/space.ts";
 import {
   currentId,
   findChannel,
@@ -18,10 +18,10 @@ import type { FullSpace, MessageRef } from "./types.ts";
 
 type Amending = Pick<FullSpace, "editMessage" | "deleteMessage" | "react" | "unreact">;
 
-export function amendFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Amending {
+export function amendFacade(app: Engine, space: Space, life: Lifetime): Amending {
   const amend = <Result>(
     { id, channel }: MessageRef,
-    task: (open: LiveChannel, row: Row, home: LiveSpace) => Promise<Result>,
+    task: (open: LiveChannel, row: Row, home: Space) => Promise<Result>,
   ): Promise<Result> =>
     life.write(async () => {
       const found = await findChannel(app, space, channel);

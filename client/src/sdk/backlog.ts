@@ -9,11 +9,11 @@ import { allPending } from "@skein/shared/device/snapshot/pending-rows.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { hasBase, stateIn } from "../runtime/backfill/backfill-state.ts";
-import type { LiveSpace } from "../runtime/compose/space.ts";
+import type { Space } from "../engine/space.ts";
 import { type Arrival, type Cursor, followFork, messagesAfter } from "./cursor.ts";
 
 export interface Unhandled {
-  readonly home: LiveSpace;
+  readonly home: Space;
   readonly channel: DocumentId;
   readonly cursor: Cursor;
   readonly arrival: Arrival;
@@ -28,14 +28,14 @@ export class Backlog {
   /** True if `read` may find more than it did last time. */
   isStale = true;
   readonly close: () => void;
-  readonly #home: LiveSpace;
+  readonly #home: Space;
   /**
    * When a snapshot was last installed. Undefined once the disappearing messages that snapshots
    * omit have been fetched (the backfill), or cannot be.
    */
   #snapshotAtMs: number | undefined = performance.now();
 
-  constructor(home: LiveSpace, onStale: () => void) {
+  constructor(home: Space, onStale: () => void) {
     const { core } = home;
     this.#home = home;
     const invalidate = (): void => {

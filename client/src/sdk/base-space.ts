@@ -11,7 +11,8 @@ import { linkToPage } from "./page-link.ts";
 import type { FullBrowserSpace } from "./types.ts";
 import { unlessOriginRefused } from "./origin-check.ts";
 import { blockingError } from "./outdated.ts";
-import type { SdkApp, SdkSpace } from "./runtime-types.ts";
+import type { Engine } from "../engine/engine.ts";
+import type { Space } from "../engine/space.ts";
 import { finishUpkeep } from "../engine/core/upkeep.ts";
 import { untilWithdrawn } from "../engine/invites/ending-links.ts";
 import { usesRecovery } from "../engine/devices/recovery-use.ts";
@@ -30,8 +31,8 @@ interface SpaceHooks extends MemberHooks {
 
 /** `name` is a getter, so extend the result instead of spreading it. */
 export function baseSpaceFacade(
-  app: SdkApp,
-  space: SdkSpace,
+  app: Engine,
+  space: Space,
   life: Lifetime,
   hooks: SpaceHooks = {},
 ): BaseFacade {
@@ -56,7 +57,7 @@ export function baseSpaceFacade(
     if (outdated !== undefined) throw outdated;
     if (network.kind !== "refused") return;
     if (hasOutdatedKeys(network) && (await getsNewKeys(space))) return untilState(test, signal);
-    if (app.engine.held.personal.get()?.core.record.get().removed !== undefined)
+    if (app.held.personal.get()?.core.record.get().removed !== undefined)
       throw new SkeinError("refused", "This device was revoked.");
     throw new SkeinError("refused", `${network.relay} refuses this space: ${network.reason}`);
   };
@@ -97,9 +98,9 @@ export function baseSpaceFacade(
             ended,
           );
         const inSync = untilEqual().then(async () => {
-          if (await untilMoveFollowed({ core, link: app.engine.link }, ended)) await untilEqual();
+          if (await untilMoveFollowed({ core, link: app.link }, ended)) await untilEqual();
         });
-        const needsTools = core.outgoing.get().size > 0 || usesRecovery(app.engine.held);
+        const needsTools = core.outgoing.get().size > 0 || usesRecovery(app.held);
         await Promise.all([
           hooks.finishSync?.(inSync) ?? inSync,
           needsTools && loadTools().then((tools) => tools.finishSync(context, ended)),
@@ -110,7 +111,7 @@ export function baseSpaceFacade(
   return facade;
 }
 
-async function getsNewKeys({ core, sync }: SdkSpace): Promise<boolean> {
+async function getsNewKeys({ core, sync }: Space): Promise<boolean> {
   const hasKeys = (): boolean => !hasOutdatedKeys(sync.get().network);
   const isDecided = (): boolean => hasKeys() || core.record.get().removed !== undefined;
   await core.device.scheduler.poll(newKeysWait.pollMs, isDecided, newKeysWait.limitMs);

@@ -15,9 +15,9 @@ import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import { type Observable, sameValue } from "../platform/observable.ts";
 import { isBackfilled } from "../runtime/backfill/backfill-state.ts";
-import type { LiveApp } from "../runtime/compose/app.ts";
-import type { LiveSpace } from "../runtime/compose/space.ts";
-import type { SpaceCore } from "../runtime/app-core/space-core.ts";
+import type { Engine } from "../engine/engine.ts";
+import type { Space } from "../engine/space.ts";
+import type { SpaceCore } from "../engine/core/space-core.ts";
 import { authorsIn } from "../runtime/messages/channel-amendments.ts";
 import { nameOfStamp } from "../runtime/messages/message-views.ts";
 import { channelsOf } from "./channels.ts";
@@ -37,8 +37,8 @@ const queuedMax = 100_000;
 const reported = new Set(["edit", "delete", "react", "unreact"]);
 
 export function changes(
-  app: LiveApp,
-  space: LiveSpace,
+  app: Engine,
+  space: Space,
   life: Lifetime,
   { signal }: WaitOptions,
 ): AsyncIterable<Change> {
@@ -70,7 +70,7 @@ export function changes(
     // Its creation is reported first.
     await space.catalog.catchUp();
     add(async () => {
-      const tree = space.tree.get();
+      const tree = space.catalog.tree.get();
       return tree.get(id) && { kind: "note-edited", note: noteOf(tree, id) };
     }, id);
   }
@@ -141,7 +141,7 @@ export function changes(
 
   const watched = new WeakSet<SpaceCore>();
   function watchAll(): void {
-    for (const { core } of [space, ...space.inner.all.get()]) {
+    for (const { core } of [space, ...space.conversations.all.get()]) {
       if (!watched.has(core)) void core.ready.then(() => watch(core));
       watched.add(core);
     }
@@ -149,11 +149,11 @@ export function changes(
 
   watchAll();
   stream.onEnd(
-    space.inner.all.subscribe(watchAll),
+    space.conversations.all.subscribe(watchAll),
     space.core.onFilled.on((id) => void noteEdited(id)),
   );
   void space.core.ready.then(() => follow(membersOf(space), memberChanges));
-  void space.catalog.painted.then(() => follow(space.tree, noteChanges));
+  void space.catalog.painted.then(() => follow(space.catalog.tree, noteChanges));
 
   async function* resolve(read: Pending): AsyncIterable<Change> {
     const result = await stream.run(read);
@@ -176,8 +176,8 @@ export function changes(
 }
 
 async function messageChange(
-  app: LiveApp,
-  space: LiveSpace,
+  app: Engine,
+  space: Space,
   tag: SpaceTag,
   channel: DocumentId,
   amendment: Delivered<Amendment>,

@@ -2,9 +2,9 @@
 import { movedStamp } from "@skein/shared/device/snapshot/unsent.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { type OpenChannel, type Message as Row, stampOfName } from "../runtime/chat/api.ts";
-import type { LiveApp } from "../runtime/compose/app.ts";
-import type { LiveSpace } from "../runtime/compose/space.ts";
-import type { SpaceCore } from "../runtime/app-core/space-core.ts";
+import type { Engine } from "../engine/engine.ts";
+import type { Space } from "../engine/space.ts";
+import type { SpaceCore } from "../engine/core/space-core.ts";
 import { nameOfStamp } from "../runtime/messages/message-views.ts";
 import { copiedPosts, lastRebase } from "../engine/core/rebased.ts";
 import { SkeinError } from "./errors.ts";
@@ -17,13 +17,13 @@ import { pick } from "./pick.ts";
 export interface LiveChannelRow extends Channel {
   readonly id: DocumentId;
   /** The space that stores the channel. A private or direct conversation is a space of its own. */
-  readonly home: LiveSpace;
+  readonly home: Space;
 }
 
 /** @param wanted an id or name. If it is listed already, the catalog is not refreshed first. */
 export async function channelsOf(
-  app: LiveApp,
-  space: LiveSpace,
+  app: Engine,
+  space: Space,
   wanted?: string,
 ): Promise<LiveChannelRow[]> {
   await space.core.ready;
@@ -38,28 +38,30 @@ export async function channelsOf(
 }
 
 export const findChannel = async (
-  app: LiveApp,
-  space: LiveSpace,
+  app: Engine,
+  space: Space,
   wanted: string,
 ): Promise<LiveChannelRow> => pick("channel", await channelsOf(app, space, wanted), wanted);
 
-export function listedChannels(app: LiveApp, space: LiveSpace): LiveChannelRow[] {
+export function listedChannels(app: Engine, space: Space): LiveChannelRow[] {
   return [
-    ...space.channels
+    ...space.chat.channels
       .get()
       .map(({ id, name }) => ({ id, name, kind: "public" as const, home: space })),
     ...conversationsOf(app, space),
   ];
 }
 
-function conversationsOf(app: LiveApp, space: LiveSpace): LiveChannelRow[] {
-  return space.conversations.get().flatMap(({ space: tag, channel, name: shared, kind, parts }) => {
-    // Duplicate conversations, which the app shows as one, each get their own name here.
-    const index = parts?.findIndex((part) => part.space === tag) ?? 0;
-    const name = index === 0 ? shared : `${shared} (${index + 1})`;
-    const home = app.space(tag);
-    return home === undefined ? [] : [{ id: channel, name, kind, home }];
-  });
+function conversationsOf(app: Engine, space: Space): LiveChannelRow[] {
+  return space.conversations.rows
+    .get()
+    .flatMap(({ space: tag, channel, name: shared, kind, parts }) => {
+      // Duplicate conversations, which the app shows as one, each get their own name here.
+      const index = parts?.findIndex((part) => part.space === tag) ?? 0;
+      const name = index === 0 ? shared : `${shared} (${index + 1})`;
+      const home = app.space(tag);
+      return home === undefined ? [] : [{ id: channel, name, kind, home }];
+    });
 }
 
 /** @param isSparse for a task about single messages; see `ChannelOptions`. */
@@ -68,7 +70,7 @@ export async function withChannel<Result>(
   task: (open: LiveChannel) => Promise<Result>,
   isSparse = false,
 ): Promise<Result> {
-  const open = await home.openChannel(id, isSparse);
+  const open = await home.chat.open(id, isSparse);
   return task(open).finally(() => open.close());
 }
 
@@ -132,7 +134,7 @@ export async function newestMessages(open: OpenChannel, limit: number): Promise<
 
 export { checkWritable } from "./apply-change.ts";
 
-export function checkMayPost({ core }: LiveSpace, channel: DocumentId, name: string): void {
+export function checkMayPost({ core }: Space, channel: DocumentId, name: string): void {
   if (core.rules.isAnnouncementOnly(channel) && !core.rules.mayModerate)
     throw new SkeinError("read-only", `Only owners can post in "${name}".`);
 }

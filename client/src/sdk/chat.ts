@@ -10,8 +10,8 @@ import {
 import { draftPost } from "@skein/shared/chat/post.ts";
 import { objectChunkBytes } from "@skein/shared/crypto/sealed-object.ts";
 import type { OpenChannel } from "../runtime/chat/api.ts";
-import type { LiveApp } from "../runtime/compose/app.ts";
-import type { LiveSpace } from "../runtime/compose/space.ts";
+import type { Engine } from "../engine/engine.ts";
+import type { Space } from "../engine/space.ts";
 import { textToStore } from "../runtime/messages/mention-text.ts";
 import { contentToAttach } from "./attachment.ts";
 import {
@@ -41,10 +41,10 @@ type Chat = Pick<
   "channels" | "send" | "messages" | "thread" | "waitFor" | "markRead" | "download"
 >;
 
-export function chatFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Chat {
+export function chatFacade(app: Engine, space: Space, life: Lifetime): Chat {
   const inChannel = async <Result>(
     wanted: string,
-    task: (open: OpenChannel, home: LiveSpace) => Promise<Result>,
+    task: (open: OpenChannel, home: Space) => Promise<Result>,
   ): Promise<Result> => {
     const channel = await findChannel(app, space, wanted);
     return withChannel(channel, (open) => task(open, channel.home), true);
@@ -145,9 +145,9 @@ export function chatFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Chat
   };
 }
 
-async function readThread(app: LiveApp, space: LiveSpace, message: MessageRef): Promise<Message[]> {
+async function readThread(app: Engine, space: Space, message: MessageRef): Promise<Message[]> {
   const { id, home } = await findChannel(app, space, message.channel);
-  const thread = await home.openThread(id, currentId(home.core, message.id));
+  const thread = await home.chat.openThread(id, currentId(home.core, message.id));
   if (thread === undefined)
     throw new SkeinError("not-found", `There is no message ${message.id} in this channel.`);
   const rows = thread.messages.get().filter(({ isDeleted }) => !isDeleted);
@@ -191,7 +191,7 @@ async function withoutMetadata(
 }
 
 async function attach(
-  space: LiveSpace,
+  space: Space,
   files: readonly File[],
   signal: AbortSignal,
 ): Promise<AttachedFile[]> {

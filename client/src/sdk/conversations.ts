@@ -1,7 +1,7 @@
 /** Implements the SDK's methods that create channels and direct conversations. */
 import { foldedName } from "../model/chat/channel-names.ts";
-import type { LiveApp } from "../runtime/compose/app.ts";
-import type { LiveSpace } from "../runtime/compose/space.ts";
+import type { Engine } from "../engine/engine.ts";
+import type { Space } from "../engine/space.ts";
 import { channelsOf, findChannel } from "./channels.ts";
 import { SkeinError } from "./errors.ts";
 import { type Lifetime, when } from "./lifetime.ts";
@@ -12,7 +12,7 @@ import type { Channel, FullSpace } from "./types.ts";
 
 type Conversations = Pick<FullSpace, "createChannel" | "startConversation">;
 
-export function conversationsFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Conversations {
+export function conversationsFacade(app: Engine, space: Space, life: Lifetime): Conversations {
   async function describe(channel: string): Promise<Channel> {
     const { id, name, kind } = await findChannel(app, space, channel);
     return { id, name, kind };
@@ -38,7 +38,7 @@ export function conversationsFacade(app: LiveApp, space: LiveSpace, life: Lifeti
     const others = [...new Set(ids)].filter((id) => id !== space.core.me);
     if (name === undefined && others.length === 0)
       throw new SkeinError("invalid-input", "`members` must include someone else.");
-    const tag = await app.converse(
+    const tag = await app.conversations.start(
       space.tag,
       name === undefined ? { kind: "direct", others } : { kind: "private", name, others },
     );
@@ -46,7 +46,7 @@ export function conversationsFacade(app: LiveApp, space: LiveSpace, life: Lifeti
     const inner = await when(space.innerSpaces, (all) => all.some(isStarted), life.signal);
     if (inner.find(isStarted)?.isBlocked === true)
       throw new SkeinError("invalid-input", "You blocked one of `members`. Unblock them first.");
-    return describe(space.conversations.get().find(isStarted)?.channel ?? tag);
+    return describe(space.conversations.rows.get().find(isStarted)?.channel ?? tag);
   }
 
   return {
@@ -55,7 +55,9 @@ export function conversationsFacade(app: LiveApp, space: LiveSpace, life: Lifeti
         const name = given.trim().replace(/^#/, "");
         if (members !== undefined) return checkUnused(name).then(() => converse(members, name));
         return describe(
-          await change(space, life, () => checkUnused(name).then(() => space.createChannel(name))),
+          await change(space, life, () =>
+            checkUnused(name).then(() => space.catalog.createChannel(name)),
+          ),
         );
       }),
     startConversation: (members) => life.write(() => converse(members)),

@@ -13,7 +13,7 @@ import {
 } from "@skein/shared/read-models/message-rows.ts";
 import type { DocumentId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { LogHead } from "@skein/shared/log/store.ts";
-import type { SpaceCore } from "../runtime/app-core/space-core.ts";
+import type { SpaceCore } from "../engine/core/space-core.ts";
 import { pageSize } from "./stored-messages.ts";
 
 /** A message without its text, so that a long backlog stays small. */

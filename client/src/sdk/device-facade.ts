@@ -7,7 +7,8 @@ import { type Lifetime, when } from "./lifetime.ts";
 import type { FullBrowserSkein, FullBrowserSpace, SkeinOptions } from "./types.ts";
 import { admitWith, rememberToken, untilAccepted } from "./tokens.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import type { SdkApp, SdkSpace } from "./runtime-types.ts";
+import type { Engine } from "../engine/engine.ts";
+import type { Space } from "../engine/space.ts";
 import type { Kv } from "@skein/shared/device/kv.ts";
 import { SpaceRecords } from "../engine/core/space-records.ts";
 import { joinedBy, UsedLinks } from "../engine/invites/used-links.ts";
@@ -18,7 +19,7 @@ import type { DeviceContext } from "./tools/context.ts";
 import { lazyDeviceTools, loadTools } from "./lazy-tools.ts";
 import { spacesOf } from "./joined-spaces.ts";
 
-interface DeviceHost<Space, App, Facade> {
+interface DeviceHost<Facade> {
   readonly kv: Kv;
   readonly options: Pick<SkeinOptions, "name" | "token">;
   readonly relay: RelayOrigin | undefined;
@@ -26,31 +27,29 @@ interface DeviceHost<Space, App, Facade> {
   readonly defaultName: string;
   /** Runs before the database is read. */
   prepare?(): Promise<void>;
-  start(relay: RelayOrigin): Promise<App>;
-  facadeOf(app: App, space: Space): Facade;
+  start(relay: RelayOrigin): Promise<Engine>;
+  facadeOf(app: Engine, space: Space): Facade;
   /** Rejects if the relay would refuse this device's connections. */
   checkRelay?(relay: RelayOrigin): Promise<void>;
   /** Keeps other tabs from using the same invite at the same time. */
-  whileJoining?(app: App, task: () => Promise<string>, signal: AbortSignal): Promise<string>;
+  whileJoining?(app: Engine, task: () => Promise<string>, signal: AbortSignal): Promise<string>;
   close(): Promise<void>;
   /** Closes without waiting for anything, and deletes the storage. */
   erase(): Promise<void>;
 }
 
 /** Starts the runtime if the relay is known. Closes the device if that fails. */
-export async function deviceFacade<
-  Space extends SdkSpace,
-  App extends SdkApp<Space>,
-  Facade extends FullBrowserSpace,
->(host: DeviceHost<Space, App, Facade>): Promise<FullBrowserSkein<Facade>> {
+export async function deviceFacade<Facade extends FullBrowserSpace>(
+  host: DeviceHost<Facade>,
+): Promise<FullBrowserSkein<Facade>> {
   const { kv, options, life } = host;
   const { name } = options;
   const links = new UsedLinks(kv);
   // A new device has no runtime until an option or an invite link names its relay.
-  let app: App | undefined;
+  let app: Engine | undefined;
   let closing: Promise<void> | undefined;
 
-  const start = async (named?: RelayOrigin): Promise<App> => {
+  const start = async (named?: RelayOrigin): Promise<Engine> => {
     if (app !== undefined) return app;
     // Another tab may have joined a space since this one opened.
     const relay = named ?? (await ownRelay(kv));
@@ -61,16 +60,16 @@ export async function deviceFacade<
     life.unsaved = app.unsaved;
     return app;
   };
-  const introduce = async (live: App): Promise<void> => {
+  const introduce = async (live: Engine): Promise<void> => {
     if (live.me.get() === undefined) await live.introduce(name ?? host.defaultName);
   };
   const spaces = (live = app): Facade[] =>
-    live === undefined ? [] : spacesOf<Space>(live).map((space) => host.facadeOf(live, space));
+    live === undefined ? [] : spacesOf(live).map((space) => host.facadeOf(live, space));
   const knownBy = async (link: string): Promise<Facade | undefined> => {
     const used = await joinedBy(app, links, link);
     return spaces().find(({ id }) => id === used);
   };
-  const redeem = async (live: App, link: string, ended: AbortSignal): Promise<string> => {
+  const redeem = async (live: Engine, link: string, ended: AbortSignal): Promise<string> => {
     const patience = { signal: ended, retriesMax: 3 };
     const found = await retryWhileBusy(() => live.readInvite(link), patience);
     if (found.kind === "invite") await life.write(() => introduce(live));
@@ -83,8 +82,8 @@ export async function deviceFacade<
   const close = async (): Promise<void> => {
     await life.close();
     if (app !== undefined) {
-      await Promise.all(spacesOf<Space>(app).map(({ core }) => finishUpkeep(core)));
-      await Promise.all(app.engine.held.cores.get().map(sendLastReceipts));
+      await Promise.all(spacesOf(app).map(({ core }) => finishUpkeep(core)));
+      await Promise.all(app.held.cores.get().map(sendLastReceipts));
     }
     await host.close();
   };
@@ -103,7 +102,7 @@ export async function deviceFacade<
     spaces: () => spaces(),
     space: (wanted) => pick("space", spaces(), wanted),
     async createSpace(title, { token = options.token, ranked = false, signal } = {}) {
-      const create = async (ended: AbortSignal): Promise<{ live: App; tag: SpaceTag }> => {
+      const create = async (ended: AbortSignal): Promise<{ live: Engine; tag: SpaceTag }> => {
         const live = await start();
         await (token === undefined ? introduce(live) : life.write(() => introduce(live)));
         const admit = token === undefined ? undefined : admitWith(token, ended);
@@ -149,7 +148,7 @@ export async function deviceFacade<
     close: () => (closing ??= close()),
   };
   const join: typeof facade.join = async (link, given) => {
-    const before = app === undefined ? [] : spacesOf<Space>(app);
+    const before = app === undefined ? [] : spacesOf(app);
     const isUsed = await life.run(() => links.has(link));
     const joined = await facade.join(link, given);
     const space = before.find(({ tag }) => tag === joined.id);

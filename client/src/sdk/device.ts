@@ -5,8 +5,9 @@ import { setTimeout as pause } from "node:timers/promises";
 import { nodePeerSockets } from "../node/node-peer-socket.ts";
 import { type NodePlatform, nodePlatform } from "../node/node-platform.ts";
 import { eraseFolder, type PeerFolder } from "../node/peer-folder.ts";
-import { type LiveApp, openApp } from "../runtime/compose/app.ts";
-import type { LiveSpace } from "../runtime/compose/space.ts";
+import type { Engine } from "../engine/engine.ts";
+import { openApp } from "../runtime/open-app.ts";
+import type { Space } from "../engine/space.ts";
 import { DeviceSettingsRecord } from "../engine/core/device-settings.ts";
 import { expiriesWork } from "../runtime/chat/relay-expiries.ts";
 import { isSendingPushes } from "../runtime/push/sender.ts";
@@ -14,6 +15,7 @@ import type { RelayOrigin } from "../transport/address.ts";
 import type { SkeinOptions } from "./types.ts";
 import { CopyTurns } from "../node/copy-turns.ts";
 import { Records } from "@skein/shared/device/records.ts";
+import { programFeatures } from "../runtime/features.ts";
 import { LaterConversations, staleCopy } from "./later-conversations.ts";
 import { spacesOf } from "./joined-spaces.ts";
 import { outdatedProblem } from "./outdated.ts";
@@ -34,7 +36,7 @@ export class NodeDevice {
   readonly #isBrief: boolean;
   readonly #later: LaterConversations | undefined;
   #platform: NodePlatform | undefined;
-  #starting: Promise<LiveApp> | undefined;
+  #starting: Promise<Engine> | undefined;
   #isClosed = false;
 
   /** @param isBrief true for a command that exits at once, and so does not listen. */
@@ -47,11 +49,11 @@ export class NodeDevice {
   }
 
   /** Only the first call counts. @param relay for new spaces. */
-  start(relay: RelayOrigin): Promise<LiveApp> {
+  start(relay: RelayOrigin): Promise<Engine> {
     return (this.#starting ??= this.#start(relay));
   }
 
-  async #start(relay: RelayOrigin): Promise<LiveApp> {
+  async #start(relay: RelayOrigin): Promise<Engine> {
     const { kv, isReader } = this.#folder;
     const { relayOnly, onError = warn } = this.#options;
     const newPeerSocket = isReader ? undefined : await nodePeerSockets();
@@ -76,7 +78,7 @@ export class NodeDevice {
       // Closing interrupts background reads by closing the database under them.
       if (!this.#isClosed) onError(error);
     };
-    const app = await openApp({ platform: this.#platform, onBug });
+    const app = await openApp({ platform: this.#platform, features: programFeatures, onBug });
     // A brief command learns of it from its waits.
     if (!this.#isBrief) reportProblems(app.troubles, outdatedProblem, onBug);
     return app;
@@ -129,7 +131,7 @@ export class NodeDevice {
 }
 
 /** Whether peers may still lack data outside the logs: this device's feature flags, or keys. */
-const hasNews = ({ core, inner }: LiveSpace): boolean =>
+const hasNews = ({ core, conversations: inner }: Space): boolean =>
   !core.board.features.has(core.replica) ||
   (core.record.get().undelivered ?? 0) > 0 ||
   inner.all.get().some((conversation) => {
@@ -144,5 +146,5 @@ const warn = (error: unknown): void =>
   process.emitWarning(error instanceof Error ? error : String(error));
 
 /** Whether a message's push or expiry time is on its way to the relay. */
-const isTellingRelay = ({ core }: LiveSpace): boolean =>
+const isTellingRelay = ({ core }: Space): boolean =>
   isSendingPushes(core) || core.device.scheduler.pending.includes(expiriesWork);

@@ -9,8 +9,8 @@ import {
 import { dayMs, ownZone } from "../model/events/event-time.ts";
 import { CalendarError } from "../model/events/ics/calendar-file.ts";
 import { firstKey, nextOccurrence, occurrencesIn } from "../model/events/occurrences.ts";
-import type { LiveApp } from "../runtime/compose/app.ts";
-import type { LiveSpace } from "../runtime/compose/space.ts";
+import type { Engine } from "../engine/engine.ts";
+import type { Space } from "../engine/space.ts";
 import { steadyRead } from "../engine/core/steady-reads.ts";
 import { checkMayPost, findChannel } from "./channels.ts";
 import { SkeinError } from "./errors.ts";
@@ -27,8 +27,8 @@ const occurrencesMax = 100_000;
 /** One expansion of a rule has limits, so a longer range is read in parts. */
 const expansionMs = 50 * yearMs;
 
-export function eventsFacade(app: LiveApp, space: LiveSpace, life: Lifetime): SpaceCalendar {
-  const homeOf = async (channel: string | undefined): Promise<LiveSpace> =>
+export function eventsFacade(app: Engine, space: Space, life: Lifetime): SpaceCalendar {
+  const homeOf = async (channel: string | undefined): Promise<Space> =>
     channel === undefined ? space : (await findChannel(app, space, channel)).home;
   return {
     createEvent(event) {
@@ -42,7 +42,7 @@ export function eventsFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Sp
           const id = await (await home.events()).create({ ...schedule, title, place, description });
           const key = nextOccurrence(schedule, Date.now(), zone)?.key ?? firstKey(schedule);
           const card = row && (await invite(home, id, key, row.id));
-          return { ...noteOf(home.tree.get(), id), ...(card && { card }) };
+          return { ...noteOf(home.catalog.tree.get(), id), ...(card && { card }) };
         });
       });
     },
@@ -75,7 +75,7 @@ export function eventsFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Sp
 }
 
 async function invite(
-  home: LiveSpace,
+  home: Space,
   note: DocumentId,
   key: string,
   channel: DocumentId,
@@ -88,7 +88,7 @@ async function invite(
   return { id, channel };
 }
 
-async function listEvents(home: LiveSpace, range: TimeRange): Promise<EventOccurrence[]> {
+async function listEvents(home: Space, range: TimeRange): Promise<EventOccurrence[]> {
   await home.core.ready;
   await home.catalog.untilCurrent();
   const { eventsByNote, state } = await (await home.events()).read();
@@ -96,7 +96,7 @@ async function listEvents(home: LiveSpace, range: TimeRange): Promise<EventOccur
   const found: { note: string; title: string; occurrence: Occurrence }[] = [];
   for (const [note, event] of eventsByNote) {
     for (const occurrence of expand(event, range)) {
-      const title = occurrence.title ?? home.tree.get().get(note)?.title ?? "";
+      const title = occurrence.title ?? home.catalog.tree.get().get(note)?.title ?? "";
       if (found.push({ note, title, occurrence }) <= occurrencesMax) continue;
       throw new SkeinError(
         "invalid-input",

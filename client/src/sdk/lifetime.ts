@@ -1,7 +1,7 @@
 /** Ties calls and waits to an open device, so that closing settles all of them. */
 import { KvFailure } from "@skein/shared/device/kv.ts";
 import { Cell, type Observable } from "../platform/observable.ts";
-import type { EngineCore } from "../engine/core/engine-core.ts";
+import type { SpaceCore } from "../engine/core/space-core.ts";
 import { steadyRead } from "../engine/core/steady-reads.ts";
 import { SkeinError } from "./errors.ts";
 
@@ -69,7 +69,7 @@ export class Lifetime {
 
   /** Like `run`, for a task that needs the space's whole content. */
   read<Result>(
-    { core }: { readonly core: EngineCore },
+    { core }: { readonly core: SpaceCore },
     task: (signal: AbortSignal) => Promise<Result>,
     signal?: AbortSignal,
   ): Promise<Result> {

@@ -7,7 +7,8 @@ import type { Lifetime } from "./lifetime.ts";
 import { pick } from "./pick.ts";
 import type { FullBrowserSpace, Member, Role } from "./types.ts";
 import { pause } from "./pause.ts";
-import type { SdkApp, SdkSpace } from "./runtime-types.ts";
+import type { Engine } from "../engine/engine.ts";
+import type { Space } from "../engine/space.ts";
 import { applyChange, type InTurn } from "./apply-change.ts";
 
 type Members = Pick<
@@ -18,12 +19,12 @@ type Members = Pick<
 export interface MemberHooks {
   readonly inTurn?: InTurn;
   /** The conversations that are left together with the space. */
-  readonly inner?: Observable<readonly Pick<SdkSpace, "tag">[]>;
+  readonly inner?: Observable<readonly Pick<Space, "tag">[]>;
 }
 
 const pollMs = 50;
 
-export const membersOf = (space: SdkSpace): Observable<readonly Member[]> =>
+export const membersOf = (space: Space): Observable<readonly Member[]> =>
   derived(
     [space.members],
     (rows) =>
@@ -39,8 +40,8 @@ export const membersOf = (space: SdkSpace): Observable<readonly Member[]> =>
   );
 
 export function membersFacade(
-  app: SdkApp,
-  space: SdkSpace,
+  app: Engine,
+  space: Space,
   life: Lifetime,
   { inTurn = (write) => write(), inner }: MemberHooks,
 ): Members {

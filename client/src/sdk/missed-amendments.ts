@@ -7,7 +7,7 @@ import type { Reading } from "@skein/shared/device/kv.ts";
 import { allPending } from "@skein/shared/device/snapshot/pending-rows.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { SpaceCore } from "../runtime/app-core/space-core.ts";
+import type { SpaceCore } from "../engine/core/space-core.ts";
 import { pageSize } from "./stored-messages.ts";
 
 type Missed = Delivered<Amendment> & { readonly channel: DocumentId };

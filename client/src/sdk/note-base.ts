@@ -7,7 +7,7 @@ import { createHash } from "node:crypto";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { type Hunk, hunksOf } from "../model/content/hunks.ts";
-import type { SpaceCore } from "../runtime/app-core/space-core.ts";
+import type { SpaceCore } from "../engine/core/space-core.ts";
 
 export interface NoteBase {
   /** The digest of each line of the Markdown. */

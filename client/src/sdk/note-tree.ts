@@ -2,7 +2,7 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import { foldedName } from "../model/chat/channel-names.ts";
-import type { LiveSpace } from "../runtime/compose/space.ts";
+import type { Space } from "../engine/space.ts";
 import type { Lifetime } from "./lifetime.ts";
 import { pick } from "./pick.ts";
 import { change } from "./turns.ts";
@@ -21,17 +21,17 @@ export function noteOf(tree: NoteTree, id: DocumentId): Note {
 }
 
 export async function noteRows(
-  space: LiveSpace,
+  space: Space,
   inTrash: boolean,
 ): Promise<{ id: DocumentId; name: string }[]> {
   await space.core.ready;
   await space.catalog.untilCurrent();
-  return space.notes
+  return space.catalog.notes
     .get()
     .flatMap(({ id, title, trashed }) => (trashed === inTrash ? [{ id, name: title }] : []));
 }
 
-export function noteTreeFacade(space: LiveSpace, life: Lifetime): Tree {
+export function noteTreeFacade(space: Space, life: Lifetime): Tree {
   const edit = (
     note: string,
     task: (id: DocumentId) => Promise<unknown>,
@@ -48,24 +48,25 @@ export function noteTreeFacade(space: LiveSpace, life: Lifetime): Tree {
   async function move(note: DocumentId, path: readonly string[]): Promise<void> {
     let parent: DocumentId | undefined;
     for (const name of path) {
-      const tree = space.tree.get();
+      const tree = space.catalog.tree.get();
       const folders = tree
         .childrenOf(parent)
         .filter(({ id, kind }) => kind === "folder" && tree.isListed(id));
       const found =
         folders.find(({ title }) => title === name) ??
         folders.find(({ title }) => foldedName(title) === foldedName(name));
-      parent = found?.id ?? (await space.createFolder(name, parent));
+      parent = found?.id ?? (await space.catalog.createFolder(name, parent));
     }
-    if (space.tree.get().parentOf(note) !== parent) await space.moveNote(note, parent, "last");
+    if (space.catalog.tree.get().parentOf(note) !== parent)
+      await space.catalog.moveNote(note, parent, "last");
   }
 
   return {
     trashedNotes: () =>
       life.read(space, async () =>
-        (await noteRows(space, true)).map(({ id }) => noteOf(space.tree.get(), id)),
+        (await noteRows(space, true)).map(({ id }) => noteOf(space.catalog.tree.get(), id)),
       ),
-    renameNote: (note, title) => edit(note, (id) => space.renameNote(id, title)),
+    renameNote: (note, title) => edit(note, (id) => space.notes.rename(id, title)),
     moveNote: (note, folder) => edit(note, (id) => move(id, folder)),
     trashNote: (note) => edit(note, (id) => space.trashAndAnnounce(id, true)),
     restoreNote: (note) => edit(note, (id) => space.trashAndAnnounce(id, false), true),

@@ -11,7 +11,7 @@ import { parseFrontMatter } from "../model/import/front-matter.ts";
 import { withPlainTasks } from "../model/import/markdown-spaces.ts";
 import { bindAssignees, bindNewAssignees } from "../model/tasks/bind-assignees.ts";
 import { rosterOf } from "../runtime/api/roster.ts";
-import type { LiveSpace } from "../runtime/compose/space.ts";
+import type { Space } from "../engine/space.ts";
 import { announceEdit } from "../runtime/events/announce-edits.ts";
 import { postConflicts } from "../runtime/notes/conflict-comments.ts";
 import { checkWritable } from "./channels.ts";
@@ -46,15 +46,15 @@ type Notes = Pick<FullSpace, "notes" | "createNote" | "readNote" | "updateNote">
 
 export const markdownBytesMax = 2_000_000;
 
-export function notesFacade(space: LiveSpace, life: Lifetime): Notes {
+export function notesFacade(space: Space, life: Lifetime): Notes {
   const { core } = space;
   const rows = (): ReturnType<typeof noteRows> => noteRows(space, false);
   const withNote = async <Result>(
     id: DocumentId,
     task: (live: LiveContent, isReadOnly: boolean, doc: Doc) => Result | Promise<Result>,
   ): Promise<Result> => {
-    await space.crossings.settle(id);
-    const open = await space.openNote(id);
+    await space.notes.crossings.settle(id);
+    const open = await space.notes.open(id);
     const live = new LiveContent(open.doc.getXmlFragment(open.fragment));
     try {
       return await task(live, open.readOnly.get(), open.doc);
@@ -69,7 +69,9 @@ export function notesFacade(space: LiveSpace, life: Lifetime): Notes {
     life.write(() => inTurn(space, life, task));
   return {
     notes: () =>
-      life.read(space, async () => (await rows()).map(({ id }) => noteOf(space.tree.get(), id))),
+      life.read(space, async () =>
+        (await rows()).map(({ id }) => noteOf(space.catalog.tree.get(), id)),
+      ),
     readNote: (note) =>
       life.read(space, async () => {
         const id = await find(note);
@@ -148,7 +150,7 @@ export function notesFacade(space: LiveSpace, life: Lifetime): Notes {
 
 /** Applies the difference between `base` and `given` to a note's content. */
 function merged(
-  space: LiveSpace,
+  space: Space,
   content: Content,
   given: Content,
   base: string,
@@ -159,7 +161,7 @@ function merged(
     base: parse(base, content),
     print: markdownOf,
     roundTrip: (each) => parse(markdownOf(each), content),
-    memberNames: space.authors().map(({ name }) => name),
+    memberNames: space.people.authors().map(({ name }) => name),
     onConflict,
   });
   return bindNewAssignees(content, next, rosterOf(space));

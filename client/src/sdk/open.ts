@@ -1,6 +1,5 @@
 /** Opens a device folder. */
 import { FolderInUse, FolderRefused, openFolder, type PeerFolder } from "../node/peer-folder.ts";
-import type { LiveApp } from "../runtime/compose/app.ts";
 import { NodeDevice } from "./device.ts";
 import { SkeinError } from "./errors.ts";
 import { Lifetime } from "./lifetime.ts";
@@ -10,7 +9,6 @@ import type { FullSkein, FullSpace, SkeinOptions } from "./types.ts";
 import { deviceSignatures } from "./arguments.ts";
 import { checkOptions, withChecks } from "./checks.ts";
 import { deviceFacade, givenRelay } from "./device-facade.ts";
-import type { LiveSpace } from "../runtime/compose/space.ts";
 import { exportCredential, importCredential } from "./credential.ts";
 
 /**
@@ -24,7 +22,7 @@ export async function openDevice(unchecked: SkeinOptions, isBrief = false): Prom
   const device = new NodeDevice(folder, options, isBrief);
   const life = new Lifetime();
   life.catchUpMs = options.catchUpMs ?? life.catchUpMs;
-  const base = await deviceFacade<LiveSpace, LiveApp, FullSpace>({
+  const base = await deviceFacade<FullSpace>({
     kv: folder.kv,
     options,
     relay,

@@ -2,7 +2,7 @@
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import { Records } from "@skein/shared/device/records.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
-import type { LiveSpace } from "../runtime/compose/space.ts";
+import type { Space } from "../engine/space.ts";
 import type { Unhandled } from "./backlog.ts";
 import { type Cursor, cursorAt } from "./cursor.ts";
 import { type Lifetime, when } from "./lifetime.ts";
@@ -17,7 +17,7 @@ export class Progress {
   readonly #cursors = new Map<string, Cursor>();
   readonly #start: Promise<Start>;
 
-  constructor(space: LiveSpace, life: Lifetime, name: string | undefined) {
+  constructor(space: Space, life: Lifetime, name: string | undefined) {
     const { core } = space;
     const key = name && `subscription/${space.tag}/${encodeURIComponent(name)}`;
     this.#key = key;
@@ -45,7 +45,7 @@ export class Progress {
     this.#start.catch(() => {});
   }
 
-  async cursor({ tag }: LiveSpace, channel: DocumentId): Promise<Cursor> {
+  async cursor({ tag }: Space, channel: DocumentId): Promise<Cursor> {
     const start = await this.#start;
     const key = `${this.#key}/${tag}/${channel}`;
     const cursor =
@@ -66,8 +66,8 @@ export class Progress {
   }
 }
 
-async function startOf(space: LiveSpace): Promise<Start> {
-  const entries = [space, ...space.inner.all.get()].map(({ core }) =>
+async function startOf(space: Space): Promise<Start> {
+  const entries = [space, ...space.conversations.all.get()].map(({ core }) =>
     core.ready.then(() => [core.tag, core.vector.get()] as const),
   );
   return new Map(await Promise.all(entries));

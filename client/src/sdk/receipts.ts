@@ -1,8 +1,8 @@
 /** Waits until an own message is sent, delivered or read, or until this device can send receipts. */
 import { derived } from "../platform/observable.ts";
 import { type OpenChannel, stampOfName } from "../runtime/chat/api.ts";
-import type { SpaceCore } from "../runtime/app-core/space-core.ts";
-import type { LiveSpace } from "../runtime/compose/space.ts";
+import type { SpaceCore } from "../engine/core/space-core.ts";
+import type { Space } from "../engine/space.ts";
 import { currentId, requireRow } from "./channels.ts";
 import { SkeinError } from "./errors.ts";
 import { when } from "./lifetime.ts";
@@ -14,7 +14,7 @@ const pollMs = 10;
 /** A space begins to sync soon after it opens, also offline, unless the disk fails. */
 const beginsWithinMs = 5_000;
 
-export async function untilSyncing({ core, link }: LiveSpace): Promise<void> {
+export async function untilSyncing({ core, link }: Space): Promise<void> {
   const hasBegun = (): boolean => link.status.get().spaces.has(core.tag);
   await core.device.scheduler.poll(pollMs, hasBegun, beginsWithinMs);
 }

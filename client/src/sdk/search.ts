@@ -2,8 +2,8 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { textQuery } from "../model/search/text-query.ts";
 import { allTermsOf, soughtTermsOf } from "../model/text/words.ts";
-import type { LiveApp } from "../runtime/compose/app.ts";
-import type { LiveSpace } from "../runtime/compose/space.ts";
+import type { Engine } from "../engine/engine.ts";
+import type { Space } from "../engine/space.ts";
 import { channelsOf } from "./channels.ts";
 import { SkeinError } from "./errors.ts";
 import { noteOf } from "./note-tree.ts";
@@ -13,17 +13,20 @@ import type { SearchResult } from "./types.ts";
 const indexingPollMs = 100;
 
 export async function search(
-  app: LiveApp,
-  space: LiveSpace,
+  app: Engine,
+  space: Space,
   typed: string,
   signal: AbortSignal,
 ): Promise<SearchResult[]> {
   const channels = await channelsOf(app, space);
-  const tree = space.tree.get();
-  const notes = space.notes
+  const tree = space.catalog.tree.get();
+  const notes = space.catalog.notes
     .get()
     .flatMap(({ id, title, tags, trashed }) => (trashed ? [] : [{ id, name: title, tags }]));
-  const query = textQuery(typed, { members: space.authors(), documents: [...channels, ...notes] });
+  const query = textQuery(typed, {
+    members: space.people.authors(),
+    documents: [...channels, ...notes],
+  });
   let found = await space.search(query);
   while (found?.isReading === true)
     found = await pause(indexingPollMs, undefined, { signal }).then(() => space.search(query));

@@ -6,7 +6,7 @@ import { createHash } from "node:crypto";
 import { Records } from "@skein/shared/device/records.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { LiveSpace } from "../runtime/compose/space.ts";
+import type { Space } from "../engine/space.ts";
 import { nameOfStamp } from "../runtime/messages/message-views.ts";
 import { messagesAfter, readArrival } from "./cursor.ts";
 import { messageById } from "./stored-messages.ts";
@@ -28,13 +28,13 @@ interface Sent {
 const hashOf = (text: string): string => createHash("sha256").update(text).digest("hex");
 
 export class SendKeys {
-  readonly #home: LiveSpace;
+  readonly #home: Space;
   readonly #channel: DocumentId;
   readonly #row: string;
   readonly #intents: Records<string, Intent>;
   readonly #sent: Records<string, Sent>;
 
-  constructor(home: LiveSpace, channel: DocumentId) {
+  constructor(home: Space, channel: DocumentId) {
     this.#home = home;
     this.#channel = channel;
     this.#row = `sent/${home.tag}/${channel}`;

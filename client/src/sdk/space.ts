@@ -1,6 +1,6 @@
 /** Builds the Node SDK's object for one space. */
-import type { LiveApp } from "../runtime/compose/app.ts";
-import type { LiveSpace } from "../runtime/compose/space.ts";
+import type { Engine } from "../engine/engine.ts";
+import type { Space } from "../engine/space.ts";
 import { chatFacade } from "./chat.ts";
 import { SkeinError } from "./errors.ts";
 import type { Lifetime } from "./lifetime.ts";
@@ -22,8 +22,8 @@ import { withChecks } from "./checks.ts";
 import { checkJoined } from "./joined-spaces.ts";
 
 interface SpaceRuntime {
-  readonly app: LiveApp;
-  readonly space: LiveSpace;
+  readonly app: Engine;
+  readonly space: Space;
   readonly life: Lifetime;
 }
 
@@ -36,16 +36,16 @@ export function runtimeOf(facade: FullSpace): SpaceRuntime {
   return runtime;
 }
 
-export function spaceFacade(app: LiveApp, space: LiveSpace, life: Lifetime): FullSpace {
+export function spaceFacade(app: Engine, space: Space, life: Lifetime): FullSpace {
   const { core } = space;
   const base: ReturnType<typeof baseSpaceFacade> = baseSpaceFacade(app, space, life, {
     inTurn: (write) => inTurn(space, life, write),
-    inner: space.inner.all,
+    inner: space.conversations.all,
     async finishSync(inSync) {
       await unlessUnsendable(app, space, inSync);
       await space.catalog.untilCurrent();
       // The program may exit next, and be the only one to have both of two edits that crossed.
-      if (await space.crossings.finish()) await base.sync();
+      if (await space.notes.crossings.finish()) await base.sync();
     },
   });
   const content: Omit<FullSpace, keyof typeof base> = {
@@ -59,7 +59,7 @@ export function spaceFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Ful
       {
         core,
         link: space.link,
-        peers: space.notePeers,
+        peers: space.peers,
         inTurn: (write) => inTurn(space, life, write),
       },
       life,

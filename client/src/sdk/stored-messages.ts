@@ -3,7 +3,7 @@ import { orderKey } from "@skein/shared/crdt/order-key.ts";
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { stampOfName } from "../runtime/chat/api.ts";
-import type { LiveSpace } from "../runtime/compose/space.ts";
+import type { Space } from "../engine/space.ts";
 import { ChannelAmendments } from "../runtime/messages/channel-amendments.ts";
 import { MessageViews, rowOf } from "../runtime/messages/message-views.ts";
 import { currentId, type LiveChannelRow, messageOf } from "./channels.ts";
@@ -14,7 +14,7 @@ export const pageSize = 200;
 
 /** Omits deleted, expired and refused messages. `stored` must be consecutive, oldest first. */
 export async function visibleMessages(
-  { core, removals }: LiveSpace,
+  { core, removals }: Space,
   channel: DocumentId,
   stored: readonly StoredMessage[],
 ): Promise<Message[]> {
@@ -30,7 +30,7 @@ export async function visibleMessages(
 }
 
 export async function messageById(
-  home: LiveSpace,
+  home: Space,
   channel: DocumentId,
   id: string,
 ): Promise<Message | undefined> {

@@ -1,6 +1,6 @@
 /** What the SDK's async iterators share: sleeping until woken, and ending with their space or device. */
 import { Cell } from "../platform/observable.ts";
-import type { LiveSpace } from "../runtime/compose/space.ts";
+import type { Space } from "../engine/space.ts";
 import { type Lifetime, when } from "./lifetime.ts";
 
 export class Stream {
@@ -10,7 +10,7 @@ export class Stream {
   readonly #stops: (() => void)[] = [];
   readonly #life: Lifetime;
 
-  constructor({ core }: LiveSpace, life: Lifetime, signal: AbortSignal = life.signal) {
+  constructor({ core }: Space, life: Lifetime, signal: AbortSignal = life.signal) {
     this.#life = life;
     this.signal = AbortSignal.any([life.signal, this.#finished.signal, signal]);
     this.signal.addEventListener("abort", () => this.#stops.forEach((stop) => stop()), {

@@ -1,8 +1,8 @@
 /** The stream of new messages. It reads them from the database, so a slow consumer needs no queue. */
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { LiveApp } from "../runtime/compose/app.ts";
-import type { LiveSpace } from "../runtime/compose/space.ts";
+import type { Engine } from "../engine/engine.ts";
+import type { Space } from "../engine/space.ts";
 import { Backlog, type Unhandled } from "./backlog.ts";
 import { channelsOf, listedChannels } from "./channels.ts";
 import { type Cursor, readArrival } from "./cursor.ts";
@@ -15,22 +15,22 @@ import { Stream } from "./stream.ts";
 import type { Message, SubscribeOptions } from "./types.ts";
 
 const heldBackPollMs = 250;
-const namesInUse = new WeakMap<LiveSpace, Set<string>>();
+const namesInUse = new WeakMap<Space, Set<string>>();
 
 export function subscribe(
-  app: LiveApp,
-  space: LiveSpace,
+  app: Engine,
+  space: Space,
   life: Lifetime,
   { name, channel: wanted, signal }: SubscribeOptions,
 ): AsyncIterable<Message> {
   const release = name === undefined ? [] : [reserve(space, name)];
   const stream = new Stream(space, life, signal);
-  stream.onEnd(...release, space.conversations.subscribe(stream.wake));
+  stream.onEnd(...release, space.conversations.rows.subscribe(stream.wake));
   // It starts now, and not with the first `next()`.
   const progress = new Progress(space, life, name);
-  const backlogs = new Map<LiveSpace, Backlog>();
+  const backlogs = new Map<Space, Backlog>();
 
-  function watch(home: LiveSpace): Backlog {
+  function watch(home: Space): Backlog {
     const backlog = new Backlog(home, stream.wake);
     stream.onEnd(backlog.close);
     return backlog;
@@ -79,7 +79,7 @@ export function subscribe(
   return stream.of(messages());
 }
 
-function reserve(space: LiveSpace, name: string): () => void {
+function reserve(space: Space, name: string): () => void {
   const names = namesInUse.get(space) ?? new Set<string>();
   if (names.has(name))
     throw new SkeinError("invalid-input", `A subscription with the \`name\` "${name}" is running.`);

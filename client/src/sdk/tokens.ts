@@ -7,7 +7,8 @@ import type { Admit } from "../engine/spaces/space-entry.ts";
 import type { RelayOrigin } from "../transport/address.ts";
 import { SkeinError } from "./errors.ts";
 import { pause } from "./pause.ts";
-import type { SdkApp, SdkSpace } from "./runtime-types.ts";
+import type { Engine } from "../engine/engine.ts";
+import type { Space } from "../engine/space.ts";
 import { checkOrigin } from "./origin-check.ts";
 import { outdatedErrorOf } from "./outdated.ts";
 
@@ -57,8 +58,8 @@ export const admitWith =
 
 /** Waits until the relay accepts a new space, and presents `token` if it asks for one. */
 export async function untilAccepted(
-  app: SdkApp,
-  space: SdkSpace,
+  app: Engine,
+  space: Space,
   token: string,
   signal?: AbortSignal,
 ): Promise<void> {

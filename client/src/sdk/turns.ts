@@ -5,7 +5,7 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { CopyTurns } from "../node/copy-turns.ts";
 import { isReachable } from "../node/relay-sockets.ts";
-import type { LiveSpace } from "../runtime/compose/space.ts";
+import type { Space } from "../engine/space.ts";
 import type { Lifetime } from "./lifetime.ts";
 import { applyChange } from "./apply-change.ts";
 import { SkeinError } from "./errors.ts";
@@ -14,13 +14,13 @@ import { LaterConversations } from "./later-conversations.ts";
 const pollMs = 10;
 
 /** Only the first write waits for a connection, so an offline program is delayed once at most. */
-const hasWaited = new WeakSet<LiveSpace>();
+const hasWaited = new WeakSet<Space>();
 /** Spaces whose last wait timed out. They write immediately until they are in sync again. */
-const isStalled = new WeakSet<LiveSpace>();
+const isStalled = new WeakSet<Space>();
 
 /** Runs `write` in this copy's turn, or without one if the relay is unreachable or too slow. */
 export async function inTurn<Result>(
-  space: LiveSpace,
+  space: Space,
   life: Lifetime,
   write: () => Promise<Result>,
 ): Promise<Result> {
@@ -45,7 +45,7 @@ export async function inTurn<Result>(
 
 /** Like `inTurn`, for members who may write. Resolves once reads show the change. */
 export function change<Result>(
-  space: LiveSpace,
+  space: Space,
   life: Lifetime,
   write: () => Promise<Result>,
 ): Promise<Result> {
@@ -53,7 +53,7 @@ export function change<Result>(
 }
 
 /** False if the wait ended without a turn. */
-async function untilTurn(space: LiveSpace, { signal, catchUpMs }: Lifetime): Promise<boolean> {
+async function untilTurn(space: Space, { signal, catchUpMs }: Lifetime): Promise<boolean> {
   const { core } = space;
   const { clock } = core.device.env;
   const startMs = clock.now();

@@ -5,8 +5,8 @@
  */
 import { limits } from "@skein/shared/protocol/limits.ts";
 import { CopyTurns } from "../node/copy-turns.ts";
-import type { LiveApp } from "../runtime/compose/app.ts";
-import type { LiveSpace } from "../runtime/compose/space.ts";
+import type { Engine } from "../engine/engine.ts";
+import type { Space } from "../engine/space.ts";
 import { SkeinError } from "./errors.ts";
 import { blockingError } from "./outdated.ts";
 
@@ -18,11 +18,7 @@ export const strandedAdvice =
   "This folder's changes cannot be sent: it is a copy that is too old to merge. Save them with `skein peer --export`, then join with a new folder and repeat those that are missing.";
 
 /** Like `wait`, but rejects once the changes are known to be unsendable. */
-export function unlessUnsendable(
-  app: LiveApp,
-  space: LiveSpace,
-  wait: Promise<void>,
-): Promise<void> {
+export function unlessUnsendable(app: Engine, space: Space, wait: Promise<void>): Promise<void> {
   const refused = Promise.withResolvers<never>();
   const refuse = (message: string): void => refused.reject(new SkeinError("refused", message));
   let overForMs = 0;

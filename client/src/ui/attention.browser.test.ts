@@ -1,6 +1,6 @@
 import { afterEach, expect, it, vi } from "vitest";
 import { Cell } from "../platform/observable.ts";
-import { browserPlatform } from "../runtime/compose/platform.ts";
+import { browserPlatform } from "../runtime/browser-platform.ts";
 import { attention, inFront, watchAttention } from "./attention.ts";
 
 afterEach(() => {

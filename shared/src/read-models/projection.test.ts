@@ -72,7 +72,7 @@ class Tab {
 
   /** Compacts some of a document's updates into a snapshot, with an engine that lists its input. */
   async compact(document: DocumentId, roll: (below: number) => number): Promise<Application> {
-    const state = await new ReadModels(this.kv).document(space, document);
+    const state = await new ReadModels(this.kv).documents.document(space, document);
     const before = state.snapshot?.upTo ?? 0;
     const taken = roll(state.updates.length + 1);
     const texts = [...listed(state.snapshot?.bytes), ...state.updates.slice(0, taken).map(update)];
@@ -89,7 +89,10 @@ const listed = (snapshot: Uint8Array | undefined): string[] =>
 async function readWhole(kv: Kv): Promise<Record<string, unknown>> {
   const { tails: _, ...all } = await readAll(kv);
   for (const document of [documents.note, documents.catalog]) {
-    const { snapshot, updates, upTo } = await new ReadModels(kv).document(space, document);
+    const { snapshot, updates, upTo } = await new ReadModels(kv).documents.document(
+      space,
+      document,
+    );
     const texts = [...listed(snapshot?.bytes), ...updates.map(update)];
     expect(upTo).toBe(texts.length);
     all[`whole ${document}`] = texts;
@@ -133,7 +136,9 @@ describe("the stored views of notes and messages (read models)", () => {
         expect(unordered(inShuffled)).toEqual(unordered(inOrder));
         for (const document of [documents.note, documents.catalog]) {
           const [asTold, asApplied] = await Promise.all(
-            [kv, shuffledKv].map(async (each) => new ReadModels(each).document(space, document)),
+            [kv, shuffledKv].map(async (each) =>
+              new ReadModels(each).documents.document(space, document),
+            ),
           );
           const byKey = (state = asTold) =>
             new Map(state?.updates.map((each) => [orderKey(each), each] as const));

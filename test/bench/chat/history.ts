@@ -9,8 +9,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type BrowserContext, chromium, type Page } from "@playwright/test";
 import { nodePlatform } from "@skein/client/node/node-platform.ts";
-import { type LiveApp, openApp } from "@skein/client/runtime/compose/app.ts";
-import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import type { Engine } from "@skein/client/engine/engine.ts";
+import { openApp } from "@skein/client/runtime/open-app.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import { pathOf } from "@skein/client/model/places/place.ts";
 import { relayOrigin } from "@skein/client/transport/address.ts";
 import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
@@ -172,9 +173,9 @@ async function prepare(
   if (founder === undefined) throw new Error("nobody");
   const tag = await founder.createSpace("Garden");
   const garden = spaceOf(founder, tag);
-  const long = await garden.createChannel("years");
-  const short = await garden.createChannel("weeks");
-  const lively = await garden.createChannel("talk");
+  const long = await garden.catalog.createChannel("years");
+  const short = await garden.catalog.createChannel("weeks");
+  const lively = await garden.catalog.createChannel("talk");
   const beginMs = Date.now() - (total + people.length * newestEach) * everyMs;
   const question = await append(garden, lively, [message(0, beginMs)]);
   await until(() => garden.sync.get().network.kind === "connected");
@@ -187,11 +188,11 @@ async function prepare(
   for (const app of others) {
     const joined = await app.join(invite.url);
     if (typeof joined !== "string") throw new Error(joined.detail);
-    await until(() => spaceOf(app, tag).channels.get().length > 3);
+    await until(() => spaceOf(app, tag).chat.channels.get().length > 3);
   }
   await until(() => garden.members.get().length === people.length);
 
-  const write = async (app: LiveApp, author: number): Promise<void> => {
+  const write = async (app: Engine, author: number): Promise<void> => {
     await app.setOffline(true);
     const { core } = spaceOf(app, tag);
     const post = (channel: DocumentId, turn: number, count: number, after: number) =>
@@ -256,7 +257,7 @@ async function prepare(
   };
 }
 
-async function openDevice(origin: string, name: string): Promise<LiveApp> {
+async function openDevice(origin: string, name: string): Promise<Engine> {
   const relay = relayOrigin(origin);
   if (relay === undefined) throw new Error(`${origin} is no relay`);
   const kv = new MemoryDisk(deviceStores).open();
@@ -272,7 +273,7 @@ async function openDevice(origin: string, name: string): Promise<LiveApp> {
   return app;
 }
 
-export function spaceOf(app: LiveApp, tag: Parameters<LiveApp["space"]>[0]): LiveSpace {
+export function spaceOf(app: Engine, tag: Parameters<Engine["space"]>[0]): Space {
   const space = app.space(tag);
   if (space === undefined) throw new Error(`no space ${tag}`);
   return space;
@@ -286,7 +287,7 @@ function message(number: number, timeMs: number) {
 }
 
 async function append(
-  { core }: LiveSpace,
+  { core }: Space,
   channel: DocumentId,
   operations: RawOperation[],
 ): Promise<Stamp> {

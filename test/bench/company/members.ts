@@ -1,7 +1,7 @@
 /** Writes a member's log and registers without running an app, which would read the whole space for each member. */
-import type { Device } from "@skein/client/runtime/app-core/device.ts";
+import type { Device } from "@skein/client/engine/core/device.ts";
 import { restoreIdentity } from "@skein/client/engine/core/identity.ts";
-import type { SpaceCore } from "@skein/client/runtime/app-core/space-core.ts";
+import type { SpaceCore } from "@skein/client/engine/core/space-core.ts";
 import { newReplica } from "@skein/client/engine/core/space-records.ts";
 import { newPerson } from "@skein/client/engine/devices/first-setup.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";

@@ -3,8 +3,9 @@ import type { BrowserContext } from "@playwright/test";
 import { createSpaceWithWelcome } from "@skein/client/features/spaces/create-space.ts";
 import { pathOf } from "@skein/client/model/places/place.ts";
 import { nodePlatform } from "@skein/client/node/node-platform.ts";
-import { type LiveApp, openApp } from "@skein/client/runtime/compose/app.ts";
-import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import type { Engine } from "@skein/client/engine/engine.ts";
+import { openApp } from "@skein/client/runtime/open-app.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import { readSummaries } from "@skein/client/runtime/conversations/idle-rows.ts";
 import { databaseName } from "@skein/client/storage/idb-kv.ts";
 import { relayOrigin } from "@skein/client/transport/address.ts";
@@ -60,9 +61,10 @@ async function fill(disk: MemoryDisk, origin: string, company: Company): Promise
   for (let count = 0; count < company.conversations;) {
     const within = tags[count % tags.length] ?? tag;
     const name = `bed ${count++}`;
-    await say(spaceOf(app, await app.converse(within, { kind: "private", name, others: [] })), [
-      "who waters it?",
-    ]);
+    await say(
+      spaceOf(app, await app.conversations.start(within, { kind: "private", name, others: [] })),
+      ["who waters it?"],
+    );
     if (count % conversationsAtOnce > 0 && count < company.conversations) continue;
     while ((await readSummaries(kv)).size < count) await pause(250);
     app.close();
@@ -88,7 +90,7 @@ async function fill(disk: MemoryDisk, origin: string, company: Company): Promise
     space,
     Array.from({ length: 30 }, (_, number) => `pear ${number}.`),
   );
-  await until(() => space.isCounted);
+  await until(() => space.reads.isCounted);
   await untilSynced(app, tag);
   app.close();
   return pathOf({ kind: "channel", space: tag, channel: space.core.documents.general });
@@ -98,7 +100,7 @@ export async function start(
   disk: MemoryDisk,
   origin: string,
   snapshots: SnapshotPolicy = snapshotPolicy,
-): Promise<LiveApp> {
+): Promise<Engine> {
   const relay = relayOrigin(origin);
   if (relay === undefined) throw new Error(`${origin} is no relay`);
   const platform = nodePlatform({
@@ -118,15 +120,15 @@ export async function start(
   return app;
 }
 
-export const untilSynced = (app: LiveApp, tag: SpaceTag): Promise<void> =>
+export const untilSynced = (app: Engine, tag: SpaceTag): Promise<void> =>
   until(() => {
     const { equal, unknownDevices } = spaceOf(app, tag).sync.get();
     return equal && unknownDevices === 0;
   });
 
-async function say(space: LiveSpace, texts: readonly string[]): Promise<void> {
+async function say(space: Space, texts: readonly string[]): Promise<void> {
   const { core } = space;
-  const channel = await space.openChannel(core.documents.general);
+  const channel = await space.chat.open(core.documents.general);
   for (const text of texts) {
     const seq = core.head.get() + 1;
     await channel.post(text);

@@ -7,7 +7,7 @@ import { cp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import { writeFirstText } from "@skein/client/runtime/import/first-text.ts";
 import { NotePeers } from "@skein/client/engine/core/note-peers.ts";
 import { parseNote } from "@skein/client/sdk/note-text.ts";
@@ -110,7 +110,7 @@ async function fill(
   return { tag, link: invite.url };
 }
 
-async function writeNotes({ core, catalog }: LiveSpace, count: number): Promise<void> {
+async function writeNotes({ core, catalog }: Space, count: number): Promise<void> {
   const peers = new NotePeers(core.device.suite, core.replica, core.nonce);
   const content = parseNote("".padEnd(1_000, filler), { find: () => undefined });
   for (let number = 0; number < count; number++) {

@@ -4,7 +4,7 @@
  */
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { SpaceCore } from "@skein/client/runtime/app-core/space-core.ts";
+import type { SpaceCore } from "@skein/client/engine/core/space-core.ts";
 import { spaceRecords } from "@skein/client/engine/core/space-records.ts";
 import { relaySuite } from "@skein/server/base/suite.ts";
 import { SqliteStore } from "@skein/server/store/sqlite/store.ts";

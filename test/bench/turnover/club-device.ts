@@ -5,9 +5,10 @@ import { DatabaseSync } from "node:sqlite";
 import { setTimeout as sleep } from "node:timers/promises";
 import { nodePlatform } from "@skein/client/node/node-platform.ts";
 import { createTables, SqliteDisk } from "@skein/client/node/sqlite-kv.ts";
-import { type AppOptions, type LiveApp, openApp } from "@skein/client/runtime/compose/app.ts";
-import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
-import type { Platform } from "@skein/client/engine/core/engine-device.ts";
+import { type AppOptions, openApp } from "@skein/client/runtime/open-app.ts";
+import type { Engine } from "@skein/client/engine/engine.ts";
+import type { Space } from "@skein/client/engine/space.ts";
+import type { Platform } from "@skein/client/engine/core/device.ts";
 import { relayOrigin } from "@skein/client/transport/address.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import { deviceStores } from "@skein/shared/device/stores.ts";
@@ -26,7 +27,7 @@ export class ClubDevice implements AsyncDisposable {
   #sentBytes = 0;
   readonly #name: string;
   readonly #port: number;
-  #app: LiveApp | undefined;
+  #app: Engine | undefined;
 
   constructor(folder: string, name: string, port: number) {
     mkdirSync(folder, { recursive: true });
@@ -39,7 +40,7 @@ export class ClubDevice implements AsyncDisposable {
   }
 
   /** Resolves when every space has loaded, unless one is to be shown first. */
-  async start(first?: AppOptions["first"]): Promise<LiveApp> {
+  async start(first?: AppOptions["first"]): Promise<Engine> {
     const app = await openApp({
       platform: this.#platform(),
       ...(first && { first }),
@@ -52,11 +53,11 @@ export class ClubDevice implements AsyncDisposable {
     return app;
   }
 
-  async open(tag: SpaceTag): Promise<LiveSpace> {
+  async open(tag: SpaceTag): Promise<Space> {
     return spaceOf(await this.start(), tag);
   }
 
-  async join(link: string): Promise<LiveSpace> {
+  async join(link: string): Promise<Space> {
     const app = await this.start();
     await app.introduce(this.#name);
     const tag = await app.join(link);
@@ -131,26 +132,26 @@ export async function until(isDone: () => boolean): Promise<void> {
   }
 }
 
-export const untilCaughtUp = ({ sync, core }: LiveSpace): Promise<void> =>
+export const untilCaughtUp = ({ sync, core }: Space): Promise<void> =>
   until(() => {
     const { equal, coming, unknownDevices } = sync.get();
     return equal && coming + unknownDevices === 0 && core.record.get().ahead === undefined;
   });
 
-export async function untilShown(space: LiveSpace, text: string): Promise<void> {
-  const channel = await space.openChannel(space.core.documents.general);
+export async function untilShown(space: Space, text: string): Promise<void> {
+  const channel = await space.chat.open(space.core.documents.general);
   await until(() => channel.messages.get().some((each) => each.text === text));
   channel.close();
 }
 
-export async function post(space: LiveSpace, text: string): Promise<void> {
-  const channel = await space.openChannel(space.core.documents.general);
+export async function post(space: Space, text: string): Promise<void> {
+  const channel = await space.chat.open(space.core.documents.general);
   await channel.post(text);
   await space.core.untilApplied(space.core.head.get());
   channel.close();
 }
 
-export async function invite(space: LiveSpace, role: "editor" | "owner"): Promise<string> {
+export async function invite(space: Space, role: "editor" | "owner"): Promise<string> {
   await untilCaughtUp(space);
   const made = await space.createInvite({ role, expiresMs: undefined, uses: undefined });
   if (made.kind !== "link") throw new Error(made.detail);

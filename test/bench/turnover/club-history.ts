@@ -4,7 +4,7 @@
  * devices are random bytes, of the real size.
  */
 import { randomBytes } from "node:crypto";
-import type { SpaceCore } from "@skein/client/runtime/app-core/space-core.ts";
+import type { SpaceCore } from "@skein/client/engine/core/space-core.ts";
 import { advertiseFeatures } from "@skein/client/engine/core/features.ts";
 import { withKeysOfRelay } from "@skein/client/engine/core/key-record.ts";
 import type { SpaceRecord } from "@skein/client/engine/core/space-records.ts";

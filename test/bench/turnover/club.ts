@@ -3,7 +3,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import { spaceOf } from "../chat/history.ts";
 import type { Figure } from "../figure.ts";
 import { withRelay } from "../newcomer/space.ts";
@@ -123,10 +123,10 @@ function bytesAfterRefill({ folder, port, tag }: Club): Promise<number> {
   });
 }
 
-async function assertSameMessages(a: LiveSpace, b: LiveSpace): Promise<void> {
+async function assertSameMessages(a: Space, b: Space): Promise<void> {
   const [ours, theirs] = [await messageCount(a), await messageCount(b)];
   if (ours !== theirs) throw new Error(`one device has ${ours} messages, and another ${theirs}`);
 }
 
-const messageCount = async ({ core }: LiveSpace): Promise<number | undefined> =>
+const messageCount = async ({ core }: Space): Promise<number | undefined> =>
   (await core.device.queries.channel(core.tag, core.documents.general))?.count;

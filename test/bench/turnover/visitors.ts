@@ -3,7 +3,7 @@
  * the byte counts repeat exactly. They include every frame from the relay, and so the snapshots.
  */
 import { setTimeout as pause } from "node:timers/promises";
-import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import { arrive, joined, openGeneral, spaceOf } from "../../support/app-people.ts";
 import { AppWorld, type Browser } from "../../support/app-world.ts";
@@ -81,7 +81,7 @@ async function measure(count: number, rounds: number, hasVisitors: boolean): Pro
   // Snapshots are published and confirmed while devices are idle.
   await pause(2 * snapshotPolicy.spreadMs);
 
-  const untilCaughtUp = async (browser: Browser, space: LiveSpace): Promise<void> => {
+  const untilCaughtUp = async (browser: Browser, space: Space): Promise<void> => {
     await until(() => space.sync.get().equal && space.sync.get().coming === 0);
     const channel = await openGeneral(space);
     await until(() => channel.messages.get().at(-1)?.text === `Goodbye ${rounds - 1}`);
@@ -103,7 +103,7 @@ function countBytes(browser: Browser): () => number {
   return () => bytes;
 }
 
-async function invite(space: LiveSpace): Promise<string> {
+async function invite(space: Space): Promise<string> {
   await until(() => space.sync.get().network.kind === "connected");
   const made = await space.createInvite({ role: "editor", expiresMs: undefined, uses: 1 });
   if (made.kind !== "link") throw new Error(made.detail);

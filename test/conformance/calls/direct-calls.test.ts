@@ -52,7 +52,10 @@ afterEach(() => world.end());
 async function direct(...people: Person[]): Promise<Phones> {
   const [first] = people;
   const others = [...new Set(people.map(idOf))].slice(1);
-  const tag = await first!.tab.app.converse(first!.space.tag, { kind: "direct", others });
+  const tag = await first!.tab.app.conversations.start(first!.space.tag, {
+    kind: "direct",
+    others,
+  });
   const phones = await Promise.all(people.map((person) => phoneOf(person, tag)));
   await untilIdle(...people.map(({ browser }) => browser));
   return phones as Phones;
@@ -160,7 +163,7 @@ describe("a direct call", () => {
       await sleep(30_000);
     }
     const { live } = await page.tab.app.calls();
-    expect(page.space.inner.all.get()).toEqual([]);
+    expect(page.space.conversations.all.get()).toEqual([]);
     const again = await phoneOf(await another(ana), ana.place.space);
     await expect.poll(() => again.space.sync.get().equal, eventually).toBe(true);
     again.start();
@@ -266,7 +269,7 @@ describe("a direct call", () => {
     const space = await joined(cleo.tab, await inviteFrom(people[0].space));
     await untilIdle(cleo.browser, ...people.map(({ browser }) => browser));
     const others = [idOf(people[1]), space.core.me];
-    const tag = await people[0].tab.app.converse(space.tag, { kind: "direct", others });
+    const tag = await people[0].tab.app.conversations.start(space.tag, { kind: "direct", others });
     const ana = await phoneOf(people[0], tag);
     ana.start();
     await expectSoon(() => ana.calls.current.get()?.unsupported).toEqual(["Cleo"]);

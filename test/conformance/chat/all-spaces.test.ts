@@ -6,7 +6,7 @@ import { levelKey, levelValue } from "@skein/client/model/settings/notify-settin
 import type { ChatRow, ChatScope } from "@skein/client/runtime/conversations/chat-list-api.ts";
 import { inboxNews, inboxSpaces } from "@skein/client/runtime/api/inbox.ts";
 import { searchSpaces } from "@skein/client/runtime/api/search-spaces.ts";
-import type { Space } from "@skein/client/runtime/api/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import {
   eventually,
   openGeneral,
@@ -50,7 +50,7 @@ async function listOf(
   person: Talker,
   scope: ChatScope = "inbox",
 ): Promise<(...rows: string[]) => Promise<void>> {
-  const { page } = await person.tab.app.openChatList(person.space.tag, scope);
+  const { page } = await person.tab.app.conversations.openList(person.space.tag, scope);
   const lines = () => page.get()?.rows.map((row) => lineOf(person, row));
   return (...rows) => expect.poll(lines, eventually).toEqual(rows);
 }
@@ -152,7 +152,7 @@ it("shows nothing of another space's private channel, deleted message or blocked
   const { ana, ben, home } = await twoSpaces();
   const expectRows = await listOf(home);
   const secret = { kind: "private", name: "secret", others: [] } as const;
-  const hidden = spaceOf(ana.tab, await ana.tab.app.converse(ana.space.tag, secret));
+  const hidden = spaceOf(ana.tab, await ana.tab.app.conversations.start(ana.space.tag, secret));
   await (await openGeneral(hidden)).post("hello to myself");
   await ana.channel.post("hello all");
   await ana.channel.post("hello by mistake");
@@ -192,7 +192,7 @@ it("a personal pin reaches the user's other devices and no other member", async 
 
 it("a pin for everyone applies only in the list of its own space", async () => {
   const { ana, ben, home } = await twoSpaces();
-  await ana.space.pinChannel(ana.channel.id, true);
+  await ana.space.chat.pin(ana.channel.id, true);
   const expectFiltered = await listOf(ben, "space");
   await expectFiltered("Garden/general: - (pinned)");
   const expectRows = await listOf(home);

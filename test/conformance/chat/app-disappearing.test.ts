@@ -15,7 +15,7 @@ import { newestSeqsMax } from "@skein/shared/device/snapshot/channel-format.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import { lastSeq } from "@skein/shared/log/entry.ts";
 import type { LogStore } from "@skein/shared/log/store.ts";
-import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import {
   another,
   arrive,
@@ -45,10 +45,10 @@ const shows = (person: Talker, words: readonly string[]) =>
   vi.waitFor(() => expect(textsIn(person.channel)).toEqual(words), eventually);
 
 async function setStays({ space, channel }: Talker, days: number, others: readonly Talker[]) {
-  await space.setStays(channel.id, days);
+  await space.catalog.setStays(channel.id, days);
   for (const other of others) {
     await vi.waitFor(() => {
-      const row = other.space.channels.get().find(({ id }) => id === channel.id);
+      const row = other.space.chat.channels.get().find(({ id }) => id === channel.id);
       expect(row?.stays).toMatchObject({ days, setBy: space.core.me });
     }, eventually);
   }
@@ -66,7 +66,7 @@ const keyOf = ({ channel }: Talker, words: string): string =>
 /** The entry bodies that a device or relay stores, across all logs of the space. */
 async function bodiesIn(
   store: LogStore,
-  { tag }: Pick<LiveSpace, "tag">,
+  { tag }: Pick<Space, "tag">,
 ): Promise<{ sealed: number; hollow: number }> {
   const count = { sealed: 0, hollow: 0 };
   for (const { replica, from, to } of await store.heads(tag)) {
@@ -85,7 +85,7 @@ const bodiesOf = ({ space }: Talker) => bodiesIn(space.core.device.store, space)
 /** Advances all clocks, and notifies every device. */
 function daysLater(days: number, ...people: readonly Talker[]): void {
   world.aheadMs += days * dayMs;
-  for (const { space } of people) space.syncNow();
+  for (const { space } of people) space.network.syncNow();
 }
 
 it("an expired message disappears with its edits, reactions and pins, and other messages stay", async () => {
@@ -331,7 +331,7 @@ it("a restarted device neither shows expired messages nor counts them as unread"
   await setStays(ana, 1, [ben]);
   ben.channel.close();
   await ana.channel.post("nobody reads it");
-  const unread = () => ben.space.channels.get()[0]?.unread;
+  const unread = () => ben.space.chat.channels.get()[0]?.unread;
   await vi.waitFor(() => expect(unread()).toBe(1), eventually);
   ana.tab.close();
   daysLater(2, ben);
@@ -356,7 +356,7 @@ it("marking all as read works when an author's newest messages have expired", as
   await untilKept(ben.space, ana.space);
   daysLater(2, ana, ben);
   await shows(ben, ["for ever"]);
-  const unread = () => ben.space.channels.get()[0]?.unread;
+  const unread = () => ben.space.chat.channels.get()[0]?.unread;
   await vi.waitFor(() => expect(unread()).toBe(1), eventually);
   await ben.channel.markAllRead();
   await vi.waitFor(() => expect(unread()).toBe(0), eventually);
@@ -459,12 +459,12 @@ it("messages expire even if their author's clock is years ahead", async () => {
 it("a conversation stays listed after all its messages have expired", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const others = [ben.space.core.me];
-  const tag = await ana.tab.app.converse(ana.space.tag, { kind: "direct", others });
+  const tag = await ana.tab.app.conversations.start(ana.space.tag, { kind: "direct", others });
   const hers = await openGeneral(spaceOf(ana.tab, tag));
-  await spaceOf(ana.tab, tag).setStays(hers.id, 1);
+  await spaceOf(ana.tab, tag).catalog.setStays(hers.id, 1);
   await hers.post("Burn this");
-  const names = ({ space }: Talker) => space.conversations.get().map(({ name }) => name);
-  await vi.waitFor(() => expect(ben.space.conversations.get()[0]?.unread).toBe(1), eventually);
+  const names = ({ space }: Talker) => space.conversations.rows.get().map(({ name }) => name);
+  await vi.waitFor(() => expect(ben.space.conversations.rows.get()[0]?.unread).toBe(1), eventually);
   const his = spaceOf(ben.tab, tag);
   daysLater(2, { ...ben, space: his });
   const { queries } = his.core.device;
@@ -490,7 +490,7 @@ async function twoTimes(early: readonly string[], late: readonly string[], isBen
   await shows(ben, early);
   await untilKept(ben.space, ana.space);
   world.aheadMs += 3 * dayMs;
-  for (const { space } of [ana, ben]) space.syncNow();
+  for (const { space } of [ana, ben]) space.network.syncNow();
   await post(late);
   await shows(ben, [...early, ...late]);
   await untilKept(ben.space, ana.space);
@@ -510,7 +510,7 @@ it("an edit of a message far back in the history expires with that message", asy
   await vi.waitFor(() => expect(textsIn(ben.channel)[0]).toBe("The code is 9876"), eventually);
   await untilKept(ben.space, ana.space);
   world.aheadMs += 30 * dayMs;
-  for (const { space } of [ana, ben]) space.syncNow();
+  for (const { space } of [ana, ben]) space.network.syncNow();
   const { device, tag } = ben.space.core;
   const left = () => device.queries.amendments(tag, ben.channel.id, 0, 1_000_000);
   await vi.waitFor(async () => expect(await left()).toEqual([]), eventually);
@@ -526,7 +526,7 @@ it.each(["was open", "is opened"])(
     const isThere = () => expect(back.channel.firstUnread.get()).toBe(keyOf(back, "plum 0"));
     // Immediately, because it determines the scroll position.
     if (how === "is opened") isThere();
-    back.space.syncNow();
+    back.space.network.syncNow();
     await vi.waitFor(isThere, eventually);
   },
 );
@@ -542,7 +542,7 @@ it.each([55, 200])(
     await channel.reach(oldest);
     expect(textsIn(channel)).not.toContain("new 0");
     world.aheadMs += 5 * dayMs;
-    ben.space.syncNow();
+    ben.space.network.syncNow();
     await vi.waitFor(() => expect(textsIn(channel)[0]).toBe("new 0"), eventually);
   },
 );

@@ -18,7 +18,7 @@ import { Records } from "@skein/shared/device/records.ts";
 import { type ExportTarget } from "@skein/client/runtime/api/transfer.ts";
 import { exportSpace } from "@skein/client/runtime/export/export-space.ts";
 import type { OpenChannel } from "@skein/client/runtime/chat/api.ts";
-import type { Space } from "@skein/client/runtime/api/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import { textQuery } from "@skein/client/model/search/text-query.ts";
 import { QuotaExceeded } from "@skein/server/base/store-errors.ts";
 import { openGeneral, spaceOf, together } from "../../support/app-people.ts";
@@ -263,7 +263,7 @@ it("frees an attachment's storage if the tab crashed right after its message was
   // Leases are renewed once a week, a minute after a device connects.
   await vi.waitFor(async () => {
     world.aheadMs += 2_000;
-    after.syncNow();
+    after.network.syncNow();
     expect(await shelf.all()).toEqual([]);
   }, eventually);
 });
@@ -367,7 +367,7 @@ it("a member cannot delete another's attachment by referencing it in their own m
   await vi.waitFor(isGone, eventually);
   expect(receipt.get()).toMatchObject({ level: "waiting", waitsFor: "file" });
   hasRoom = true;
-  here.syncNow();
+  here.network.syncNow();
   await vi.waitFor(() => expect(receipt.get().level).toBe("delivered"), eventually);
   expect(await looked(there, file)).toBe(hashOf(bytes));
 });
@@ -507,7 +507,7 @@ it("a device that received an attachment directly uploads it once its author is 
   // In steps too short for a connection to time out.
   const isThere = async () => {
     world.aheadMs += 10_000;
-    there.syncNow();
+    there.network.syncNow();
     expect(await relay.store.blob(tag, piece)).toBeDefined();
   };
   await vi.waitFor(isThere, { timeout: 10_000, interval: 100 });
@@ -549,13 +549,13 @@ it("an export includes attachments, downloads missing ones and lists unavailable
 it("a note's attachment can be looked up from another note, and a member who connects later extends its expiry at the relay", async () => {
   const { ben, anas, bens, tag } = await pair();
   const [here, there] = [spaceOf(anas, tag), spaceOf(bens, tag)];
-  const id = await here.createNote("Bees");
-  const mine = await here.openNote(id);
+  const id = await here.catalog.createNote("Bees");
+  const mine = await here.notes.open(id);
   const map = await chosen(here, "map.txt", "behind the shed");
   await (await here.files()).say([map]);
   await mine.files.attach([map]);
   const name = nameOfObject(map.object);
-  const [theirs, another] = [await there.openNote(id), await here.createNote("A copy")];
+  const [theirs, another] = [await there.notes.open(id), await here.catalog.createNote("A copy")];
   const found = await vi.waitFor(async () => {
     const file = await theirs.files.find(name);
     if (file === undefined) throw new Error("not there yet");
@@ -565,7 +565,7 @@ it("a note's attachment can be looked up from another note, and a member who con
   expect(await looked(there, found)).toBe(hashOf(Buffer.from("behind the shed")));
   expect(await (await there.files()).here()).toMatchObject([{ channel: id, authorName: "Ana" }]);
   // Its reference may have been copied to another note.
-  const copy = await here.openNote(another);
+  const copy = await here.notes.open(another);
   expect(await copy.files.find(name)).toEqual(map);
   expect(await copy.files.find("00")).toBeUndefined();
   await Promise.all([mine, theirs, copy].map((note) => note.close()));
@@ -583,7 +583,7 @@ it("a note's attachment can be looked up from another note, and a member who con
   const later = spaceOf(await ben.tab(), tag);
   await vi.waitFor(() => {
     world.aheadMs += 2_000;
-    later.syncNow();
+    later.network.syncNow();
     expect([...renewed]).toEqual(expect.arrayContaining([...map.object.chunks]));
   }, eventually);
 });
@@ -612,7 +612,7 @@ it("a conversation's unsent attachment is counted in the status of its parent sp
   const { anas, tag } = await pair();
   const inner = spaceOf(
     anas,
-    await anas.app.converse(tag, { kind: "private", name: "films", others: [] }),
+    await anas.app.conversations.start(tag, { kind: "private", name: "films", others: [] }),
   );
   const letRelayKeep = Promise.withResolvers<void>();
   const put = relay.store.putBlob.bind(relay.store);
@@ -646,7 +646,7 @@ it("a refused upload shows its reason, also in the space's status, and retries i
   const { app } = ana.tab;
   const inner = spaceOf(
     ana.tab,
-    await app.converse(ana.space.tag, { kind: "private", name: "films", others: [] }),
+    await app.conversations.start(ana.space.tag, { kind: "private", name: "films", others: [] }),
   );
   const small = await chosen(inner, "small", "plums");
   const whole = await chosen(inner, "plums.png", "more plums");
@@ -774,8 +774,8 @@ it("a note is shown as sent only once its files are uploaded, also one pasted fr
   const map = await chosen(here, "map.txt", "behind the shed");
   await (await here.files()).say([map]);
   const notes = [
-    await here.openNote(await here.createNote("Bees")),
-    await here.openNote(await here.createNote("A copy")),
+    await here.notes.open(await here.catalog.createNote("Bees")),
+    await here.notes.open(await here.catalog.createNote("A copy")),
   ];
   await notes[0]?.files.attach([map]);
   for (const { doc, fragment } of notes) {

@@ -120,12 +120,12 @@ it("read receipts are withdrawn from the relay when they are turned off", async 
   ana.tab.close();
   await read("Plums", ben);
   await untilStoredReaders(ana, 1);
-  await ben.space.setSharesReads(false);
+  await ben.space.people.setSharesReads(false);
   await untilStoredReaders(ana, 0);
   ben.tab.close();
   const again = await another(ben);
   expect(again.channel.firstUnread.get()).toBeUndefined();
-  await again.space.setSharesReads(true);
+  await again.space.people.setSharesReads(true);
   await untilStoredReaders(ana, 1);
 });
 

@@ -88,12 +88,12 @@ it("shows one notification per channel after a long absence, and clears it when 
   const [ana, ben] = await together(world, "Ana", "Ben");
   await wantNotifications(ana);
   const { tray } = ana.browser;
-  const plans = await ben.space.createChannel("plans");
-  await vi.waitFor(() => expect(ana.space.channels.get()).toHaveLength(2), eventually);
+  const plans = await ben.space.catalog.createChannel("plans");
+  await vi.waitFor(() => expect(ana.space.chat.channels.get()).toHaveLength(2), eventually);
   ana.browser.online.set(false);
   ana.tab.die();
   const general = await say(ben, ...Array.from({ length: 12 }, (_, number) => `No. ${number}`));
-  const other = await ben.space.openChannel(plans);
+  const other = await ben.space.chat.open(plans);
   await other.post("Saturday?");
   await vi.waitFor(() => expect(ben.space.sync.get().waiting).toBe(0), eventually);
 
@@ -116,7 +116,7 @@ it("shows one notification per channel after a long absence, and clears it when 
     eventually,
   );
   const space = spaceOf(tab, ana.space.tag);
-  const here = await space.openChannel(plans);
+  const here = await space.chat.open(plans);
   here.markRead(here.messages.get()[0]?.key ?? "");
   await vi.waitFor(() => expect(tray.lines).toHaveLength(1), eventually);
   tab.active.set(true);
@@ -127,14 +127,14 @@ it("shows one notification per channel after a long absence, and clears it when 
 it("does not notify a user who is active, muted the channel, is not addressed or paused notifications", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const { tag } = ana.space;
-  const [general] = ana.space.channels.get();
+  const [general] = ana.space.chat.channels.get();
   if (general === undefined) throw new Error("no channel");
   const { app } = ana.tab;
   const { tray } = ana.browser;
   const second = await ana.browser.tab();
   await wantNotifications(ana, "names");
   const arrived = (count: number) =>
-    vi.waitFor(() => expect(ana.space.channels.get()[0]?.unread).toBe(count), eventually);
+    vi.waitFor(() => expect(ana.space.chat.channels.get()[0]?.unread).toBe(count), eventually);
 
   await say(ben, "While somebody is at the other tab");
   await arrived(1);
@@ -152,7 +152,7 @@ it("does not notify a user who is active, muted the channel, is not addressed or
 
   await app.setSetting(levelKey(tag, general.id), levelValue("none"));
   await vi.waitFor(() => expect(tray.lines).toEqual([]), eventually);
-  expect(ana.space.channels.get()[0]).toMatchObject({ notify: "none", unread: 3 });
+  expect(ana.space.chat.channels.get()[0]).toMatchObject({ notify: "none", unread: 3 });
   expect(tray.count).toBe(0);
   await say(ben, "@Ana?");
   await arrived(4);
@@ -262,7 +262,7 @@ it("notifications resume after a space is removed from the device and restored",
   await vi.waitFor(() => expect(app.away.get()).toHaveLength(1), eventually);
   await vi.waitFor(() => expect(app.space(ana.space.tag)).toBeUndefined(), eventually);
   await pause();
-  await app.bringBack(ana.space.tag);
+  await app.joining.bringBack(ana.space.tag);
   const back = spaceOf(ana.tab, ana.space.tag);
   await vi.waitFor(() => expect(back.sync.get().equal).toBe(true), eventually);
   await pause();
@@ -280,7 +280,7 @@ it("notifies of a conversation's first message, which arrives together with the 
   ana.browser.online.set(false);
   ana.tab.die();
   const others = [ana.space.core.me];
-  const tag = await ben.tab.app.converse(ben.space.tag, { kind: "direct", others });
+  const tag = await ben.tab.app.conversations.start(ben.space.tag, { kind: "direct", others });
   await say({ ...ben, space: spaceOf(ben.tab, tag) }, "Plums?");
   await vi.waitFor(() => expect(ben.space.sync.get().waiting).toBe(0), eventually);
   ana.browser.online.set(true);
@@ -294,11 +294,11 @@ it("notifications present a three-person conversation as a group, even after one
   await wantNotifications(ana);
   const { tray } = ana.browser;
   const others = [ana.space.core.me, cleo.space.core.me];
-  const tag = await ben.tab.app.converse(ben.space.tag, { kind: "direct", others });
+  const tag = await ben.tab.app.conversations.start(ben.space.tag, { kind: "direct", others });
   const talk = await say({ ...ben, space: spaceOf(ben.tab, tag) }, "Plums?");
   const first = "Ben in your conversation with Ben, Cleo: Plums?";
   await vi.waitFor(() => expect(tray.lines).toEqual([first]), eventually);
-  await vi.waitFor(() => expect(cleo.space.conversations.get()).toHaveLength(1), eventually);
+  await vi.waitFor(() => expect(cleo.space.conversations.rows.get()).toHaveLength(1), eventually);
   await cleo.tab.app.leave(tag);
   await talk.post("Pears?");
   const both = "2 messages in your conversation with Ben, Cleo (left): Ben: Pears?";
@@ -307,7 +307,7 @@ it("notifications present a three-person conversation as a group, even after one
 
 it("does not notify of a message that the user is reading on another device", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
-  const plans = await ben.space.openChannel(await ben.space.createChannel("plans"));
+  const plans = await ben.space.chat.open(await ben.space.catalog.createChannel("plans"));
   const phone = await alsoOn(world, ana);
   await wantNotifications(phone);
   const open = await openGeneral(ana.space);
@@ -327,7 +327,7 @@ it("does not notify of a message that the user is reading on another device", as
 
 it("notifies of a mention added by an edit while the notification is delayed because another device is in use", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
-  const plans = await ben.space.openChannel(await ben.space.createChannel("plans"));
+  const plans = await ben.space.chat.open(await ben.space.catalog.createChannel("plans"));
   const phone = await alsoOn(world, ana);
   await wantNotifications(phone);
   const { heard } = phone.browser.tray;
@@ -347,17 +347,17 @@ it("notifies of a mention added by an edit while the notification is delayed bec
 it("a comment's notification links to the comment, and the app badge counts only comments that mention the user", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   await wantNotifications(ana);
-  const note = await ben.space.createNote("Plans");
-  const comments = await ben.space.openComments(note);
+  const note = await ben.space.catalog.createNote("Plans");
+  const comments = await ben.space.comments.open(note);
   await comments.channel.post("Why?");
-  await vi.waitFor(() => expect(ana.space.news.get()).toHaveLength(1), eventually);
-  const address = `/#/s/${ana.space.tag}/n/${note}/m/${ana.space.news.get()[0]?.first}`;
+  await vi.waitFor(() => expect(ana.space.chat.news.get()).toHaveLength(1), eventually);
+  const address = `/#/s/${ana.space.tag}/n/${note}/m/${ana.space.chat.news.get()[0]?.first}`;
   await vi.waitFor(() => expect(ana.browser.tray.addresses).toEqual([address]), eventually);
   // The badge and the page title count only comments that mention the user.
   await comments.channel.post("Do you know, @Ana?");
-  await expect.poll(() => ana.space.news.get()[0]?.count, eventually).toBe(2);
+  await expect.poll(() => ana.space.chat.news.get()[0]?.count, eventually).toBe(2);
   await expect.poll(() => ana.browser.tray.count, eventually).toBe(1);
-  await ben.space.trashNote(note, true);
+  await ben.space.catalog.trashNote(note, true);
   await expect.poll(() => ana.browser.tray.count, eventually).toBe(0);
   comments.close();
 });
@@ -369,14 +369,18 @@ it("an assigned task notifies only its assignee, if they can read it and have no
   const assign = async (space: Person["space"], text: string, ...assignees: Person[]) => {
     await announceTask(
       space,
-      await space.createNote("Plans"),
+      await space.catalog.createNote("Plans"),
       text,
       assignees.map((each) => each.space.core.me),
     );
     await untilIdle(...people.map(({ browser }) => browser));
   };
   await assign(ana.space, "Ask @Cy for seeds @Ana @Ben 📅 2027-01-01", ana, ben);
-  await assign(spaceOf(ana.tab, await ana.tab.app.onlyMe(ana.space.tag)), "Secret @Ben", ben);
+  await assign(
+    spaceOf(ana.tab, await ana.tab.app.conversations.onlyMe(ana.space.tag)),
+    "Secret @Ben",
+    ben,
+  );
   await (await cy.space.moderation()).setBlocked(ben.space.core.me, true);
   await assign(ben.space, "Dig @Cy", cy);
   const excerpt = "Ask Cy for seeds due 1 Jan 2027";
@@ -385,7 +389,7 @@ it("an assigned task notifies only its assignee, if they can read it and have no
     [`Ana assigned you a task in Plans: ${excerpt}`],
     [],
   ]);
-  expect(people.map(({ space }) => space.news.get())).toMatchObject([
+  expect(people.map(({ space }) => space.chat.news.get())).toMatchObject([
     [],
     [{ mentions: [{ excerpt, isTask: true }] }],
     [],
@@ -395,7 +399,7 @@ it("an assigned task notifies only its assignee, if they can read it and have no
 it("a task that is assigned as the tab closes is announced once by the next tab", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   await wantNotifications(ben);
-  const note = await ana.space.createNote("Plans");
+  const note = await ana.space.catalog.createNote("Plans");
   await untilIdle(ana.browser, ben.browser);
   const { marks } = ana.browser;
   const key = `/draft/${ana.space.tag}/assigning ${note} ${ana.space.core.head.get()} `;
@@ -407,7 +411,7 @@ it("a task that is assigned as the tab closes is announced once by the next tab"
     const tab = await ana.browser.tab();
     await untilIdle(ana.browser, ben.browser);
     expect(ben.browser.tray.heard).toEqual(["Ana assigned you a task in Plans: Sow"]);
-    expect(ben.space.newComments(note).get()).toBe(1);
+    expect(ben.space.comments.unreadCount(note).get()).toBe(1);
     expect([...marks.keys()].filter((each) => each.includes(key))).toEqual([]);
     tab.close();
     for (const record of records) marks.set(...record);

@@ -28,7 +28,7 @@ const cheap = { passphrase: "four cups of tea", cost: { memoryKib: 64, passes: 1
 
 const waitsFor = (person: Talker, words: readonly string[]) =>
   vi.waitFor(
-    () => expect(person.space.outbox.get().map(({ label }) => label)).toEqual(words),
+    () => expect(person.space.outbox.items.get().map(({ label }) => label)).toEqual(words),
     eventually,
   );
 
@@ -36,7 +36,7 @@ const shows = (person: Talker, words: readonly string[]) =>
   vi.waitFor(() => expect(textsIn(person.channel)).toEqual(words), eventually);
 
 function itemOf({ space }: Talker, words: string) {
-  const item = space.outbox.get().find(({ label }) => label === words);
+  const item = space.outbox.items.get().find(({ label }) => label === words);
   if (item === undefined) throw new Error(`${words} does not wait`);
   return item;
 }
@@ -48,7 +48,7 @@ it("the outbox shows a change's age even if its entry has no timestamp", async (
   await waitsFor(ana, []);
   await new Promise((done) => setTimeout(done, 600));
   world.aheadMs += 3 * 86_400_000;
-  space.syncNow();
+  space.network.syncNow();
   await vi.waitFor(() => expect(space.sync.get()).toMatchObject({ equal: true }), eventually);
   await channel.post("Monday");
   await space.core.untilSent(space.core.head.get() + space.core.pending);
@@ -56,18 +56,20 @@ it("the outbox shows a change's age even if its entry has no timestamp", async (
   await channel.react(channel.messages.get()[0]?.key ?? "", "👍", true);
   const age = async ({ space: its }: Talker) => {
     await vi.waitFor(
-      () => expect(its.outbox.get().map(({ label }) => label)).toContain("👍"),
+      () => expect(its.outbox.items.get().map(({ label }) => label)).toContain("👍"),
       eventually,
     );
-    return Math.round((world.env.clock.now() - (its.outbox.get()[0]?.sinceMs ?? 0)) / 86_400_000);
+    return Math.round(
+      (world.env.clock.now() - (its.outbox.items.get()[0]?.sinceMs ?? 0)) / 86_400_000,
+    );
   };
   expect(await age(ana)).toBe(0);
 
   world.aheadMs += 2 * 86_400_000;
   // After a backup, all unsent changes are read again.
-  const before = space.outbox.get();
-  await ana.tab.app.backUp(cheap);
-  await vi.waitFor(() => expect(space.outbox.get()).not.toBe(before), eventually);
+  const before = space.outbox.items.get();
+  await ana.tab.app.backups.backUp(cheap);
+  await vi.waitFor(() => expect(space.outbox.items.get()).not.toBe(before), eventually);
   expect(await age(ana)).toBe(2);
   await channel.post("Wednesday");
   await untilKept(space, space);
@@ -101,7 +103,7 @@ it("the outbox lists changes in the order written, with their displayed text", a
   ]);
   await channel.pin(plums, true);
   await waitsFor(ana, ["first", "Plums", "Pears", "See the plan", "__bees__gpj.exe", ""]);
-  expect(space.outbox.get().at(-1)).toMatchObject({ kind: "amendment", does: "pin" });
+  expect(space.outbox.items.get().at(-1)).toMatchObject({ kind: "amendment", does: "pin" });
 });
 
 it("cancelling an unsent message removes it from every tab, and the rest are sent in order", async () => {
@@ -116,14 +118,14 @@ it("cancelling an unsent message removes it from every tab, and the rest are sen
   for (const words of ["two", "three"]) await ana.channel.post(words);
   await waitsFor(second, ["one", "two", "three"]);
   // Its dependencies were recorded before it, so the first message can be cancelled too.
-  expect(second.space.outbox.get().map(({ canTakeBack }) => canTakeBack)).toEqual([
+  expect(second.space.outbox.items.get().map(({ canTakeBack }) => canTakeBack)).toEqual([
     true,
     true,
     true,
   ]);
   expect(second.space.sync.get().waiting).toBe(3);
 
-  const taken = await second.space.takeBack(itemOf(second, "one").key);
+  const taken = await second.space.outbox.takeBack(itemOf(second, "one").key);
   expect(taken).toEqual({ kind: "taken back", text: "one", answers: question, files: [] });
   for (const tab of [ana, second]) {
     await shows(tab, ["a question", "two", "three"]);
@@ -135,7 +137,7 @@ it("cancelling an unsent message removes it from every tab, and the rest are sen
   await shows(again, ["a question", "two", "three"]);
   await waitsFor(again, ["two", "three"]);
   const key = itemOf(again, "three").key;
-  expect(await again.space.takeBack(key)).toMatchObject({ kind: "taken back" });
+  expect(await again.space.outbox.takeBack(key)).toMatchObject({ kind: "taken back" });
   await again.channel.post("four");
 
   relay.start();
@@ -175,7 +177,7 @@ async function whileAnotherTabReads() {
 
 it("a message cancelled while another tab loads its outbox is not listed there", async () => {
   const { ana, second, answer } = await whileAnotherTabReads();
-  await ana.space.takeBack(itemOf(ana, "one").key);
+  await ana.space.outbox.takeBack(itemOf(ana, "one").key);
   await shows(second, ["two"]);
   answer();
   await waitsFor(second, ["two"]);
@@ -185,11 +187,14 @@ it("a message cancelled while another tab loads its outbox is not listed there",
 it("a tab does not offer to cancel unsent messages that another tab backed up while the outbox was loading", async () => {
   const { ana, second, answer } = await whileAnotherTabReads();
   const told = new Promise((done) => second.space.core.onBackedUp.on(done));
-  await ana.tab.app.backUp(cheap);
+  await ana.tab.app.backups.backUp(cheap);
   await told;
   answer();
   await waitsFor(second, ["one", "two"]);
-  expect(second.space.outbox.get().map(({ canTakeBack }) => canTakeBack)).toEqual([false, false]);
+  expect(second.space.outbox.items.get().map(({ canTakeBack }) => canTakeBack)).toEqual([
+    false,
+    false,
+  ]);
 });
 
 it("a cancelled edit can be redone unless a later edit has replaced it", async () => {
@@ -203,8 +208,8 @@ it("a cancelled edit can be redone unless a later edit has replaced it", async (
   for (const words of ["Pears", "Quinces"])
     await channel.edit(channel.messages.get()[0]?.key ?? "", words);
   await waitsFor(ana, ["Pears", "Quinces"]);
-  expect(await space.takeBack(itemOf(ana, "Pears").key)).toMatchObject({ text: undefined });
-  const taken = await space.takeBack(itemOf(ana, "Quinces").key);
+  expect(await space.outbox.takeBack(itemOf(ana, "Pears").key)).toMatchObject({ text: undefined });
+  const taken = await space.outbox.takeBack(itemOf(ana, "Quinces").key);
   if (taken.kind !== "taken back") throw new Error(taken.kind);
   expect(taken.text).toBe("Quinces");
   await shows(ana, ["Plums"]);
@@ -214,7 +219,7 @@ it("a cancelled edit can be redone unless a later edit has replaced it", async (
   channel.remove(channel.messages.get()[0]?.key ?? "");
   channel.close();
   await waitsFor(ana, ["Quinces", ""]);
-  const again = await space.openChannel(channel.id);
+  const again = await space.chat.open(channel.id);
   await expect(again.edit(taken.edits ?? "", "Medlars")).rejects.toThrow("not here any more");
 });
 
@@ -230,18 +235,18 @@ it("unsent changes to a message can be cancelled, and attachments are cancelled 
   await waitsFor(ana, ["👍", "regretted"]);
   const reactions = ({ channel }: Talker) => channel.messages.get()[0]?.reactions;
   expect(reactions(ana)).toHaveLength(1);
-  await ana.space.takeBack(itemOf(ana, "👍").key);
+  await ana.space.outbox.takeBack(itemOf(ana, "👍").key);
   expect(reactions(ana)).toEqual([]);
   const { tag, core } = ana.space;
   const count = async () => (await core.device.queries.channel(tag, ana.channel.id))?.count;
-  await ana.space.takeBack(itemOf(ana, "regretted").key);
+  await ana.space.outbox.takeBack(itemOf(ana, "regretted").key);
   expect(await count()).toBe(1);
   const files = await ana.space.files();
   const stop = new AbortController();
   const object = await files.keep(new Blob(["plums"]), () => {}, stop.signal);
   await ana.channel.post("with a file", undefined, [{ name: "plums", object, preview: undefined }]);
   await waitsFor(ana, ["with a file"]);
-  const taken = await ana.space.takeBack(itemOf(ana, "with a file").key);
+  const taken = await ana.space.outbox.takeBack(itemOf(ana, "with a file").key);
   if (taken.kind !== "taken back") throw new Error(taken.kind);
   expect(taken).toMatchObject({ text: "with a file", files: [{ name: "plums", object }] });
   // Posted again with its attachments, and then cancelled permanently.
@@ -249,7 +254,7 @@ it("unsent changes to a message can be cancelled, and attachments are cancelled 
   await ana.channel.post(taken.text ?? "", taken.answers, taken.files);
   await waitsFor(ana, ["with a file"]);
   expect(await (await files.open(object, ""))?.text()).toBe("plums");
-  await ana.space.takeBack(itemOf(ana, "with a file").key);
+  await ana.space.outbox.takeBack(itemOf(ana, "with a file").key);
   for (const file of taken.files) await files.discard(ana.channel.id, file);
   await vi.waitFor(async () => expect(await files.open(object, "")).toBeUndefined(), eventually);
   await waitsFor(ana, []);
@@ -273,7 +278,7 @@ it("cancelling a message cancels its edits, even while another message is being 
   await waitsFor(ana, ["one", "two", "three", "one, better", "one, best", "👍"]);
   ana.browser.slowMs = 20;
   const taken = await Promise.all(
-    ["one", "three"].map((words) => ana.space.takeBack(itemOf(ana, words).key)),
+    ["one", "three"].map((words) => ana.space.outbox.takeBack(itemOf(ana, words).key)),
   );
   expect(taken).toEqual([
     { kind: "taken back", text: "one, best", files: [] },
@@ -305,12 +310,12 @@ it("a message that may have been transmitted can never be cancelled", async () =
   await untilAlone(ana);
   await waitsFor(ana, ["on its way"]);
   const { key } = itemOf(ana, "on its way");
-  expect(await ana.space.takeBack(key)).toEqual({ kind: "too late" });
+  expect(await ana.space.outbox.takeBack(key)).toEqual({ kind: "too late" });
   ana.tab.die();
   const again = await another(ana);
   await waitsFor(again, ["on its way"]);
   expect(itemOf(again, "on its way").canTakeBack).toBe(false);
-  expect(await again.space.takeBack(key)).toEqual({ kind: "too late" });
+  expect(await again.space.outbox.takeBack(key)).toEqual({ kind: "too late" });
 
   // A frozen leader tab still has its connections, and may send at any moment.
   await untilAlone(again);
@@ -323,10 +328,12 @@ it("a message that may have been transmitted can never be cancelled", async () =
     { mode: "shared" },
     () => frozen.promise,
   );
-  expect(await again.space.takeBack(itemOf(again, "new").key)).toEqual({ kind: "too late" });
+  expect(await again.space.outbox.takeBack(itemOf(again, "new").key)).toEqual({ kind: "too late" });
   frozen.resolve();
   await held;
-  expect(await again.space.takeBack(itemOf(again, "new").key)).toMatchObject({ text: "new" });
+  expect(await again.space.outbox.takeBack(itemOf(again, "new").key)).toMatchObject({
+    text: "new",
+  });
 
   relay.store.append = append;
   relay.start();
@@ -381,8 +388,10 @@ it("a user who goes offline just as a connection opens can cancel their next mes
 
   await ana.channel.post("after");
   await waitsFor(ana, ["before", "after"]);
-  expect(await ana.space.takeBack(itemOf(ana, "after").key)).toMatchObject({ text: "after" });
-  expect(await ana.space.takeBack(itemOf(ana, "before").key)).toEqual({ kind: "too late" });
+  expect(await ana.space.outbox.takeBack(itemOf(ana, "after").key)).toMatchObject({
+    text: "after",
+  });
+  expect(await ana.space.outbox.takeBack(itemOf(ana, "before").key)).toEqual({ kind: "too late" });
 });
 
 it("a message cancelled on a device restored from a backup reappears if it had been sent after the backup was made", async () => {
@@ -404,7 +413,7 @@ it("a message cancelled on a device restored from a backup reappears if it had b
   await waitsFor(again, ["one", "two"]);
   // This device cannot know that the message was sent.
   const { key } = itemOf(again, "one");
-  expect(await again.space.takeBack(key)).toMatchObject({ kind: "taken back" });
+  expect(await again.space.outbox.takeBack(key)).toMatchObject({ kind: "taken back" });
   await shows(again, ["two"]);
   const later = itemOf(again, "two").key;
   relay.start();
@@ -413,7 +422,7 @@ it("a message cancelled on a device restored from a backup reappears if it had b
 
   relay.stop();
   await untilAlone(again);
-  expect(await again.space.takeBack(later)).toEqual({ kind: "too late" });
+  expect(await again.space.outbox.takeBack(later)).toEqual({ kind: "too late" });
   again.tab.die();
   await shows(await another(again), ["one", "two", "three"]);
 });
@@ -428,12 +437,12 @@ it("a backup includes unsent messages, even of a space being removed from the de
   for (const each of [ana, other]) await waitsFor(each, ["one"]);
   expect([ana, other].map((each) => itemOf(each, "one").canTakeBack)).toEqual([true, true]);
   await ana.tab.app.putAway(ana.space.tag);
-  const { file } = await ana.tab.app.backUp(cheap);
+  const { file } = await ana.tab.app.backups.backUp(cheap);
   const found = await world.browser("a new one").tab();
-  await found.app.restore(file, cheap);
+  await found.app.backups.restore(file, cheap);
   const space = spaceOf(found, ana.space.tag);
-  expect(textsIn(await space.openChannel(ana.channel.id))).toEqual(["one"]);
-  expect(await ana.space.takeBack(itemOf(ana, "one").key)).toEqual({ kind: "too late" });
+  expect(textsIn(await space.chat.open(ana.channel.id))).toEqual(["one"]);
+  expect(await ana.space.outbox.takeBack(itemOf(ana, "one").key)).toEqual({ kind: "too late" });
   // No tab offers to cancel it any more.
   for (const each of [ana, other]) {
     await vi.waitFor(() => expect(itemOf(each, "one").canTakeBack).toBe(false), eventually);
@@ -465,8 +474,8 @@ it("stops reading the outbox once its space is closed", async () => {
   const [ana] = await talking(world, "Ana");
   relay.stop();
   await ana.channel.post("Plums");
-  await vi.waitFor(() => expect(ana.space.outbox.get()).not.toEqual([]), eventually);
-  await ana.space.setStays(ana.channel.id, 1);
+  await vi.waitFor(() => expect(ana.space.outbox.items.get()).not.toEqual([]), eventually);
+  await ana.space.catalog.setStays(ana.channel.id, 1);
   ana.tab.close();
   const read = vi.spyOn(ana.space.core.device.kv, "read");
   // Lets pending work finish, and then waits longer than the refresh interval.
@@ -569,8 +578,8 @@ it("a deletion cannot be cancelled from the outbox, because it also deletes atta
   ana.channel.remove(ana.channel.messages.get()[0]?.key ?? "");
   ana.space.removals.finish();
   await waitsFor(ana, [""]);
-  expect(ana.space.outbox.get()).toMatchObject([{ kind: "amendment", canTakeBack: false }]);
-  expect(await ana.space.takeBack(itemOf(ana, "").key)).toEqual({ kind: "too late" });
+  expect(ana.space.outbox.items.get()).toMatchObject([{ kind: "amendment", canTakeBack: false }]);
+  expect(await ana.space.outbox.takeBack(itemOf(ana, "").key)).toEqual({ kind: "too late" });
 });
 
 it("deleting an unsent message cancels it, even if the user then switches channels", async () => {
@@ -603,7 +612,7 @@ it.each(["is out of sight", "is gone before the deletion is written", "is gone a
     const { core } = ana.space;
     const head = core.head.get();
     if (end !== "is out of sight") {
-      vi.spyOn(ana.space, "takeBack").mockReturnValue(new Promise(() => {}));
+      vi.spyOn(ana.space.outbox, "takeBack").mockReturnValue(new Promise(() => {}));
     }
     ana.channel.remove(ana.channel.messages.get()[0]?.key ?? "");
     ana.tab.hide();

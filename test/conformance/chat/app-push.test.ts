@@ -123,7 +123,7 @@ it("sends push notifications for new messages, but not for notes, edits or react
   const key = ana.channel.messages.get()[0]?.key ?? "";
   await ana.channel.edit(key, "Dinner?");
   await ana.channel.react(key, "👍", true);
-  await ana.space.createNote("Menu");
+  await ana.space.catalog.createNote("Menu");
   await say("語".repeat(500));
   expect(pushed).toEqual(["Ana in #general|Lunch?", `Ana in #general|${"語".repeat(160)}…`]);
 });
@@ -132,7 +132,7 @@ it("pushes respect settings changed on another device while the phone's app is c
   await closePhone();
   ben = await another(ben, { isUnattended: true });
   const { app } = (await alsoOn(world, ben)).tab;
-  const words = await ben.tab.app.recoveryWords();
+  const words = await ben.tab.app.account.recoveryWords();
   ben.tab.close();
   const level = levelKey(ana.space.tag, ana.channel.id);
   await app.setSetting(level, levelValue("none"));
@@ -149,7 +149,7 @@ it("pushes respect settings changed on another device while the phone's app is c
   await anaKnows({ quiet: allDay, mentionsOnly: [] });
   await say("@Ben quiet");
   expect(pushed).toEqual(["Ana mentioned you in #general|@Ben hello"]);
-  await (await app.deviceManager()).signOut(deviceOf(ben), words);
+  await (await app.devices.manager()).signOut(deviceOf(ben), words);
   await anaKnows();
 });
 
@@ -158,11 +158,11 @@ it("pushes the first message of a conversation, and nothing to a removed member"
   const { me } = ben.space.core;
   const direct = spaceOf(
     ana.tab,
-    await ana.tab.app.converse(ana.space.tag, { kind: "direct", others: [me] }),
+    await ana.tab.app.conversations.start(ana.space.tag, { kind: "direct", others: [me] }),
   );
   await (await openGeneral(direct)).post("psst");
   await vi.waitFor(() => expect(pushed).toEqual(["Ana|psst"]), eventually);
-  const without = await ana.tab.app.converse(ana.space.tag, {
+  const without = await ana.tab.app.conversations.start(ana.space.tag, {
     kind: "private",
     name: "mine",
     others: [],
@@ -176,7 +176,7 @@ it("pushes the first message of a conversation, and nothing to a removed member"
 /** Ana calls Ben's closed phone and hangs up. Resolves once the sender has nothing left to push. */
 async function callClosedPhone(prepare?: (tag: SpaceTag) => Promise<unknown>) {
   const others = [ben.space.core.me];
-  const tag = await ana.tab.app.converse(ana.space.tag, { kind: "direct", others });
+  const tag = await ana.tab.app.conversations.start(ana.space.tag, { kind: "direct", others });
   const caller = await phoneOf(ana, tag);
   await phoneOf(ben, tag);
   await prepare?.(tag);
@@ -298,7 +298,7 @@ it("a conversation's unsent push notification goes out at the next start, and a 
   const others = [ben.space.core.me];
   const direct = spaceOf(
     ana.tab,
-    await ana.tab.app.converse(ana.space.tag, { kind: "direct", others }),
+    await ana.tab.app.conversations.start(ana.space.tag, { kind: "direct", others }),
   );
   const { core } = direct;
   const channel = await openGeneral(direct);
@@ -307,7 +307,7 @@ it("a conversation's unsent push notification goes out at the next start, and a 
   await anaKnows({});
   await closePhone();
   await untilIdle(ana.browser);
-  await direct.describeChannel(channel.id, { topic: "Not a message" });
+  await direct.chat.describe(channel.id, { topic: "Not a message" });
   await untilIdle(ana.browser);
   expect(await hasUnsentPushes(core)).toBe(false);
 
@@ -371,7 +371,7 @@ it("asks the relay to delay the push notification to an online device, and withd
 
 it("the push notification of a disappearing message omits its text", async () => {
   await closePhone();
-  await ana.space.setStays(ana.channel.id, 1);
+  await ana.space.catalog.setStays(ana.channel.id, 1);
   await say("secret");
   expect(pushed).toEqual(["Ana in #general|"]);
 });
@@ -421,8 +421,8 @@ it("a phone whose app is closed shows no push notifications from a member blocke
 
 it("pushes an assigned task only to its assignee", async () => {
   await closePhone();
-  const note = await ana.space.createNote("Plans");
-  const comments = await ana.space.openComments(note);
+  const note = await ana.space.catalog.createNote("Plans");
+  const comments = await ana.space.comments.open(note);
   await comments.channel.post(assignmentText(["Cy"], "Dig"));
   comments.close();
   await announceTask(ana.space, note, "Sow @Ben", [ben.space.core.me]);

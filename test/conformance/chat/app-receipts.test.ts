@@ -46,7 +46,7 @@ async function read({ channel }: Talker, text: string): Promise<void> {
   channel.markRead(find()?.key ?? "");
 }
 
-const unread = ({ space }: Talker) => space.channels.get()[0]?.unread;
+const unread = ({ space }: Talker) => space.chat.channels.get()[0]?.unread;
 
 it("reports sent, delivered and read accurately across two relays, even while the author is offline", async () => {
   // Sequentially, because members are listed in join order.
@@ -138,7 +138,7 @@ it("a reloaded page shows a message's cached read status, and loads others' read
     await ana.browser.tab({ first: { space: tag, shown: shown.promise } }),
     tag,
   );
-  const channel = await space.openChannel(general);
+  const channel = await space.chat.open(general);
   expect([...space.core.board.readers(general).keys()]).toEqual([core.replica]);
   expect(channel.firstUnread.get()).toBeUndefined();
   expect(channel.receipt(keyOf(channel, "Plums")).get().level).toBe("read");
@@ -192,7 +192,7 @@ it("a member with read receipts off is excluded from read status, and sees no re
   relay.stop();
   await read(ben, "one");
   await vi.waitFor(() => expect(unread(ben)).toBe(0), eventually);
-  await ben.space.setSharesReads(false);
+  await ben.space.people.setSharesReads(false);
   const { privacy } = ben.space.core.device;
   await vi.waitFor(() => expect(privacy.mark(ben.channel.id).size).toBe(1), eventually);
   ben.tab.close();
@@ -223,7 +223,7 @@ it("a member with read receipts off is excluded from read status, and sees no re
   await read(cleo, "four");
   await vi.waitFor(() => expect(four.get()).toMatchObject({ level: "read", read: 1 }), eventually);
 
-  await again.space.setSharesReads(true);
+  await again.space.people.setSharesReads(true);
   await vi.waitFor(() => expect(two.get()).toMatchObject({ level: "read", read: 2 }), eventually);
   await vi.waitFor(() => expect(three.get()).toMatchObject({ read: 2, sharing: 2 }), eventually);
   expect(unread(again)).toBe(0);
@@ -238,7 +238,7 @@ it("a message read offline is not reported as read if the user turns read receip
   const { core } = ben.space;
   const mark = () => core.board.readMark(ben.channel.id, core.replica).size;
   await vi.waitFor(() => expect(mark()).toBe(1), eventually);
-  await ben.space.setSharesReads(false);
+  await ben.space.people.setSharesReads(false);
   ben.tab.die();
   relay.start();
   ben.browser.slowMs = 100;
@@ -253,7 +253,7 @@ it("hides read receipts from a device that has not yet learned that they are off
   const one = await say(ana, "one");
   await vi.waitFor(() => expect(textsIn(phone.channel)).toEqual(["one"]), eventually);
   phone.browser.online.set(false);
-  await ben.space.setSharesReads(false);
+  await ben.space.people.setSharesReads(false);
   await vi.waitFor(() => expect(one.get()).toMatchObject({ delivered: 1, sharing: 0 }), eventually);
   await read(phone, "one");
   const { replica } = phone.space.core;
@@ -264,9 +264,9 @@ it("hides read receipts from a device that has not yet learned that they are off
     { document: ana.channel.id, vector: phone.space.core.board.readMark(ana.channel.id, replica) },
   ]);
   phone.browser.online.set(true);
-  await vi.waitFor(() => expect(phone.space.sharesReads.get()).toBe(false), eventually);
+  await vi.waitFor(() => expect(phone.space.people.sharesReads.get()).toBe(false), eventually);
   expect(one.get()).toMatchObject({ level: "delivered", read: 0 });
-  await ben.space.setSharesReads(true);
+  await ben.space.people.setSharesReads(true);
   await vi.waitFor(() => expect(one.get().level).toBe("read"), eventually);
 });
 
@@ -275,20 +275,20 @@ it("with read receipts off, read marks still sync to an own device that never re
   const phone = await alsoOn(world, ben);
   await say(ana, "one");
   await vi.waitFor(() => expect(unread(phone)).toBe(1), eventually);
-  await ben.space.setSharesReads(false);
+  await ben.space.people.setSharesReads(false);
   await read(ben, "one");
   await vi.waitFor(() => expect(unread(phone)).toBe(0), eventually);
 });
 
 it("turning read receipts back on reports earlier reading, even if the tab closes immediately", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
-  await ben.space.setSharesReads(false);
+  await ben.space.people.setSharesReads(false);
   const one = await say(ana, "one");
   await vi.waitFor(() => expect(one.get()).toMatchObject({ delivered: 1, sharing: 0 }), eventually);
   await read(ben, "one");
   const { privacy } = ben.space.core.device;
   await vi.waitFor(() => expect(privacy.mark(ben.channel.id).size).toBe(1), eventually);
-  await ben.space.setSharesReads(true);
+  await ben.space.people.setSharesReads(true);
   ben.tab.die();
   await another(ben);
   await vi.waitFor(() => expect(one.get().level).toBe("read"), eventually);
@@ -333,9 +333,9 @@ it("a member who leaves is still listed as having read a message", async () => {
 
 it("a note is not marked as seen while an overlay covers it", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
-  const id = await ana.space.createNote("Orchard");
-  await vi.waitFor(() => expect(ben.space.notes.get().at(-1)?.id).toBe(id), eventually);
-  const [hers, his] = [await ana.space.openNote(id), await ben.space.openNote(id)];
+  const id = await ana.space.catalog.createNote("Orchard");
+  await vi.waitFor(() => expect(ben.space.catalog.notes.get().at(-1)?.id).toBe(id), eventually);
+  const [hers, his] = [await ana.space.notes.open(id), await ben.space.notes.open(id)];
   const uncover = his.cover();
   hers.doc.getXmlFragment(hers.fragment).push([new Y.XmlText("Prune")]);
   await vi.waitFor(() => expect(hers.level.get().otherDevices).toBe(1), eventually);

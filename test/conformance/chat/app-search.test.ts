@@ -1,7 +1,6 @@
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import * as Y from "yjs";
-import type { Space } from "@skein/client/runtime/api/space.ts";
-import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import { SpaceSearch } from "@skein/client/runtime/search/space-search.ts";
 import {
   another,
@@ -22,7 +21,7 @@ beforeEach(() => {
 });
 afterEach(() => world.end());
 
-async function founded(): Promise<{ tab: Tab; other: Space; space: LiveSpace }> {
+async function founded(): Promise<{ tab: Tab; other: Space; space: Space }> {
   const [ana] = await together(world, "Ana");
   return { ...ana, other: (await another(ana)).space };
 }
@@ -97,7 +96,7 @@ it("deletes a space's search index when the space leaves the device", async () =
 
 it("finds notes by their text, including later edits", async () => {
   const { space } = await founded();
-  const note = await space.openNote(await space.createNote("Orchard"));
+  const note = await space.notes.open(await space.catalog.createNote("Orchard"));
   const write = (words: string) => {
     const paragraph = new Y.XmlElement("paragraph");
     paragraph.insert(0, [new Y.XmlText(words)]);
@@ -122,8 +121,8 @@ it("finds notes by their text, including later edits", async () => {
 
 /** A note of one paragraph. */
 async function noteOf(space: Space, ...children: readonly (Y.XmlElement | Y.XmlText)[]) {
-  const id = await space.createNote("Orchard");
-  const note = await space.openNote(id);
+  const id = await space.catalog.createNote("Orchard");
+  const note = await space.notes.open(id);
   const paragraph = new Y.XmlElement("paragraph");
   paragraph.insert(0, [...children]);
   note.doc.getXmlFragment(note.fragment).push([paragraph]);
@@ -134,7 +133,7 @@ async function noteOf(space: Space, ...children: readonly (Y.XmlElement | Y.XmlT
 it("finds a note despite many trashed notes or a forged one", async () => {
   const { space } = await founded();
   for (let count = 0; count < 10; count++) {
-    await space.trashNote(await noteOf(space, new Y.XmlText("plums")), true);
+    await space.catalog.trashNote(await noteOf(space, new Y.XmlText("plums")), true);
   }
   const link = new Y.XmlElement<{ title: object }>("noteLink");
   link.setAttribute("title", { toString: 1 });
@@ -160,19 +159,19 @@ it("has:link finds everything rendered as a link, and notes are found by link ta
 
 it("search reports a conversation that it could not search", async () => {
   const { tab, space } = await founded();
-  await tab.app.converse(space.tag, { kind: "private", name: "plums", others: [] });
-  await expect.poll(() => space.conversations.get(), eventually).toHaveLength(1);
+  await tab.app.conversations.start(space.tag, { kind: "private", name: "plums", others: [] });
+  await expect.poll(() => space.conversations.rows.get(), eventually).toHaveLength(1);
   const found = { texts: [], isCut: false, isReading: false, partial: [] };
-  const { inner } = spaceOf(tab, space.tag);
+  const { conversations: inner } = spaceOf(tab, space.tag);
   const answer = await inner.search(Promise.resolve(found), () => Promise.resolve(undefined));
-  expect(answer?.failed).toEqual(space.conversations.get().map(({ channel }) => channel));
+  expect(answer?.failed).toEqual(space.conversations.rows.get().map(({ channel }) => channel));
 });
 
 it("finds notes that contain another note's title as plain text, turns that text into a link, and can undo it", async () => {
   const { space, other } = await founded();
-  const bees = await space.createNote("Bees");
+  const bees = await space.catalog.createNote("Bees");
   const write = async (title: string, ...children: readonly (Y.XmlElement | Y.XmlText)[]) => {
-    const note = await space.openNote(await space.createNote(title));
+    const note = await space.notes.open(await space.catalog.createNote(title));
     const paragraph = new Y.XmlElement("paragraph");
     paragraph.insert(0, [...children]);
     note.doc.getXmlFragment(note.fragment).push([paragraph]);
@@ -203,7 +202,7 @@ it("finds notes that contain another note's title as plain text, turns that text
   expect((await mentions.linkIn(naming.id)).kind).toBe("gone");
   await linked.takeBack();
   await expect.poll(found, eventually).toEqual([both, [naming.id]]);
-  await space.renameNote(bees, "Wax");
+  await space.notes.rename(bees, "Wax");
   await expect.poll(found, eventually).toEqual([both, []]);
   mentions.close();
 });

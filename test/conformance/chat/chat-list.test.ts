@@ -12,7 +12,7 @@ beforeEach(() => {
 afterEach(() => world.end());
 
 async function listOf({ tab, space }: Talker) {
-  const list = await tab.app.openChatList(space.tag);
+  const list = await tab.app.conversations.openList(space.tag);
   const lines = () =>
     list.page.get()?.rows.map(({ name, last }) => `${name}: ${last ? previewText(last) : "-"}`);
   return { list, expectRows: (...all: string[]) => expect.poll(lines, eventually).toEqual(all) };
@@ -51,7 +51,7 @@ it("the chat list hides a blocked member's messages and direct chat", async () =
 
 it("the chat list clears a preview when its disappearing message expires", async () => {
   const [ana] = await talking(world, "Ana");
-  await ana.space.setStays(ana.channel.id, 1);
+  await ana.space.catalog.setStays(ana.channel.id, 1);
   await ana.channel.post("Secret");
   await idle(ana);
   const expiresMs = ana.channel.messages.get()[0]!.expiresMs!;
@@ -65,9 +65,9 @@ it("the chat list clears a preview when its disappearing message expires", async
 it("the chat list puts pinned chats first, omits archived ones and is paginated", async () => {
   const [ana] = await talking(world, "Ana");
   const beds = [];
-  for (let bed = 0; bed < 12; bed++) beds.push(await ana.space.createChannel(`bed ${bed}`));
-  await ana.space.pinChannel(beds[11]!, true);
-  await ana.space.archiveChannel(beds[10]!, true);
+  for (let bed = 0; bed < 12; bed++) beds.push(await ana.space.catalog.createChannel(`bed ${bed}`));
+  await ana.space.chat.pin(beds[11]!, true);
+  await ana.space.chat.archive(beds[10]!, true);
   await ana.channel.post("Hello");
   const { list, expectRows } = await listOf(ana);
   const all = ["bed 11: -", "general: Hello", ...beds.slice(0, 10).map((_, at) => `bed ${at}: -`)];

@@ -6,7 +6,7 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { ChosenFiles } from "@skein/client/features/files/chosen-files.ts";
 import { saveFile } from "@skein/client/features/files/save-file.ts";
-import type { Space } from "@skein/client/runtime/api/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import {
   another,
   eventually,

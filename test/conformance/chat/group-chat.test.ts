@@ -165,7 +165,7 @@ it("a poll's fallback text for older apps is hidden, and a forwarded poll shows 
   }
   expect((await ben.space.search(wordsAlone("react")))?.texts).toEqual([]);
 
-  const other = await ben.space.createChannel("copy");
+  const other = await ben.space.catalog.createChannel("copy");
   const messages = (await exported(ben)).slice(0, 1);
   await importSavedMessages(ben.space.core, other, {
     messages,
@@ -173,7 +173,7 @@ it("a poll's fallback text for older apps is hidden, and a forwarded poll shows 
     namesAuthors: false,
     keep: async () => undefined,
   });
-  expect((await stored(await ben.space.openChannel(other), "📊")).poll).toEqual(message.poll);
+  expect((await stored(await ben.space.chat.open(other), "📊")).poll).toEqual(message.poll);
 });
 
 it("a typed numbered list that looks like a poll keeps ordinary reactions", async () => {
@@ -205,8 +205,8 @@ it.each([
           { text: " today", marks: {} },
         ]),
       ]);
-    const id = await space.createNote("Rota");
-    const note = await space.openNote(id);
+    const id = await space.catalog.createNote("Rota");
+    const note = await space.notes.open(id);
     const live = new LiveContent(note.doc.getXmlFragment(note.fragment));
     live.put([line("Water", one), line("Weed", two)], undefined);
     const notes = notesFacade(space, Object.assign(new Lifetime(), { catchUpMs: 0 }));
@@ -233,10 +233,10 @@ it("a mention written offline follows a rename, and never reaches the name's new
   for (const { channel } of [ana, ben, cleo])
     await expect.poll(() => textsIn(channel), eventually).toEqual([text]);
   await expect
-    .poll(() => ben.space.news.get(), eventually)
+    .poll(() => ben.space.chat.news.get(), eventually)
     .toMatchObject([{ count: 1, mentions: [{ excerpt: text }] }]);
   await expect
-    .poll(() => cleo.space.news.get(), eventually)
+    .poll(() => cleo.space.chat.news.get(), eventually)
     .toMatchObject([{ count: 1, mentions: [] }]);
   expect(await exported(cleo)).toMatchObject([{ text }]);
   await expect
@@ -269,14 +269,14 @@ it.each(["it expires", "its conversation is left"])(
   async (event) => {
     const [ana, ben] = await talking(world, "Ana", "Ben");
     const { app } = ana.tab;
-    const tag = await app.converse(ana.space.tag, {
+    const tag = await app.conversations.start(ana.space.tag, {
       kind: "private",
       name: "gate",
       others: [ben.space.core.me],
     });
     const home = spaceOf(ana.tab, tag);
     const channel = await openGeneral(home);
-    await home.setStays(channel.id, 7);
+    await home.catalog.setStays(channel.id, 7);
     await channel.post("Code 1234");
     const message = channel.nameOf((await stored(channel, "Code")).key)!;
     await app.setSetting(
@@ -289,7 +289,7 @@ it.each(["it expires", "its conversation is left"])(
     await expect.poll(texts, eventually).toEqual(["Code 1234"]);
     if (event === "it expires") {
       world.aheadMs += 8 * dayMs;
-      home.syncNow();
+      home.network.syncNow();
     } else await app.leave(tag);
     await expect.poll(texts, eventually).toEqual([]);
     list.close();

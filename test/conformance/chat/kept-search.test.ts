@@ -94,7 +94,7 @@ it("a later search does not reindex unchanged messages or notes", async () => {
   const [ana] = await talking(world, "Ana");
   const plums = numbered("plum", 30);
   await say(ana, plums);
-  const note = await ana.space.openNote(await ana.space.createNote("Orchard"));
+  const note = await ana.space.notes.open(await ana.space.catalog.createNote("Orchard"));
   const write = async (words: string) => {
     note.doc.getXmlFragment(note.fragment).push([new Y.XmlText(words)]);
     await expect.poll(() => foundAnew(ana, words), eventually).toHaveLength(1);
@@ -142,12 +142,12 @@ it("deleting a message removes its text from the stored index, even with no sear
   await remove(ana, keyOf(ana, "deleted"));
   expect(await onDisk(ana)).not.toContain("deleted");
 
-  await ana.space.setStays(ana.channel.id, 1);
-  await vi.waitFor(() => expect(ana.space.channels.get()[0]?.stays?.days).toBe(1), eventually);
+  await ana.space.catalog.setStays(ana.channel.id, 1);
+  await vi.waitFor(() => expect(ana.space.chat.channels.get()[0]?.stays?.days).toBe(1), eventually);
   await say(ana, numbered("fleeting", 5));
   await isKept("fleeting");
   world.aheadMs += 4 * dayMs;
-  ana.space.syncNow();
+  ana.space.network.syncNow();
   await expect.poll(() => onDisk(ana), eventually).not.toContain("fleeting");
   expect(await foundAnew(ana, "plum")).toHaveLength(4);
 });
@@ -161,13 +161,13 @@ it("cancelled changes leave the stored index, and the text before a cancelled ed
     await expect.poll(() => foundAnew(ana, "regretted"), eventually).toEqual(["regretted"]);
     expect(await onDisk(ana)).toContain("regretted");
     const item = await vi.waitFor(() => {
-      const found = ana.space.outbox
+      const found = ana.space.outbox.items
         .get()
         .find((each) => each.canTakeBack && each.label.includes("regretted"));
       if (found === undefined) throw new Error("nothing to take back yet");
       return found;
     }, eventually);
-    expect(await ana.space.takeBack(item.key)).toMatchObject({ kind: "taken back" });
+    expect(await ana.space.outbox.takeBack(item.key)).toMatchObject({ kind: "taken back" });
     expect(await onDisk(ana)).not.toContain("regretted");
   };
   await ana.channel.edit(keyOf(ana, "plum n3x"), "regretted");
@@ -335,7 +335,7 @@ it("idle indexing does not store a message that was erased after it was read", a
 it("idle indexing does not store an expired message that is not erased yet", async () => {
   const [ana] = await talking(world, "Ana");
   await say(ana, numbered("plum", 8));
-  await ana.space.setStays(ana.channel.id, 1);
+  await ana.space.catalog.setStays(ana.channel.id, 1);
   await untilIdleDevices(ana.browser);
   await say(ana, ["secret"]);
   await untilIdleDevices(ana.browser);

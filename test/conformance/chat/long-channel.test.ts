@@ -35,12 +35,12 @@ async function longChannel(): Promise<OpenChannel> {
   await app.introduce("Ana");
   const space = app.space(await app.createSpace("Garden"));
   if (space === undefined) throw new Error("no space");
-  const id = await space.createChannel("years");
+  const id = await space.catalog.createChannel("years");
   for (let day = 0; day < days; day++) {
     const { head } = await space.core.append(id, () => aDay(day));
     await space.core.untilApplied(head.to, 10_000);
   }
-  const channel = await space.openChannel(id);
+  const channel = await space.chat.open(id);
   await channel.toNewest();
   return channel;
 }
@@ -119,10 +119,10 @@ test("opens at the first unread message when thousands are unread", async () => 
   world = new AppWorld();
   world.relay();
   const [ana, ben] = await together(world, "Ana", "Ben");
-  const [{ id } = { id: undefined }] = ben.space.channels.get();
+  const [{ id } = { id: undefined }] = ben.space.chat.channels.get();
   if (id === undefined) throw new Error("no channel");
   for (let day = 0; day < 20; day++) await ben.space.core.append(id, () => aDay(day));
-  await vi.waitFor(() => expect(ana.space.channels.get()[0]?.unread).toBe(999), eventually);
+  await vi.waitFor(() => expect(ana.space.chat.channels.get()[0]?.unread).toBe(999), eventually);
   const channel = await openGeneral(ana.space);
   await vi.waitFor(() => expect(channel.firstUnread.get()).toBeDefined(), eventually);
   await vi.waitFor(() => expect(texts(channel).at(-1)).toBe("19/99"), eventually);

@@ -17,7 +17,7 @@ async function start() {
   await tab.app.introduce("Ana");
   const space = spaceOf(tab, await tab.app.createSpace("Garden"));
   const { core } = space;
-  const channel = await space.openChannel(core.documents.general);
+  const channel = await space.chat.open(core.documents.general);
   await core.untilApplied(core.head.get());
   const post = async (): Promise<void> => {
     await channel.post("hello");

@@ -15,7 +15,7 @@ it.each([
   async ({ before, after }) => {
     const world = ArchiveWorld.inMemory();
     const [ana, ben] = await talking(world, "Ana", "Ben");
-    await ana.space.setStays(ana.channel.id, before);
+    await ana.space.catalog.setStays(ana.channel.id, before);
     await untilIdle(ana.browser, ben.browser);
     const load = vi.spyOn(CatalogEngine, "load");
     onTestFinished(() => load.mockRestore());
@@ -26,7 +26,7 @@ it.each([
 
     // The leading tab no longer stores the view.
     ben.space.catalog.lead(undefined);
-    await ana.space.setStays(ana.channel.id, after);
+    await ana.space.catalog.setStays(ana.channel.id, after);
     await untilKept(ben.space, ana.space);
     await untilIdle(ana.browser, ben.browser);
     for (const { channel, space } of [open, await another(ben)]) {

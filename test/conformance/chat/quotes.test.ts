@@ -104,8 +104,8 @@ it("pinned messages and the targets of a reply or edit stay loaded during scroll
 
 it("deleting a disappearing message writes a deletion record that also expires, even if the user has scrolled away", async () => {
   const channel = await openGeneral(ana.space);
-  await ana.space.setStays(channel.id, 1);
-  await vi.waitFor(() => expect(ana.space.channels.get()[0]?.stays?.days).toBe(1), eventually);
+  await ana.space.catalog.setStays(channel.id, 1);
+  await vi.waitFor(() => expect(ana.space.chat.channels.get()[0]?.stays?.days).toBe(1), eventually);
   await channel.post("fleeting");
   await untilKept(ana.space, ana.space);
   channel.remove(keyOf(channel, "fleeting"));

@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { orderKey } from "@skein/shared/crdt/order-key.ts";
 import type { ChannelNews, OpenChannel } from "@skein/client/runtime/chat/api.ts";
-import type { Space } from "@skein/client/runtime/api/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import { farMessages } from "@skein/client/runtime/unread/far-messages.ts";
 import { levelKey, levelValue } from "@skein/client/model/settings/notify-settings.ts";
 import { newsIn } from "@skein/client/runtime/unread/new-messages.ts";
@@ -32,9 +32,9 @@ const untilThere = (channel: OpenChannel, text: string) =>
   vi.waitFor(() => expect(textsOf(channel)).toContain(text), eventually);
 
 const untilNews = (space: Space, expected: Partial<ChannelNews>) =>
-  vi.waitFor(() => expect(space.news.get()).toMatchObject([expected]), eventually);
+  vi.waitFor(() => expect(space.chat.news.get()).toMatchObject([expected]), eventually);
 const untilNone = (space: Space) =>
-  vi.waitFor(() => expect(space.news.get()).toEqual([]), eventually);
+  vi.waitFor(() => expect(space.chat.news.get()).toEqual([]), eventually);
 
 describe("the unread state", () => {
   it("excerpts a long message around its mention", async () => {
@@ -53,9 +53,9 @@ describe("the unread state", () => {
     await (await openGeneral(cleo.space)).post("And a spade");
     await untilNews(ana.space, { count: 4 });
     await untilKept(ana.space, ben.space);
-    const news = ana.space.news.get()[0]!;
+    const news = ana.space.chat.news.get()[0]!;
     const here = await openGeneral(ana.space);
-    const marking = new ReadMarker(here, ana.space.news);
+    const marking = new ReadMarker(here, ana.space.chat.news);
     marking.ledTo(news.mentions[2]!.message);
     const sees = (text: string) => marking.saw(keyOf(here, text));
     sees("@Ana, seeds");
@@ -65,7 +65,7 @@ describe("the unread state", () => {
     marking.ledTo(news.mentions[0]!.message);
     sees("@Ana, keys");
     await untilNews(ana.space, { count: 2 });
-    expect(ana.space.news.get()[0]?.mentions).toEqual(news.mentions.slice(1));
+    expect(ana.space.chat.news.get()[0]?.mentions).toEqual(news.mentions.slice(1));
     sees("@Ana, gloves");
     await untilNone(ana.space);
   });
@@ -75,10 +75,10 @@ describe("the unread state", () => {
     const there = await openGeneral(ben.space);
     for (const text of ["@Ana, keys", "@Ana, seeds"]) await there.post(text);
     await untilNews(ana.space, { count: 2 });
-    const news = ana.space.news.get()[0]!;
+    const news = ana.space.chat.news.get()[0]!;
     const here = await openGeneral(ana.space);
     expect(news.mentions).toHaveLength(2);
-    const marking = new ReadMarker(here, ana.space.news);
+    const marking = new ReadMarker(here, ana.space.chat.news);
     marking.ledTo(news.mentions[1]!.message);
     await here.markAllRead();
     await untilNone(ana.space);
@@ -95,7 +95,7 @@ describe("the unread state", () => {
     for (const text of ["@Ana, keys", "Seeds"]) await there.post(text);
     await untilNews(ana.space, { count: 2 });
     const here = await openGeneral(ana.space);
-    const marking = new ReadMarker(here, ana.space.news);
+    const marking = new ReadMarker(here, ana.space.chat.news);
     marking.ledTo(here.nameOf(keyOf(here, "Seeds"))!);
     const marked = vi.spyOn(here, "markRead");
     marking.saw(keyOf(here, "Seeds"));
@@ -120,7 +120,7 @@ describe("the unread state", () => {
     await untilNews(ana.space, { count: 2 });
     const here = await openGeneral(ana.space);
     const mention = here.nameOf(keyOf(here, "@Ana, keys"))!;
-    const marking = new ReadMarker(here, ana.space.news);
+    const marking = new ReadMarker(here, ana.space.chat.news);
     marking.ledTo(here.nameOf(keyOf(here, "Seeds"))!);
     marking.saw(keyOf(here, "Seeds"));
     await here.reachDay(0);
@@ -138,7 +138,7 @@ describe("the unread state", () => {
     await untilNews(ana.space, { count: 2 });
     const here = await openGeneral(ana.space);
     const marked = vi.spyOn(here, "markRead");
-    const marking = new ReadMarker(here, ana.space.news);
+    const marking = new ReadMarker(here, ana.space.chat.news);
     marking.ledTo(here.nameOf(keyOf(here, "@Ana, keys"))!);
     marking.saw(keyOf(here, "Seeds"));
     expect(marked).not.toHaveBeenCalled();
@@ -159,11 +159,11 @@ describe("the unread state", () => {
       authors: [{ member: bens?.id, count: 3 }],
       mentions: [expect.objectContaining({ excerpt: "three, @Ana", author: bens?.id })],
     });
-    expect(ana.space.channels.get()[0]?.unread).toBe(3);
+    expect(ana.space.chat.channels.get()[0]?.unread).toBe(3);
 
     const here = await openGeneral(ana.space);
     expect(here.firstUnread.get()).toBe(keyOf(here, "two"));
-    const first = ana.space.news.get()[0]?.first ?? "";
+    const first = ana.space.chat.news.get()[0]?.first ?? "";
     expect(await here.reach(first)).toBe(keyOf(here, "two"));
     here.markRead(keyOf(here, "three, @Ana"));
     await untilNews(ana.space, { count: 1, mentions: [] });
@@ -189,11 +189,11 @@ describe("the unread state", () => {
 
   it("is empty for a channel that the user has left, until they rejoin", async () => {
     const [ana, ben] = await together(world, "Ana", "Ben");
-    const plans = await ben.space.createChannel("plans");
-    await (await ben.space.openChannel(plans)).post("@channel Saturday?");
+    const plans = await ben.space.catalog.createChannel("plans");
+    await (await ben.space.chat.open(plans)).post("@channel Saturday?");
     await untilNews(ana.space, { count: 1 });
     await ana.tab.app.setSetting(levelKey(ana.space.tag, plans), levelValue("left"));
-    expect(ana.space.news.get()).toEqual([]);
+    expect(ana.space.chat.news.get()).toEqual([]);
     await ana.tab.app.setSetting(levelKey(ana.space.tag, plans), levelValue("all"));
     await untilNews(ana.space, { count: 1 });
   });
@@ -349,13 +349,13 @@ describe("the new-messages divider", () => {
 it("an incoming conversation is named after its creator as soon as it opens", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const others = [ben.space.core.me];
-  const tag = await ana.tab.app.converse(ana.space.tag, { kind: "direct", others });
+  const tag = await ana.tab.app.conversations.start(ana.space.tag, { kind: "direct", others });
   await (await openGeneral(spaceOf(ana.tab, tag))).post("Plums?");
   await untilNews(ben.space, { count: 1 });
   ben.tab.close();
   // Unread counts start only after the page has painted its initial view.
   const tab = await ben.browser.tab({ first: { space: tag, shown: new Promise(() => {}) } });
   const talk = spaceOf(tab, tag);
-  await talk.openChannel(talk.core.documents.general);
+  await talk.chat.open(talk.core.documents.general);
   expect(talk.conversation.get()?.kind).toBe("direct");
 });

@@ -67,7 +67,7 @@ it("a thread opens from any of its messages, updates, and accepts replies to mes
   expect(answered()).toEqual([1, 1, 0, 0]);
 
   const name = theirs.nameOf(keyOf(theirs, "Good")) ?? "";
-  const thread = await ben.space.openThread(theirs.id, name);
+  const thread = await ben.space.chat.openThread(theirs.id, name);
   const texts = () => thread?.messages.get().map(({ text }) => text);
   expect(texts()).toEqual(["Plums?", "On Saturday", "Good"]);
   const first = thread?.nameOf(thread.messages.get()[0]?.key ?? "");
@@ -81,7 +81,7 @@ it("a thread opens from any of its messages, updates, and accepts replies to mes
   mine.close();
   await vi.waitFor(() => expect(thread?.messages.get()[2]?.isDeleted).toBe(true), eventually);
   thread?.close();
-  expect(await ben.space.openThread(theirs.id, "7@00:1:0")).toBeUndefined();
+  expect(await ben.space.chat.openThread(theirs.id, "7@00:1:0")).toBeUndefined();
 });
 
 it("a thread shows two messages that reply to each other once each", async () => {
@@ -100,7 +100,7 @@ it("a thread shows two messages that reply to each other once each", async () =>
   await vi.waitFor(() => expect(quoted()).toBe("egg"), eventually);
   for (const text of ["egg", "hen"]) {
     const name = ben.channel.nameOf(keyOf(ben.channel, text)) ?? "";
-    const thread = await ben.space.openThread(ben.channel.id, name);
+    const thread = await ben.space.chat.openThread(ben.channel.id, name);
     expect(thread?.messages.get().map((message) => message.text)).toEqual(["egg", "hen"]);
     thread?.close();
   }
@@ -127,17 +127,20 @@ it("a thread omits cancelled messages", async () => {
     expect(await readUnsentMarker(core.device.kv, core.tag)).toBeDefined();
   }, eventually);
   const key = keyOf(channel, "Plums?");
-  const thread = await space.openThread(channel.id, channel.nameOf(key) ?? "");
+  const thread = await space.chat.openThread(channel.id, channel.nameOf(key) ?? "");
   const said = () => thread?.messages.get()[0]?.text;
   await channel.edit(key, "Pears?");
   await vi.waitFor(() => expect(said()).toBe("Pears?"), eventually);
-  await space.takeBack(`${core.log}:${core.head.get()}`);
+  await space.outbox.takeBack(`${core.log}:${core.head.get()}`);
   expect(said()).toBe("Plums?");
 });
 
 async function threadAt({ space, channel }: Talker, text: string) {
   await untilThere(channel, text);
-  const thread = await space.openThread(channel.id, channel.nameOf(keyOf(channel, text)) ?? "");
+  const thread = await space.chat.openThread(
+    channel.id,
+    channel.nameOf(keyOf(channel, text)) ?? "",
+  );
   const texts = () => thread?.messages.get().map((message) => message.text);
   const shows = (...all: string[]) => vi.waitFor(() => expect(texts()).toEqual(all), eventually);
   return { texts, shows, isCut: thread?.isCut.get() };
@@ -192,15 +195,15 @@ it("a thread drops expired messages, and survives the expiry of the one it was o
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const { space, channel } = ben;
   await channel.post("Plums?");
-  await space.setStays(channel.id, 1);
+  await space.catalog.setStays(channel.id, 1);
   await untilKept(space, space);
   await channel.post("For a day", keyOf(channel, "Plums?"));
-  await space.setStays(channel.id, 0);
+  await space.catalog.setStays(channel.id, 0);
   await untilKept(ana.space, space);
   const thread = await threadAt(await another(ana), "For a day");
   expect(thread.texts()).toEqual(["Plums?", "For a day"]);
   world.aheadMs += 2 * dayMs;
-  for (const each of [ana, ben]) each.space.syncNow();
+  for (const each of [ana, ben]) each.space.network.syncNow();
   await thread.shows("Plums?");
   await untold(ana, ben, () => channel.post("Yes", keyOf(channel, "Plums?")));
   await thread.shows("Plums?", "Yes");
@@ -209,10 +212,10 @@ it("a thread drops expired messages, and survives the expiry of the one it was o
 it("a thread drops its expired first message without being notified of the expiry", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const { space, channel } = ben;
-  await space.setStays(channel.id, 1);
+  await space.catalog.setStays(channel.id, 1);
   await untilKept(space, space);
   await channel.post("For a day");
-  await space.setStays(channel.id, 0);
+  await space.catalog.setStays(channel.id, 0);
   await untilKept(space, space);
   await channel.post("Plums?", keyOf(channel, "For a day"));
   await untilKept(ana.space, space);
@@ -220,7 +223,7 @@ it("a thread drops its expired first message without being notified of the expir
   expect(thread.texts()).toEqual(["For a day", "Plums?"]);
   await untold(ana, ben, async () => {
     world.aheadMs += 2 * dayMs;
-    for (const each of [ana, ben]) each.space.syncNow();
+    for (const each of [ana, ben]) each.space.network.syncNow();
     const { queries } = ana.space.core.device;
     const count = async () => (await queries.channel(space.tag, channel.id))?.count;
     await expect.poll(count, eventually).toBe(1);
@@ -236,7 +239,7 @@ it("a thread stays together after its first message expires", async () => {
     await space.core.untilApplied(space.core.head.get());
     await vi.waitFor(() => expect(textsIn(channel)).toEqual(texts), eventually);
   };
-  await space.setStays(channel.id, 7);
+  await space.catalog.setStays(channel.id, 7);
   await channel.post("Plums?");
   await untilApplied(["Plums?"]);
   await space.core.untilSent(space.core.head.get());
@@ -245,11 +248,11 @@ it("a thread stays together after its first message expires", async () => {
   for (const text of answers) await channel.post(text, keyOf(channel, "Plums?"));
   await untilApplied(["Plums?", ...answers]);
   world.aheadMs += 5 * dayMs;
-  space.syncNow();
+  space.network.syncNow();
   const { device, tag } = space.core;
   const count = async () => (await device.queries.channel(tag, channel.id))?.count;
   await vi.waitFor(async () => expect(await count()).toBe(3), eventually);
-  const thread = await space.openThread(channel.id, channel.nameOf(keyOf(channel, "No"))!);
+  const thread = await space.chat.openThread(channel.id, channel.nameOf(keyOf(channel, "No"))!);
   expect(thread?.messages.get().map(({ text }) => text)).toEqual(answers);
 });
 
@@ -258,7 +261,7 @@ it("a thread shows a message as deleted during the undo period, as the channel d
   await channel.post("Plums?");
   const name = await vi.waitUntil(() => channel.nameOf(keyOf(channel, "Plums?")), eventually);
   await space.core.untilApplied(space.core.head.get());
-  const thread = await space.openThread(channel.id, name);
+  const thread = await space.chat.openThread(channel.id, name);
   const undo = channel.remove(keyOf(channel, "Plums?"));
   expect(thread?.messages.get()).toMatchObject([{ isDeleted: true, text: "" }]);
   undo();
@@ -283,7 +286,7 @@ it("a reply chain is followed upwards only to a maximum depth", async () => {
   let last = await say(ana, "0");
   for (let number = 1; number <= 210; number++) last = await say(ana, `${number}`, last);
   await untilKept(ana.space, ana.space);
-  const thread = await ana.space.openThread(ana.channel.id, nameOfStamp(last));
+  const thread = await ana.space.chat.openThread(ana.channel.id, nameOfStamp(last));
   const texts = thread?.messages.get().map(({ text }) => text);
   expect([texts?.length, texts?.at(-1), thread?.isCut.get()]).toEqual([200, "210", true]);
 });
@@ -328,7 +331,7 @@ it("a message's reply count includes replies on other pages", async () => {
   expect([count(), textsIn(other.channel).includes("Yes")]).toEqual([2, false]);
   const { id } = await say(ana, "Maybe", question);
   await expect.poll(count, eventually).toBe(3);
-  await ana.space.takeBack(`${id.replica}:${id.seq}`);
+  await ana.space.outbox.takeBack(`${id.replica}:${id.seq}`);
   await expect.poll(count, eventually).toBe(2);
   expect((await answersCounted(await another(ana), question))()).toBe(2);
 });
@@ -358,7 +361,7 @@ it("an old thread is complete despite many later replies to other messages", asy
   await Promise.all(Array.from({ length: 125 }, () => write(ana, many)));
   await say(ana, "At last", await say(ana, "Yes", question));
   await untilKept(ana.space, ana.space);
-  const thread = await ana.space.openThread(ana.channel.id, nameOfStamp(question));
+  const thread = await ana.space.chat.openThread(ana.channel.id, nameOfStamp(question));
   const texts = thread?.messages.get().map(({ text }) => text);
   expect([texts, thread?.isCut.get()]).toEqual([["Plums?", "Yes", "At last"], false]);
 });
@@ -390,11 +393,11 @@ it("a reply that was seen in its thread is read, and its author's earlier messag
   await say(ana, "In the channel");
   await say(ana, "On Saturday", root);
   await untilThere(ben.channel, "On Saturday");
-  const unread = () => ben.space.news.get().find(({ channel }) => channel === ben.channel.id);
+  const unread = () => ben.space.chat.news.get().find(({ channel }) => channel === ben.channel.id);
   const levelOf = (text: string) => ana.channel.receipt(keyOf(ana.channel, text)).get().level;
   await vi.waitFor(() => expect(unread()?.count).toBe(3), eventually);
 
-  const thread = await ben.space.openThread(ben.channel.id, nameOfStamp(root));
+  const thread = await ben.space.chat.openThread(ben.channel.id, nameOfStamp(root));
   for (const { key } of thread?.messages.get() ?? []) thread?.markRead(key);
   thread?.close();
   const first = ben.channel.nameOf(keyOf(ben.channel, "In the channel"));

@@ -40,7 +40,7 @@ it.each(["stands", "is undone", "is made in another tab", "outlives its page"])(
     ben.channel.messages.subscribe(() => textsIn(ben.channel).forEach((text) => seen.add(text)));
     await ana.tab.app.setOffline(true);
     await untilAlone(ana);
-    const note = await ben.space.createNote("Plan");
+    const note = await ben.space.catalog.createNote("Plan");
     for (const text of ["earlier", "password", "later"]) await ana.channel.post(text);
     await keyOf(ana, "later");
     const undo = ana.channel.remove(await keyOf(ana, "password"));
@@ -50,7 +50,10 @@ it.each(["stands", "is undone", "is made in another tab", "outlives its page"])(
     }
     await ana.tab.app.setOffline(false);
     // Receiving goes on meanwhile.
-    await vi.waitFor(() => expect(ana.space.tree.get().get(note)).toBeDefined(), eventually);
+    await vi.waitFor(
+      () => expect(ana.space.catalog.tree.get().get(note)).toBeDefined(),
+      eventually,
+    );
     const isUndone = how === "is undone" && undo();
     ana.space.removals.finish();
     const texts = isUndone ? ["earlier", "password", "later"] : ["earlier", "later"];

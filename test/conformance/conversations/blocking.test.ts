@@ -33,9 +33,11 @@ it("blocking hides a member on all of the user's devices until they are unblocke
   expect(ben.space.core.head.get()).toBe(written);
   await vi.waitFor(() => {
     for (const { space, channel } of [ben, phone]) {
-      expect(space.conversations.get()).toMatchObject([{ space: earlier.space.tag, unread: 0 }]);
+      expect(space.conversations.rows.get()).toMatchObject([
+        { space: earlier.space.tag, unread: 0 },
+      ]);
       expect(channel.messages.get()).toMatchObject([{ isBlocked: true }]);
-      expect(space.news.get()).toEqual([]);
+      expect(space.chat.news.get()).toEqual([]);
     }
   }, eventually);
   expect(await listed()).toEqual({ texts: 0, files: 0 });
@@ -43,7 +45,7 @@ it("blocking hides a member on all of the user's devices until they are unblocke
   await (await phone.space.moderation()).setBlocked(ana.space.core.me, false);
   await vi.waitFor(async () => {
     expect(await listed()).toEqual({ texts: 1, files: 1 });
-    expect(ben.space.conversations.get().map(({ unread }) => unread)).toEqual([1, 1, 1]);
+    expect(ben.space.conversations.rows.get().map(({ unread }) => unread)).toEqual([1, 1, 1]);
     expect(ben.channel.messages.get()[0]).not.toHaveProperty("isBlocked");
   }, eventually);
 });

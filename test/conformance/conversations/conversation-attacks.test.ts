@@ -31,10 +31,14 @@ function idOf({ tab }: Person): MemberId {
 
 const inside = ({ tab }: Person, tag: SpaceTag) => spaceOf(tab, tag);
 
-const names = ({ space }: Person) => space.conversations.get().map(({ name }) => name);
+const names = ({ space }: Person) => space.conversations.rows.get().map(({ name }) => name);
 
 const begin = (person: Person, name: string, ...others: readonly Person[]) =>
-  person.tab.app.converse(person.space.tag, { kind: "private", name, others: others.map(idOf) });
+  person.tab.app.conversations.start(person.space.tag, {
+    kind: "private",
+    name,
+    others: others.map(idOf),
+  });
 
 it("ignores an invitation to a conversation that comes with an invalid write key", async () => {
   const [ben, mallory] = await together(world, "Ben", "Mallory");
@@ -53,17 +57,20 @@ it("ignores an invitation to a conversation that comes with an invalid write key
 
 it("a direct conversation's name lists everyone who still has its keys", async () => {
   const [ben, ana, mallory] = await together(world, "Ben", "Ana", "Mallory");
-  const trap = await mallory.tab.app.converse(mallory.space.tag, {
+  const trap = await mallory.tab.app.conversations.start(mallory.space.tag, {
     ...{ kind: "direct", others: [idOf(ben), idOf(ana)] },
   });
   const { core } = inside(mallory, trap);
-  const channel = await inside(mallory, trap).openChannel(core.documents.general);
+  const channel = await inside(mallory, trap).chat.open(core.documents.general);
   await channel.post("Hello");
   await vi.waitFor(() => expect(names(ben)).toEqual(["Mallory, Ana"]), eventually);
   // A modified app announces her departure, and keeps the keys.
   await core.appendMembership({ kind: "remove", member: core.me, cut: [] });
   await vi.waitFor(() => expect(names(ben)).toEqual(["Ana, Mallory (left)"]), eventually);
-  const own = await ben.tab.app.converse(ben.space.tag, { kind: "direct", others: [idOf(ana)] });
+  const own = await ben.tab.app.conversations.start(ben.space.tag, {
+    kind: "direct",
+    others: [idOf(ana)],
+  });
   expect(own).not.toBe(trap);
 });
 
@@ -90,7 +97,7 @@ it("conversations show members' names from the space, ignoring names claimed in 
   const { core } = inside(mallory, tag);
   const lie = { ...core.identity(), name: "Ana" };
   Object.assign(core, { identity: () => lie });
-  await (await inside(mallory, tag).openChannel(core.documents.general)).post("Hello");
+  await (await inside(mallory, tag).chat.open(core.documents.general)).post("Hello");
   await vi.waitFor(() => expect(names(ben)).toEqual(["party"]), eventually);
   const there = inside(ben, tag);
   // The name has arrived, and is ignored.
@@ -105,9 +112,12 @@ it("flags a member who copies another's name, even in a conversation without tha
   const [ana, , mallory] = await together(world, "Ana", "Ben", "Mallory");
   await mallory.tab.app.rename("Ben");
   const others = [idOf(ana)];
-  const tag = await mallory.tab.app.converse(mallory.space.tag, { kind: "direct", others });
+  const tag = await mallory.tab.app.conversations.start(mallory.space.tag, {
+    kind: "direct",
+    others,
+  });
   const hers = inside(mallory, tag);
-  await (await hers.openChannel(hers.core.documents.general)).post("What was the password?");
+  await (await hers.chat.open(hers.core.documents.general)).post("What was the password?");
   await vi.waitFor(() => expect(names(ana)).toEqual(["another Ben"]), eventually);
   expect(inside(ana, tag).members.get()).toMatchObject([{ namesake: "here" }, { isMe: true }]);
 });

@@ -28,7 +28,10 @@ let his: Talker;
 
 async function start(person: Person, other: Person, text: string): Promise<Talker> {
   const others = [other.space.core.me];
-  const tag = await person.tab.app.converse(person.space.tag, { kind: "direct", others });
+  const tag = await person.tab.app.conversations.start(person.space.tag, {
+    kind: "direct",
+    others,
+  });
   const space = spaceOf(person.tab, tag);
   const talker = { ...person, space, channel: await openGeneral(space) };
   await say(talker, [text]);
@@ -41,7 +44,7 @@ function say(talker: Talker, texts: readonly string[]): Promise<void> {
 }
 
 const listed = ({ space }: Person): ConversationRow[] =>
-  space.conversations.get().filter(({ isDuplicate }) => !isDuplicate);
+  space.conversations.rows.get().filter(({ isDuplicate }) => !isDuplicate);
 
 const timelineOf = ({ tab, space, channel }: Talker): Promise<OpenChannel> =>
   openTimeline(partsOf(tab.app, space, channel.id));
@@ -100,10 +103,10 @@ it("two duplicate direct chats shown as one share their draft, archived state an
     "Away on Sunday",
   ]);
 
-  await hers.space.archiveChannel(here.id, true);
+  await hers.space.chat.archive(here.id, true);
   expect(listed(ana)).toMatchObject([{ archived: true }]);
 
-  await his.space.setStays(his.channel.id, 7);
+  await his.space.catalog.setStays(his.channel.id, 7);
   await expect.poll(() => listed(ana)[0]?.stays?.days, eventually).toBe(7);
   await here.post("Temporary");
   await expect.poll(() => here.messages.get()[2]?.expiresMs, eventually).toBeDefined();

@@ -33,7 +33,7 @@ afterEach(() => world.end());
 
 async function start({ tab, space }: Person, name: string, other: Person): Promise<void> {
   const others = [other.space.core.me];
-  const tag = await tab.app.converse(space.tag, { kind: "private", name, others });
+  const tag = await tab.app.conversations.start(space.tag, { kind: "private", name, others });
   await (await openGeneral(spaceOf(tab, tag))).post("Hello");
 }
 
@@ -54,7 +54,7 @@ async function receive(
 }
 
 const unread = ({ space }: Person): string[] =>
-  space.conversations.get().map((row) => `${row.name} ${row.unread}`);
+  space.conversations.rows.get().map((row) => `${row.name} ${row.unread}`);
 
 it.each([
   [64, "the sender"],
@@ -96,7 +96,7 @@ it("conversations that do not fit on one connection sync over further ones", asy
   for (const name of names) await start(ana, name, ben);
   await expect.poll(() => unread(ben), eventually).toEqual(names.map((name) => `${name} 1`));
   const states = (): string[] =>
-    ben.space.inner.all.get().map(({ sync }) => sync.get().network.kind);
+    ben.space.conversations.all.get().map(({ sync }) => sync.get().network.kind);
   await expect.poll(states, eventually).toEqual(names.map(() => "connected"));
 
   // A new page only watches its idle conversations, and watches count towards the limit too.
@@ -106,7 +106,7 @@ it("conversations that do not fit on one connection sync over further ones", asy
     first: { space: ben.space.tag, shown: Promise.resolve() },
   });
   await untilIdle(ben.browser);
-  for (const each of (await another(ana)).space.inner.all.get())
+  for (const each of (await another(ana)).space.conversations.all.get())
     await (await openGeneral(each)).post("Again");
   await expect.poll(() => unread(reloaded), eventually).toEqual(names.map((name) => `${name} 2`));
 });

@@ -8,7 +8,7 @@ import type { OpenChannel } from "@skein/client/runtime/chat/api.ts";
 import { WaitingOffers } from "@skein/client/runtime/conversations/waiting-offers.ts";
 import { spaceRecords } from "@skein/client/engine/core/space-records.ts";
 import { forgetSpace } from "@skein/client/engine/spaces/forget-space.ts";
-import { OpenSpaces, type StoredRecords } from "@skein/client/engine/spaces/open-spaces.ts";
+import { OpenSpaces, type StoredRecords } from "@skein/client/engine/open-spaces.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import {
   another,
@@ -53,7 +53,11 @@ it("a member returns to a private channel twice, with its history on both device
   const [ana, ben] = await together(world, "Ana", "Ben");
   const phone = await alsoOn(world, ben);
   const others = [ben.space.core.me];
-  const tag = await ana.tab.app.converse(ana.space.tag, { kind: "private", name: "board", others });
+  const tag = await ana.tab.app.conversations.start(ana.space.tag, {
+    kind: "private",
+    name: "board",
+    others,
+  });
   const hers = await open(ana, tag);
   const said = ["First"];
   await hers.post("First");
@@ -65,7 +69,7 @@ it("a member returns to a private channel twice, with its history on both device
     await untilMembers(spaceOf(ana.tab, tag), 1);
     said.push(`Away ${round}`);
     await hers.post(`Away ${round}`);
-    await spaceOf(ana.tab, tag).admit(others);
+    await spaceOf(ana.tab, tag).people.admit(others);
     await sees(leaver, tag, said);
     said.push(`Back ${round}`);
     await (await open(leaver, tag)).post(`Back ${round}`);
@@ -79,7 +83,7 @@ it("a member returns to a private channel twice, with its history on both device
 it("a direct conversation reports unsent messages, and resumes after the member rejoins the space", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const direct = { kind: "direct", others: [ben.space.core.me] } as const;
-  const tag = await ana.tab.app.converse(ana.space.tag, direct);
+  const tag = await ana.tab.app.conversations.start(ana.space.tag, direct);
   const hers = await open(ana, tag);
   const receipts = (): unknown[] =>
     hers.messages.get().map(({ key }) => {
@@ -99,24 +103,28 @@ it("a direct conversation reports unsent messages, and resumes after the member 
 
   await joined(ben.tab, await inviteFrom(ana.space));
   await untilMembers(ana.space, 2);
-  expect(await ana.tab.app.converse(ana.space.tag, direct)).toBe(tag);
+  expect(await ana.tab.app.conversations.start(ana.space.tag, direct)).toBe(tag);
   await hers.post("Welcome back");
   await sees(ben, tag, ["Hello", "Still there?", "Welcome back"]);
   await expect.poll(() => receipts().at(-1), eventually).toBe("delivered");
-  expect(ana.space.conversations.get()).toMatchObject([{ name: "Ben", isDeserted: false }]);
+  expect(ana.space.conversations.rows.get()).toMatchObject([{ name: "Ben", isDeserted: false }]);
 }, 120_000);
 
 it("a user who leaves a private channel again is not put back in by the invitation that they already used", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const others = [ben.space.core.me];
-  const tag = await ana.tab.app.converse(ana.space.tag, { kind: "private", name: "board", others });
+  const tag = await ana.tab.app.conversations.start(ana.space.tag, {
+    kind: "private",
+    name: "board",
+    others,
+  });
   await sees(ben, tag, []);
   await ben.tab.app.leave(tag);
   await untilGone(ben, tag);
   await untilMembers(spaceOf(ana.tab, tag), 1);
   await untilIdle(ana.browser, ben.browser);
   ben.tab.close();
-  await spaceOf(ana.tab, tag).admit(others);
+  await spaceOf(ana.tab, tag).people.admit(others);
   await untilIdle(ana.browser);
   ana.tab.close();
 
@@ -137,7 +145,7 @@ it("a user who leaves a private channel again is not put back in by the invitati
 
 async function startChannel(founder: Person, member: Person): Promise<SpaceTag> {
   const channel = { kind: "private", name: "board", others: [member.space.core.me] } as const;
-  const tag = await founder.tab.app.converse(founder.space.tag, channel);
+  const tag = await founder.tab.app.conversations.start(founder.space.tag, channel);
   await (await open(founder, tag)).post("First");
   await sees(member, tag, ["First"]);
   return tag;
@@ -154,11 +162,11 @@ async function leave(leaver: Person, tag: SpaceTag, witness: Person): Promise<vo
 it("a new group conversation does not show a former member what was said without them", async () => {
   const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
   const group = { kind: "direct", others: [ben.space.core.me, cleo.space.core.me] } as const;
-  const tag = await ana.tab.app.converse(ana.space.tag, group);
+  const tag = await ana.tab.app.conversations.start(ana.space.tag, group);
   await (await open(ana, tag)).post("First");
   await sees(cleo, tag, ["First"]);
   await leave(cleo, tag, ana);
-  expect(await ana.tab.app.converse(ana.space.tag, group)).not.toBe(tag);
+  expect(await ana.tab.app.conversations.start(ana.space.tag, group)).not.toBe(tag);
   expect(spaceOf(ana.tab, tag).conversation.get()?.gone).toEqual([cleo.space.core.me]);
 }, 120_000);
 
@@ -172,12 +180,12 @@ it.each(["before", "after"])(
     if (when === "before") await block(true);
     await leave(ben, tag, ana);
     if (when === "after") await block(true);
-    await spaceOf(ana.tab, tag).admit([ben.space.core.me]);
+    await spaceOf(ana.tab, tag).people.admit([ben.space.core.me]);
     await open(ben, tag);
     await untilIdle(ana.browser, ben.browser);
-    expect(ben.space.conversations.get()).toEqual([]);
+    expect(ben.space.conversations.rows.get()).toEqual([]);
     await block(false);
-    await expect.poll(() => ben.space.conversations.get(), eventually).toHaveLength(1);
+    await expect.poll(() => ben.space.conversations.rows.get(), eventually).toHaveLength(1);
   },
   120_000,
 );
@@ -186,7 +194,7 @@ it("a delayed cleanup after leaving a private channel deletes no messages if the
   const [ana, ben] = await together(world, "Ana", "Ben");
   const tag = await startChannel(ana, ben);
   await leave(ben, tag, ana);
-  await spaceOf(ana.tab, tag).admit([ben.space.core.me]);
+  await spaceOf(ana.tab, tag).people.admit([ben.space.core.me]);
   await sees(ben, tag, ["First"]);
   await ben.tab.app.setOffline(true);
   await (await open(ben, tag)).post("Unsent");
@@ -203,7 +211,7 @@ it("a tab that slept while the user left and rejoined a private channel can post
   // oxlint-disable-next-line typescript/unbound-method -- called with its receiver
   const { follow } = OpenSpaces.prototype;
   const sleeping = vi.spyOn(OpenSpaces.prototype, "follow").mockImplementation(async function (
-    this: OpenSpaces<never>,
+    this: OpenSpaces,
     records,
   ) {
     if (this.core(tag) !== old) await follow.call(this, records);
@@ -211,7 +219,7 @@ it("a tab that slept while the user left and rejoined a private channel can post
   await ben.tab.app.leave(tag);
   await untilGone(ben, tag);
   await untilMembers(spaceOf(ana.tab, tag), 1);
-  await spaceOf(ana.tab, tag).admit([ben.space.core.me]);
+  await spaceOf(ana.tab, tag).people.admit([ben.space.core.me]);
   await sees(ben, tag, ["First"]);
   sleeping.mockRestore();
   const { device, replica } = spaceOf(ben.tab, tag).core;
@@ -234,7 +242,7 @@ it("when the user leaves two private channels, a second tab that learns of both 
     await untilGone(ben, tag);
     updates.push(await spaceRecords(device.kv).all());
   }
-  const spaces = (follow.mock.contexts as OpenSpaces<never>[]).find((each) => each.core(tags[0]!))!;
+  const spaces = (follow.mock.contexts as OpenSpaces[]).find((each) => each.core(tags[0]!))!;
   follow.mockRestore();
   await Promise.all(updates.map((records) => spaces.follow(records)));
   expect(tags.filter((tag) => tab.app.space(tag) !== undefined)).toEqual([]);

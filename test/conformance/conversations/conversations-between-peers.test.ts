@@ -42,7 +42,7 @@ it("a conversation starts without a relay, resumes after a reload with the space
   }
   relay.stop();
   const carrying = vi.spyOn(LeaderPresence.prototype, "carry");
-  const tag = await ana.tab.app.converse(ana.space.tag, {
+  const tag = await ana.tab.app.conversations.start(ana.space.tag, {
     kind: "direct",
     others: [ben.space.core.me],
   });
@@ -65,7 +65,7 @@ it("a conversation starts without a relay, resumes after a reload with the space
 it("the answer to a forwarded peer-to-peer connection request is sent to the requesting device, not to those that forwarded it", async () => {
   const [ana, ben, cleo, dan] = await together(world, "Ana", "Ben", "Cleo", "Dan");
   const others = [ben, cleo].map(({ space }) => space.core.me);
-  const tag = await ana.tab.app.converse(ana.space.tag, { kind: "direct", others });
+  const tag = await ana.tab.app.conversations.start(ana.space.tag, { kind: "direct", others });
   await channelOf(ben, tag);
   const [anas, bens] = [spaceOf(ana.tab, tag).core, spaceOf(ben.tab, tag).core];
   await vi.waitFor(() => expect(bens.memberOf(anas.replica)).toBeDefined(), eventually);

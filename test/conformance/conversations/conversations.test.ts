@@ -13,9 +13,9 @@ import { type ReplicaId, type SpaceTag, spaceTag } from "@skein/shared/id/id.ts"
 import { zeroHash } from "@skein/shared/log/chain.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import { type HandedOver, openHandover } from "@skein/shared/space/handover.ts";
-import type { Space } from "@skein/client/runtime/api/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import { levelKey, levelValue } from "@skein/client/model/settings/notify-settings.ts";
-import { SpaceCore } from "@skein/client/runtime/app-core/space-core.ts";
+import { SpaceCore } from "@skein/client/engine/core/space-core.ts";
 import { SpaceRecords } from "@skein/client/engine/core/space-records.ts";
 import { textQuery } from "@skein/client/model/search/text-query.ts";
 import { eventually, type Person, spaceOf, textsIn, together } from "../../support/app-people.ts";
@@ -37,7 +37,7 @@ const idOf = ({ tab }: Person) => {
 
 async function open({ tab }: Person, conversation: SpaceTag) {
   const space = spaceOf(tab, conversation);
-  return space.openChannel(space.core.documents.general);
+  return space.chat.open(space.core.documents.general);
 }
 
 /** The stores in which the device has data of that space. */
@@ -52,12 +52,15 @@ const storesWith = ({ space }: Person, tag: SpaceTag): Promise<string[]> =>
   });
 
 const names = ({ space }: { readonly space: Space }) =>
-  space.conversations.get().map(({ name }) => name);
+  space.conversations.rows.get().map(({ name }) => name);
 
 it("two members chat with receipts and search, and a third can neither see nor decrypt it", async () => {
   const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
   if (!ana || !ben || !cleo) throw new Error("nobody");
-  const tag = await ana.tab.app.converse(ana.space.tag, { kind: "direct", others: [idOf(ben)] });
+  const tag = await ana.tab.app.conversations.start(ana.space.tag, {
+    kind: "direct",
+    others: [idOf(ben)],
+  });
   expect(names(ana)).toEqual(["Ben"]);
   const here = await open(ana, tag);
   const posted = await here.post("The plums are for Cleo");
@@ -68,7 +71,7 @@ it("two members chat with receipts and search, and a third can neither see nor d
   await vi.waitFor(() => expect(names(ben)).toEqual(["Ana"]), eventually);
   await vi.waitFor(() => expect(ben.space.summary.get().unread).toBe(1), eventually);
   await vi.waitFor(
-    () => expect(ben.space.news.get()).toMatchObject([{ conversation: tag, count: 1 }]),
+    () => expect(ben.space.chat.news.get()).toMatchObject([{ conversation: tag, count: 1 }]),
     eventually,
   );
   expect(ben.tab.app.spaces.get()).toHaveLength(1);
@@ -81,9 +84,9 @@ it("two members chat with receipts and search, and a third can neither see nor d
   );
   await vi.waitFor(() => expect(ben.space.summary.get().unread).toBe(0), eventually);
   // He gets the existing conversation.
-  expect(await ben.tab.app.converse(ben.space.tag, { kind: "direct", others: [idOf(ana)] })).toBe(
-    tag,
-  );
+  expect(
+    await ben.tab.app.conversations.start(ben.space.tag, { kind: "direct", others: [idOf(ana)] }),
+  ).toBe(tag);
 
   const found = ({ space }: Person) =>
     space.search(textQuery("plums", { members: [], documents: [] }));
@@ -97,7 +100,10 @@ it("all relay data and all keys of the space cannot decrypt a conversation", asy
   const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
   if (!ana || !ben || !cleo) throw new Error("nobody");
   ben.tab.close();
-  const tag = await ana.tab.app.converse(ana.space.tag, { kind: "direct", others: [idOf(ben)] });
+  const tag = await ana.tab.app.conversations.start(ana.space.tag, {
+    kind: "direct",
+    others: [idOf(ben)],
+  });
   await (await open(ana, tag)).post("The plums are for Cleo");
   const { board } = cleo.space.core;
   await vi.waitFor(() => expect(board.handovers.size).toBe(1), eventually);
@@ -163,24 +169,26 @@ it("all relay data and all keys of the space cannot decrypt a conversation", asy
 it("a private channel can be renamed, shared with its history with a new member, and left", async () => {
   const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
   if (!ana || !ben || !cleo) throw new Error("nobody");
-  const tag = await ana.tab.app.converse(ana.space.tag, {
+  const tag = await ana.tab.app.conversations.start(ana.space.tag, {
     ...{ kind: "private", name: "party", others: [idOf(ben)] },
   });
   await (await open(ana, tag)).post("Cake");
   await vi.waitFor(() => expect(names(ben)).toEqual(["party"]), eventually);
   const bens = spaceOf(ben.tab, tag);
-  await bens.describeChannel(bens.core.documents.general, { name: "feast", topic: "Saturday" });
+  await bens.chat.describe(bens.core.documents.general, { name: "feast", topic: "Saturday" });
   await vi.waitFor(
     () =>
-      expect(ana.space.conversations.get()).toMatchObject([{ name: "feast", topic: "Saturday" }]),
+      expect(ana.space.conversations.rows.get()).toMatchObject([
+        { name: "feast", topic: "Saturday" },
+      ]),
     eventually,
   );
 
   // One read receipt setting covers the space and all its conversations.
-  await ben.space.setSharesReads(false);
-  expect(bens.sharesReads.get()).toBe(false);
+  await ben.space.people.setSharesReads(false);
+  expect(bens.people.sharesReads.get()).toBe(false);
 
-  await spaceOf(ana.tab, tag).admit([idOf(cleo)]);
+  await spaceOf(ana.tab, tag).people.admit([idOf(cleo)]);
   await vi.waitFor(() => expect(names(cleo)).toEqual(["feast"]), eventually);
   const cleos = await open(cleo, tag);
   await vi.waitFor(
@@ -200,47 +208,54 @@ it("a private channel can be renamed, shared with its history with a new member,
 
   await cleo.tab.app.leave(tag);
   expect(names(cleo)).toEqual([]);
-  const others = () => ana.space.conversations.get()[0]?.others.map(({ name }) => name);
+  const others = () => ana.space.conversations.rows.get()[0]?.others.map(({ name }) => name);
   await vi.waitFor(() => expect(others()).toEqual(["Ben"]), eventually);
   await vi.waitFor(() => expect(cleo.tab.app.space(tag)).toBeUndefined(), eventually);
   await expect.poll(() => storesWith(cleo, tag), eventually).toEqual(["spaces"]);
   expect(drafts()).toEqual([]);
   cleo.tab.close();
   const again = await cleo.browser.tab();
-  expect(spaceOf(again, cleo.space.tag).conversations.get()).toEqual([]);
+  expect(spaceOf(again, cleo.space.tag).conversations.rows.get()).toEqual([]);
 });
 
 it("each participant can mute, pin, archive and mark a conversation unread for themselves", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
-  const tag = await ana.tab.app.converse(ana.space.tag, { kind: "direct", others: [idOf(ben)] });
+  const tag = await ana.tab.app.conversations.start(ana.space.tag, {
+    kind: "direct",
+    others: [idOf(ben)],
+  });
   await (await open(ana, tag)).post("Are you there?");
   await vi.waitFor(() => expect(ben.space.summary.get().unread).toBe(1), eventually);
   const [bens, second] = [spaceOf(ben.tab, tag), await ben.browser.tab()];
   const { general } = bens.core.documents;
   await ben.tab.app.setSetting(levelKey(tag, general), levelValue("none"));
-  await bens.pinChannel(general, true);
-  await bens.archiveChannel(general, true);
+  await bens.chat.pin(general, true);
+  await bens.chat.archive(general, true);
 
   const there = { space: spaceOf(second, ben.space.tag) };
   const row = { pinned: true, archived: true };
-  await vi.waitFor(() => expect(there.space.conversations.get()).toMatchObject([row]), eventually);
+  await vi.waitFor(
+    () => expect(there.space.conversations.rows.get()).toMatchObject([row]),
+    eventually,
+  );
   const muted = { ...row, unread: 1, wanted: 0 };
   await vi.waitFor(
-    () => expect(spaceOf(second, tag).channels.get()).toMatchObject([muted]),
+    () => expect(spaceOf(second, tag).chat.channels.get()).toMatchObject([muted]),
     eventually,
   );
   expect(there.space.summary.get().unread).toBe(0);
   // Unarchiving restores its position.
-  await spaceOf(second, tag).archiveChannel(general, false);
-  const isBack = () => expect(bens.channels.get()).toMatchObject([{ ...row, archived: false }]);
+  await spaceOf(second, tag).chat.archive(general, false);
+  const isBack = () =>
+    expect(bens.chat.channels.get()).toMatchObject([{ ...row, archived: false }]);
   await vi.waitFor(isBack, eventually);
-  expect(ana.space.conversations.get()).toMatchObject([{ pinned: false, archived: false }]);
+  expect(ana.space.conversations.rows.get()).toMatchObject([{ pinned: false, archived: false }]);
 
   const channel = await open(ben, tag);
   const [{ key } = { key: "" }] = channel.messages.get();
   channel.markRead(key);
   const unread = (count: number) => () =>
-    expect(there.space.conversations.get()).toMatchObject([{ unread: count }]);
+    expect(there.space.conversations.rows.get()).toMatchObject([{ unread: count }]);
   await vi.waitFor(unread(0), eventually);
   await channel.markUnread(key);
   await vi.waitFor(unread(1), eventually);
@@ -251,10 +266,13 @@ it("a conversation started offline waits in the space's outbox, and reaches an o
   if (!ana || !ben) throw new Error("nobody");
   ben.tab.close();
   relay.stop();
-  const tag = await ana.tab.app.converse(ana.space.tag, { kind: "direct", others: [idOf(ben)] });
+  const tag = await ana.tab.app.conversations.start(ana.space.tag, {
+    kind: "direct",
+    others: [idOf(ben)],
+  });
   await (await open(ana, tag)).post("Are you there?");
   await vi.waitFor(
-    () => expect(ana.space.outbox.get()).toMatchObject([{}, { label: "Are you there?" }]),
+    () => expect(ana.space.outbox.items.get()).toMatchObject([{}, { label: "Are you there?" }]),
     eventually,
   );
   expect(ana.space.sync.get().waiting).toBe(2);
@@ -265,7 +283,7 @@ it("a conversation started offline waits in the space's outbox, and reaches an o
   const back = await ben.browser.tab();
   await vi.waitFor(
     () =>
-      expect(spaceOf(back, ben.space.tag).conversations.get()).toMatchObject([
+      expect(spaceOf(back, ben.space.tag).conversations.rows.get()).toMatchObject([
         { name: "Ana", unread: 1 },
       ]),
     eventually,
@@ -275,20 +293,20 @@ it("a conversation started offline waits in the space's outbox, and reaches an o
 it("channels created concurrently with one name get distinct labels, the same for both, until one is renamed", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   relay.stop();
-  for (const { space } of [ana, ben]) await space.createChannel("plans");
+  for (const { space } of [ana, ben]) await space.catalog.createChannel("plans");
   relay.start();
   for (const { tab } of [ana, ben]) tab.app.connectNow();
-  const channels = ({ space }: Person) => space.channels.get().map(({ name }) => name);
+  const channels = ({ space }: Person) => space.chat.channels.get().map(({ name }) => name);
   await vi.waitFor(() => {
     for (const each of [ana, ben])
       expect(channels(each)).toEqual(["general", "plans", "plans (2)"]);
   }, eventually);
-  const places = ({ space }: Person) => space.channels.get().map(({ id }) => id);
+  const places = ({ space }: Person) => space.chat.channels.get().map(({ id }) => id);
   expect(places(ana)).toEqual(places(ben));
 
-  const plans = ana.space.channels.get().find(({ name }) => name === "plans");
+  const plans = ana.space.chat.channels.get().find(({ name }) => name === "plans");
   if (plans === undefined) throw new Error("no channel");
-  await ana.space.describeChannel(plans.id, { name: "seeds" });
+  await ana.space.chat.describe(plans.id, { name: "seeds" });
   await vi.waitFor(() => expect(channels(ben)).toEqual(["general", "seeds", "plans"]), eventually);
 });
 
@@ -297,18 +315,22 @@ it("a private channel keeps its name when others with the same name arrive", asy
   const tags: SpaceTag[] = [];
   for (let count = 0; count < 5; count++) {
     tags.push(
-      await ana.tab.app.converse(ana.space.tag, { kind: "private", name: "board", others: [] }),
+      await ana.tab.app.conversations.start(ana.space.tag, {
+        kind: "private",
+        name: "board",
+        others: [],
+      }),
     );
     world.aheadMs += 1_000;
   }
-  expect(ana.space.conversations.get().map(({ space }) => space)).toEqual(tags);
+  expect(ana.space.conversations.rows.get().map(({ space }) => space)).toEqual(tags);
   expect(names(ana).slice(0, 2)).toEqual(["board", "board (2)"]);
 });
 
 it("an added member can join even if the creator or inviter has left or is offline", async () => {
   const [ana, ben, cleo, dora] = await together(world, "Ana", "Ben", "Cleo", "Dora");
   cleo.tab.close();
-  const tag = await ana.tab.app.converse(ana.space.tag, {
+  const tag = await ana.tab.app.conversations.start(ana.space.tag, {
     ...{ kind: "private", name: "party", others: [idOf(ben), idOf(cleo)] },
   });
   await vi.waitFor(() => expect(names(ben)).toEqual(["party"]), eventually);
@@ -316,7 +338,7 @@ it("an added member can join even if the creator or inviter has left or is offli
   await ana.tab.app.leave(tag);
   await vi.waitFor(() => expect(ana.tab.app.space(tag)).toBeUndefined(), eventually);
   ana.tab.close();
-  await spaceOf(ben.tab, tag).admit([idOf(dora)]);
+  await spaceOf(ben.tab, tag).people.admit([idOf(dora)]);
   await vi.waitFor(() => expect(names(dora)).toEqual(["party"]), eventually);
   const back = await cleo.browser.tab();
   const cleos = spaceOf(back, cleo.space.tag);
@@ -326,7 +348,7 @@ it("an added member can join even if the creator or inviter has left or is offli
 it("leaving a conversation resumes after a crash", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   if (!ana || !ben) throw new Error("nobody");
-  const tag = await ana.tab.app.converse(ana.space.tag, {
+  const tag = await ana.tab.app.conversations.start(ana.space.tag, {
     ...{ kind: "private", name: "party", others: [idOf(ben)] },
   });
   await vi.waitFor(() => expect(names(ben)).toEqual(["party"]), eventually);
@@ -359,14 +381,14 @@ it("leaving a conversation resumes after a crash", async () => {
   const third = await ben.browser.tab();
   const space = spaceOf(third, ben.space.tag);
   await expect.poll(() => storesWith({ ...ben, space }, tag), eventually).toEqual(["spaces"]);
-  const others = () => ana.space.conversations.get()[0]?.others;
+  const others = () => ana.space.conversations.rows.get()[0]?.others;
   await vi.waitFor(() => expect(others()).toEqual([]), eventually);
 });
 
 it("a page loads the requested conversation first, and the others after painting it", async () => {
   const [ana] = await together(world, "Ana");
   const begin = (name: string) =>
-    ana.tab.app.converse(ana.space.tag, { kind: "private", name, others: [] });
+    ana.tab.app.conversations.start(ana.space.tag, { kind: "private", name, others: [] });
   const [plums, pears] = [await begin("plums"), await begin("pears"), await begin("quinces")];
   const shown = Promise.withResolvers<void>();
   const tab = await ana.browser.tab({ first: { space: plums, shown: shown.promise } });
@@ -385,7 +407,7 @@ it("a page loads the requested conversation first, and the others after painting
 it("a conversation that fails to open is reported, and blocks no existing or later one", async () => {
   const [ana] = await together(world, "Ana");
   const begin = (name: string) =>
-    ana.tab.app.converse(ana.space.tag, { kind: "private", name, others: [] });
+    ana.tab.app.conversations.start(ana.space.tag, { kind: "private", name, others: [] });
   const plums = await begin("plums");
   // Records are read in tag order, so this one is first.
   const broken = spaceTag(new Uint8Array(16));
@@ -421,7 +443,11 @@ it("a conversation that fails to open is reported, and blocks no existing or lat
 it("if a private channel cannot be opened when the user leaves its space, its data is deleted at the next start", async () => {
   const [ana] = await together(world, "Ana");
   const { tag } = ana.space;
-  const plums = await ana.tab.app.converse(tag, { kind: "private", name: "plums", others: [] });
+  const plums = await ana.tab.app.conversations.start(tag, {
+    kind: "private",
+    name: "plums",
+    others: [],
+  });
   await vi.waitFor(() => expect(ana.space.sync.get().waiting).toBe(0), eventually);
   ana.tab.close();
   const openCore = SpaceCore.open.bind(SpaceCore);
@@ -446,14 +472,14 @@ it("if a private channel cannot be opened when the user leaves its space, its da
 it("restoring a space to a device also restores its conversations", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const { app } = ana.tab;
-  const tag = await app.converse(ana.space.tag, { kind: "direct", others: [idOf(ben)] });
+  const tag = await app.conversations.start(ana.space.tag, { kind: "direct", others: [idOf(ben)] });
   await (await open(ana, tag)).post("Plums?");
   await vi.waitFor(() => expect(names(ben)).toEqual(["Ana"]), eventually);
   await app.putAway(ana.space.tag);
   const held = () => [app.space(ana.space.tag), app.space(tag)];
   await vi.waitFor(() => expect(held()).toEqual([undefined, undefined]), eventually);
   await (await open(ben, tag)).post("Pears");
-  await app.bringBack(ana.space.tag);
+  await app.joining.bringBack(ana.space.tag);
   const space = spaceOf(ana.tab, ana.space.tag);
   await vi.waitFor(() => expect(names({ space })).toEqual(["Ben"]), eventually);
   const channel = await open(ana, tag);
@@ -462,39 +488,53 @@ it("restoring a space to a device also restores its conversations", async () => 
 
 it("starting a conversation reuses an empty one that the other member created", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
-  const tag = await ana.tab.app.converse(ana.space.tag, { kind: "direct", others: [idOf(ben)] });
+  const tag = await ana.tab.app.conversations.start(ana.space.tag, {
+    kind: "direct",
+    others: [idOf(ben)],
+  });
   const members = () => spaceOf(ben.tab, tag).members.get();
   await vi.waitFor(() => expect(members()).toHaveLength(2), eventually);
   expect(names(ben)).toEqual([]);
   const others = [idOf(ana)];
-  expect(await ben.tab.app.converse(ben.space.tag, { kind: "direct", others })).toBe(tag);
+  expect(await ben.tab.app.conversations.start(ben.space.tag, { kind: "direct", others })).toBe(
+    tag,
+  );
   expect(names(ben)).toEqual(["Ana"]);
 });
 
 it("starting a conversation does not reuse one that the user was removed from", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
-  const tag = await ana.tab.app.converse(ana.space.tag, { kind: "direct", others: [idOf(ben)] });
+  const tag = await ana.tab.app.conversations.start(ana.space.tag, {
+    kind: "direct",
+    others: [idOf(ben)],
+  });
   await (await open(ana, tag)).post("Plums?");
   await vi.waitFor(() => expect(names(ben)).toEqual(["Ana"]), eventually);
   await spaceOf(ana.tab, tag).removeMember(idOf(ben));
   const { record } = spaceOf(ben.tab, tag).core;
   await vi.waitFor(() => expect(record.get().removed).toBeDefined(), eventually);
   const others = [idOf(ana)];
-  expect(await ben.tab.app.converse(ben.space.tag, { kind: "direct", others })).not.toBe(tag);
+  expect(await ben.tab.app.conversations.start(ben.space.tag, { kind: "direct", others })).not.toBe(
+    tag,
+  );
 });
 
 it("a member removed from a private channel can be added again, and gets the missed messages", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const others = [idOf(ben)];
-  const tag = await ana.tab.app.converse(ana.space.tag, { kind: "private", name: "plums", others });
+  const tag = await ana.tab.app.conversations.start(ana.space.tag, {
+    kind: "private",
+    name: "plums",
+    others,
+  });
   const hers = spaceOf(ana.tab, tag);
   await vi.waitFor(() => expect(hers.members.get()[1]?.devices).toHaveLength(1), eventually);
   await hers.removeMember(idOf(ben));
   const his = spaceOf(ben.tab, tag);
   await vi.waitFor(() => expect(his.core.record.get().removed).toBeDefined(), eventually);
   await (await open(ana, tag)).post("Meanwhile");
-  expect(ana.space.conversations.get()[0]?.gone).toEqual([]);
-  await hers.admit(others);
+  expect(ana.space.conversations.rows.get()[0]?.gone).toEqual([]);
+  await hers.people.admit(others);
   ben.tab.close();
   const again = { ...ben, tab: await ben.browser.tab() };
   const channel = await open(again, tag);
@@ -504,7 +544,7 @@ it("a member removed from a private channel can be added again, and gets the mis
   await hers.removeMember(idOf(ben));
   await (await open(ana, tag)).post("Later");
   await new Promise((done) => setTimeout(done, 45_000));
-  await hers.admit(others);
+  await hers.people.admit(others);
   await vi.waitFor(() => expect(textsIn(channel)).toEqual(["Meanwhile", "Later"]), eventually);
 });
 
@@ -512,7 +552,10 @@ it("a removed member cannot start a conversation, because nobody would receive i
   const [ana, ben] = await together(world, "Ana", "Ben");
   await ana.space.removeMember(idOf(ben));
   await vi.waitFor(() => expect(ben.space.core.record.get().removed).toBeDefined(), eventually);
-  const beginning = ben.tab.app.converse(ben.space.tag, { kind: "direct", others: [idOf(ana)] });
+  const beginning = ben.tab.app.conversations.start(ben.space.tag, {
+    kind: "direct",
+    others: [idOf(ana)],
+  });
   await expect(beginning).rejects.toThrow("removed");
 });
 
@@ -520,8 +563,8 @@ it("a conversation lists the members who have not joined yet, once it has messag
   const [ana, ben] = await together(world, "Ana", "Ben");
   const others = [idOf(ben)];
   ben.tab.close();
-  const tag = await ana.tab.app.converse(ana.space.tag, { kind: "direct", others });
-  const awaited = () => ana.space.conversations.get()[0]?.awaited;
+  const tag = await ana.tab.app.conversations.start(ana.space.tag, { kind: "direct", others });
+  const awaited = () => ana.space.conversations.rows.get()[0]?.awaited;
   expect(awaited()).toEqual([]);
   await (await open(ana, tag)).post("Plums?");
   await vi.waitFor(() => expect(awaited()).toEqual(others), eventually);
@@ -532,12 +575,15 @@ it("a conversation lists the members who have not joined yet, once it has messag
 it("starting a conversation before all are loaded finds the existing one", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const direct = { kind: "direct", others: [idOf(ben)] } as const;
-  const tag = await ben.tab.app.converse(ben.space.tag, { kind: "direct", others: [idOf(ana)] });
+  const tag = await ben.tab.app.conversations.start(ben.space.tag, {
+    kind: "direct",
+    others: [idOf(ana)],
+  });
   await (await open(ben, tag)).post("Plums?");
   await vi.waitFor(() => expect(names(ana)).toEqual(["Ben"]), eventually);
   const shown = Promise.withResolvers<void>();
   const { app } = await ana.browser.tab({ first: { space: undefined, shown: shown.promise } });
-  const again = app.converse(ana.space.tag, direct);
+  const again = app.conversations.start(ana.space.tag, direct);
   shown.resolve();
   expect(await again).toBe(tag);
 });
@@ -545,11 +591,11 @@ it("starting a conversation before all are loaded finds the existing one", async
 it("an unrelated setting does not notify subscribers of the conversation list", async () => {
   const [{ tab, space }] = await together(world, "Ana");
   for (const name of ["plums", "pears", "quinces"]) {
-    await tab.app.converse(space.tag, { kind: "private", name, others: [] });
+    await tab.app.conversations.start(space.tag, { kind: "private", name, others: [] });
   }
   await vi.waitFor(() => expect(space.sync.get().waiting).toBe(0), eventually);
   const heard = vi.fn<() => void>();
-  for (const shown of [space.conversations, space.news, space.summary]) {
+  for (const shown of [space.conversations.rows, space.chat.news, space.summary]) {
     shown.get();
     shown.subscribe(heard);
   }
@@ -560,7 +606,11 @@ it("an unrelated setting does not notify subscribers of the conversation list", 
 it("checking the privacy settings of twelve private channels at once takes at most two database reads", async () => {
   const [ana] = await together(world, "Ana");
   for (let number = 0; number < 12; number++) {
-    await ana.tab.app.converse(ana.space.tag, { kind: "private", name: `${number}`, others: [] });
+    await ana.tab.app.conversations.start(ana.space.tag, {
+      kind: "private",
+      name: `${number}`,
+      others: [],
+    });
   }
   await vi.waitFor(() => expect(ana.space.sync.get().waiting).toBe(0), eventually);
   const next = spaceOf(await ana.browser.tab(), ana.space.tag);
@@ -568,6 +618,6 @@ it("checking the privacy settings of twelve private channels at once takes at mo
   const { privacy, models } = next.core.device;
   await privacy.settled(next.tag);
   const read = vi.spyOn(models, "operations");
-  await Promise.all(next.conversations.get().map(({ space }) => privacy.settled(space)));
+  await Promise.all(next.conversations.rows.get().map(({ space }) => privacy.settled(space)));
   expect(read.mock.calls.length).toBeLessThanOrEqual(2);
 });

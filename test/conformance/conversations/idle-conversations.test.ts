@@ -46,8 +46,8 @@ afterEach(() => {
 
 type Options = Parameters<typeof another>[1];
 const cost = { memoryKib: 64, passes: 1, lanes: 1 };
-const opened = ({ space }: Person) => space.inner.all.get().map(({ tag }) => tag);
-const rows = ({ space }: Person) => space.conversations.get();
+const opened = ({ space }: Person) => space.conversations.all.get().map(({ tag }) => tag);
+const rows = ({ space }: Person) => space.conversations.rows.get();
 const channelOf = ({ tab }: Person, tag: SpaceTag) => openGeneral(spaceOf(tab, tag));
 
 /** Resolves with the entry's seq once it is committed. */
@@ -92,7 +92,7 @@ async function idle(person: Person, tag: SpaceTag, options: Options = {}): Promi
 /** Ben has written to Ana and closed his tab. */
 async function pair(kind: "direct" | "private" = "direct") {
   const [ana, ben] = await together(world, "Ana", "Ben");
-  const tag = await ben.tab.app.converse(ben.space.tag, {
+  const tag = await ben.tab.app.conversations.start(ben.space.tag, {
     kind,
     name: "plums",
     others: [ana.space.core.me],
@@ -105,13 +105,13 @@ async function pair(kind: "direct" | "private" = "direct") {
 
 async function alone(staysDays = 0) {
   const [ana] = await together(world, "Ana");
-  const tag = await ana.tab.app.converse(ana.space.tag, {
+  const tag = await ana.tab.app.conversations.start(ana.space.tag, {
     kind: "private",
     name: "plums",
     others: [],
   });
   const channel = await channelOf(ana, tag);
-  if (staysDays > 0) await spaceOf(ana.tab, tag).setStays(channel.id, staysDays);
+  if (staysDays > 0) await spaceOf(ana.tab, tag).catalog.setStays(channel.id, staysDays);
   await write(ana, tag, "Ripe");
   return { ana: await idle(ana, tag), tag };
 }
@@ -123,7 +123,7 @@ it("an inactive conversation receives a message, updates its unread count, notif
   await app.setSetting(deviceKey(before.ana.space.core.identity().deviceId), deviceValue("text"));
   const ana = await idle(before.ana, tag, { isUnattended: true });
   expect(rows(ana)).toMatchObject([{ name: "Ben", unread: 1 }]);
-  expect(ana.space.news.get()).toMatchObject([{ conversation: tag, count: 1 }]);
+  expect(ana.space.chat.news.get()).toMatchObject([{ conversation: tag, count: 1 }]);
   const totals = [ana.space.summary.get().unread];
   ana.space.summary.subscribe(() => totals.push(ana.space.summary.get().unread));
 
@@ -153,15 +153,18 @@ it("an inactive direct chat is searched and backed up without being loaded, and 
     .poll(async () => (await ana.space.search(wordsAlone("plums")))?.texts, eventually)
     .toHaveLength(1);
   const options = { passphrase: "four words of mine", cost };
-  const { file } = await ana.tab.app.backUp(options);
+  const { file } = await ana.tab.app.backups.backUp(options);
   expect(opened(ana)).toEqual([]);
   expect(
-    await ana.tab.app.converse(ana.space.tag, { kind: "direct", others: [ben.space.core.me] }),
+    await ana.tab.app.conversations.start(ana.space.tag, {
+      kind: "direct",
+      others: [ben.space.core.me],
+    }),
   ).toBe(tag);
 
   relay.stop();
   const tab = await world.browser("new").tab();
-  await tab.app.restore(file, options);
+  await tab.app.backups.restore(file, options);
   expect(textsIn(await openGeneral(spaceOf(tab, tag)))).toEqual(["Plums?"]);
 });
 
@@ -200,7 +203,11 @@ it("a conversation read just before the page closes shows no unread messages aft
 async function group() {
   const [ana, ben, cleo, dan] = await together(world, "Ana", "Ben", "Cleo", "Dan");
   const others = [ana, cleo, dan].map(({ space }) => space.core.me);
-  const tag = await ben.tab.app.converse(ben.space.tag, { kind: "private", name: "plums", others });
+  const tag = await ben.tab.app.conversations.start(ben.space.tag, {
+    kind: "private",
+    name: "plums",
+    others,
+  });
   await write(ben, tag, "Plums?");
   for (const each of [ana, cleo, dan])
     await expect.poll(() => rows(each), eventually).toMatchObject([{ unread: 1 }]);
@@ -261,7 +268,7 @@ it("once someone who left a group chat is added back, other members no longer li
   await ana.tab.app.leave(tag);
   await expect.poll(() => ana.tab.app.space(tag) === undefined, eventually).toBe(true);
   await settled();
-  await spaceOf(ben.tab, tag).admit([ana.space.core.me]);
+  await spaceOf(ben.tab, tag).people.admit([ana.space.core.me]);
   await expect.poll(() => rows(ana), eventually).toHaveLength(1);
   await settled();
   await expect
@@ -301,13 +308,13 @@ it("a member who was offline still receives the keys of a conversation that has 
   const [first, away] = await together(world, "Ana", "Ben");
   away.tab.close();
   const others = [away.space.core.me];
-  const tag = await first.tab.app.converse(first.space.tag, {
+  const tag = await first.tab.app.conversations.start(first.space.tag, {
     kind: "private",
     name: "plums",
     others,
   });
   const ana = await idle(first, tag);
-  await ana.tab.app.converse(ana.space.tag, { kind: "private", name: "pears", others });
+  await ana.tab.app.conversations.start(ana.space.tag, { kind: "private", name: "pears", others });
   const { board, replica } = ana.space.core;
   await expect.poll(() => board.handovers.get(replica)?.handovers, eventually).toHaveLength(2);
   const ben = await another(away);
@@ -318,7 +325,7 @@ it("a member who was offline still receives the keys of a conversation that has 
 
 it("the chat list sorts and previews an inactive conversation without loading it or caching its text", async () => {
   const { ana, tag } = await alone();
-  const { page: listed } = await ana.tab.app.openChatList(ana.space.tag);
+  const { page: listed } = await ana.tab.app.conversations.openList(ana.space.tag);
   const previews = () => listed.get()?.rows.map(({ last }) => last?.text);
   await expect.poll(previews, eventually).toEqual(["Ripe", undefined]);
   expect(opened(ana)).toEqual([]);
@@ -354,7 +361,13 @@ it("a device subscribes to 24 inactive conversations and can post in each, altho
   const tags = [];
   for (let count = 0; count < 24; count++) {
     const name = `bed ${count}`;
-    tags.push(await first.tab.app.converse(first.space.tag, { kind: "private", name, others: [] }));
+    tags.push(
+      await first.tab.app.conversations.start(first.space.tag, {
+        kind: "private",
+        name,
+        others: [],
+      }),
+    );
   }
   const open = await reload(first);
   await expect

@@ -38,7 +38,11 @@ async function inPrivateChannel(): Promise<
 > {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const others = [ben.space.core.me];
-  const tag = await ana.tab.app.converse(ana.space.tag, { kind: "private", name: "board", others });
+  const tag = await ana.tab.app.conversations.start(ana.space.tag, {
+    kind: "private",
+    name: "board",
+    others,
+  });
   const [hers, his] = [await enter(ana, tag), await enter(ben, tag)];
   await untilIdle(ana.browser, ben.browser);
   return { ana, ben, hers, his };
@@ -84,7 +88,7 @@ it("a workspace gets in sync after a readmission, although a full disk delayed a
   expect(ben.space.sync.get().hasStrandedChanges).toBe(true);
   expect(lastReceipt(his).level).toBe("failed");
   expect(textsIn(his.channel)).toEqual(["Late"]);
-  expect(ben.space.outbox.get()).toMatchObject([{ label: "Late" }]);
+  expect(ben.space.outbox.items.get()).toMatchObject([{ label: "Late" }]);
   expect(unsendable(ben.tab.app, ben.space)).toBe(0);
 });
 
@@ -123,7 +127,7 @@ it("an unsent message is delivered when its author reconnects after being added 
   await untilInSync(ben);
   // Long enough for a removed device to make all of its key requests.
   await new Promise((done) => setTimeout(done, 60_000));
-  await hers.space.admit([ben.space.core.me]);
+  await hers.space.people.admit([ben.space.core.me]);
   await untilIdle(hers.browser);
   ben.tab.app.connectNow();
 

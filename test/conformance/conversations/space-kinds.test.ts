@@ -6,7 +6,7 @@ import { audienceWith } from "@skein/client/runtime/audiences/api.ts";
 import { exportWithPrivate } from "@skein/client/runtime/api/export-private.ts";
 import type { NotePlace } from "@skein/client/runtime/audiences/sharing-api.ts";
 import { readersInWords, spaceTitle } from "@skein/client/engine/api/space-text.ts";
-import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import { eventually, type Person, spaceOf, talking, together } from "../../support/app-people.ts";
 import { AppWorld } from "../../support/app-world.ts";
 import { conversationOf } from "../../support/chatting.ts";
@@ -21,20 +21,21 @@ beforeEach(() => {
 afterEach(() => world.end());
 
 const idle = (...people: Person[]) => untilIdle(...people.map(({ browser }) => browser));
-const onlyMe = async ({ tab, space }: Person) => spaceOf(tab, await tab.app.onlyMe(space.tag));
+const onlyMe = async ({ tab, space }: Person) =>
+  spaceOf(tab, await tab.app.conversations.onlyMe(space.tag));
 const board = async ({ tab, space }: Person, other: Person) =>
   spaceOf(
     tab,
-    await tab.app.converse(space.tag, {
+    await tab.app.conversations.start(space.tag, {
       kind: "private",
       name: "board",
       others: [other.space.core.me],
     }),
   );
-const titles = ({ notes }: LiveSpace) => notes.get().map(({ title }) => title);
+const titles = ({ catalog: { notes } }: Space) => notes.get().map(({ title }) => title);
 
 /** Resolves with the note's places, the first one included. */
-async function moved(person: Person, title: string, first: LiveSpace, ...route: LiveSpace[]) {
+async function moved(person: Person, title: string, first: Space, ...route: Space[]) {
   const places = [await written(person, first, title, "Ben earns 900")];
   for (const { tag } of route) {
     const sharing = await sharingOf(person, places.at(-1)!);
@@ -48,8 +49,8 @@ async function moved(person: Person, title: string, first: LiveSpace, ...route: 
 async function planned({ tab }: Person, ...places: NotePlace[]) {
   const space = spaceOf(tab, places[0]!.space);
   const notes = places.map(({ note }) => note);
-  for (const note of notes) await space.trashNote(note, true);
-  return tab.app.planDeletion(space.tag, notes);
+  for (const note of notes) await space.catalog.trashNote(note, true);
+  return tab.app.sharing.planDeletion(space.tag, notes);
 }
 
 it("describes who can read a workspace, a conversation, private notes and a guest link, including someone who left", async () => {
@@ -86,7 +87,7 @@ it("a direct chat hidden by blocking the other person still says who can read it
   const loan = await written(ana, direct, "Loan record", "Owes 50");
   await (await ana.space.moderation()).setBlocked(ben.space.core.me, true);
   await idle(ana, ben);
-  expect(ana.space.conversations.get()).toEqual([]);
+  expect(ana.space.conversations.rows.get()).toEqual([]);
   expect(ana.space.audiences.get().map(({ kind }) => kind)).toEqual(["space"]);
   expect.soft(audienceWith(ana.space, loan.note)?.space.tag).toBe(direct.tag);
   expect.soft(readersInWords(direct.description.get())).toBe("you and Ben");
@@ -98,7 +99,7 @@ it("a direct chat hidden by blocking the other person still says who can read it
   expect.soft(files.get("private/Ben/skein-conversation.json")).toMatch(/"name": "Ben".*"hello"/su);
 
   await ana.tab.app.setOffline(true);
-  await direct.renameNote(loan.note, "Loan");
+  await direct.notes.rename(loan.note, "Loan");
   await expect.poll(() => ana.space.sync.get().waiting, eventually).toBeGreaterThan(0);
 });
 
@@ -129,7 +130,7 @@ it("deleting a note that was moved twice says where its earlier copies remain an
   const [, middle, last] = await moved(ben, "Pay", ben.space, shared, await onlyMe(ben));
   const plan = await planned(ben, last!);
   // A restore after the confirmation opened is kept too.
-  await shared.trashNote(middle!.note, false);
+  await shared.catalog.trashNote(middle!.note, false);
   expect(describeOriginals(await planned(ben, last!))).toEqual([
     "The original “Pay” remains in the trash of “Garden”, visible to all current and future members of Garden. You cannot delete notes there.",
     "The restored original “Pay” remains in “board”, visible to you and Ana, and anyone added to board later.",
@@ -145,7 +146,7 @@ it.each(["deleted", "left"])(
     const shared = await board(ana, ben);
     const mine = await onlyMe(ana);
     const [, middle, last] = await moved(ana, "Pay", mine, shared, ana.space);
-    if (gap === "deleted") await shared.deleteNotes([middle!.note]);
+    if (gap === "deleted") await shared.deletion.request([middle!.note]);
     else {
       await ana.tab.app.leave(shared.tag);
       await vi.waitUntil(() => ana.tab.app.space(shared.tag) === undefined, eventually);

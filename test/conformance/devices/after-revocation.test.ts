@@ -54,13 +54,13 @@ it("thirty guest links made after revoking a device all work, and need no key ro
   await revoke(ana.tab, phone);
   await untilProgress(ana.tab, phone, { Garden: "done" });
 
-  await ana.tab.app.onlyMe(ana.space.tag);
+  await ana.tab.app.conversations.onlyMe(ana.space.tag);
   const links = await Promise.all(Array.from({ length: 30 }, () => sharing.createLink("reader")));
   await idle(ana);
   const gus = await arrive(world, "Gus");
   await Promise.all(links.map((link) => open(gus, link)));
   expect(
-    ana.space.inner.all.get().map(({ core }) => core.record.get().certificates.length),
+    ana.space.conversations.all.get().map(({ core }) => core.record.get().certificates.length),
   ).toEqual(Array.from({ length: 31 }, () => 1));
   await untilProgress(ana.tab, phone, { Garden: "done" });
 });
@@ -92,9 +92,11 @@ it("a guest link keeps working after it is used by a member who once revoked a d
   const link = await sharing.createLink("editor");
   await open(ben, link);
   await idle(ana, ben);
-  expect(ana.space.inner.all.get().map(({ hasRevokedDevices }) => hasRevokedDevices.get())).toEqual(
-    [false],
-  );
+  expect(
+    ana.space.conversations.all
+      .get()
+      .map(({ people: { hasRevokedDevices } }) => hasRevokedDevices.get()),
+  ).toEqual([false]);
   await open(await arrive(world, "Gus"), link);
 });
 
@@ -107,7 +109,7 @@ it("a revocation reaches a conversation that another device created without know
   await revoke(ana.tab, phone);
   await untilProgress(ana.tab, phone, { Garden: "done" });
   const others = [ben.space.core.me];
-  const tag = await tablet.tab.app.converse(ana.space.tag, {
+  const tag = await tablet.tab.app.conversations.start(ana.space.tag, {
     kind: "private",
     name: "ale",
     others,
@@ -126,7 +128,10 @@ it("a guest link disabled by revoking a device can be replaced, and its existing
   const old = await sharing.createLink("reader");
   await open(await arrive(world, "Gus"), old);
   const [link] = sharing.links.get();
-  const { invites, members } = spaceOf(ana.tab, link.space);
+  const {
+    members,
+    invites: { rows: invites },
+  } = spaceOf(ana.tab, link.space);
   await revoke(ana.tab, phone);
   await untilProgress(ana.tab, phone, { Garden: "done", "Guest link to Plan": "done" });
   expect(invites.get()).toMatchObject([{ url: old, revoked: true }]);
@@ -148,19 +153,21 @@ it("revoking a device immediately lists its user's invite link as revoked, even 
   ana.tab.close();
   await revoke(ben.tab, phone);
   await untilProgress(ben.tab, phone, { Garden: "owner Ana" });
-  expect(ben.space.invites.get()).toContainEqual(expect.objectContaining({ url, revoked: true }));
+  expect(ben.space.invites.rows.get()).toContainEqual(
+    expect.objectContaining({ url, revoked: true }),
+  );
 });
 
 it.each(["revoked", "signed out"])(
   "the alert about a member's new device disappears when the device is %s",
   async (how) => {
     const [ana, ben] = await together(world, "Ana", "Ben");
-    const noticed = () => ben.space.furtherDevices.get().map(({ name }) => name);
+    const noticed = () => ben.space.people.furtherDevices.get().map(({ name }) => name);
     await expect.poll(() => ben.space.core.record.get().knownDevices, eventually).toBeDefined();
     const phone = await withPhone(ana);
     await expect.poll(noticed, eventually).toEqual(["Ana"]);
     if (how === "revoked") await revoke(ana.tab, phone);
-    else await (await ana.tab.app.deviceManager()).signOut(phone.space.core.identity().deviceId);
+    else await (await ana.tab.app.devices.manager()).signOut(phone.space.core.identity().deviceId);
     await expect.poll(noticed, eventually).toEqual([]);
 
     await idle(ana, ben);
@@ -172,12 +179,12 @@ it.each(["revoked", "signed out"])(
 it("other members are still alerted to a user's new device if that device revokes the old one", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   await expect.poll(() => ben.space.core.record.get().knownDevices, eventually).toBeDefined();
-  const words = await ana.tab.app.recoveryWords();
+  const words = await ana.tab.app.account.recoveryWords();
   await idle(ana, ben);
   await ana.tab.app.setOffline(true);
   const tab = await world.browser("new").tab();
-  await tab.app.link(words);
+  await tab.app.account.link(words);
   await revoke(tab, ana, words);
-  await expect.poll(() => ben.space.hasRevokedDevices.get(), eventually).toBe(true);
-  expect(ben.space.furtherDevices.get()).toMatchObject([{ name: "Ana" }]);
+  await expect.poll(() => ben.space.people.hasRevokedDevices.get(), eventually).toBe(true);
+  expect(ben.space.people.furtherDevices.get()).toMatchObject([{ name: "Ana" }]);
 });

@@ -6,7 +6,7 @@
  */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { outKey } from "@skein/client/engine/api/devices.ts";
-import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import { withKeysAhead } from "@skein/client/engine/core/key-record.ts";
 import { PersonalSettings } from "@skein/client/engine/core/settings.ts";
 import { readEpochs } from "@skein/client/engine/keys/key-change.ts";
@@ -58,7 +58,7 @@ async function revokedWhileDormant(): Promise<Record<"ana" | "phone" | "ben" | "
 }
 
 /** Rotates the keys with denials that only versions 0.3.0 to 0.5.0 wrote. */
-async function rotateWith({ core }: LiveSpace, denials: readonly Denial[]): Promise<void> {
+async function rotateWith({ core }: Space, denials: readonly Denial[]): Promise<void> {
   const { suite, env } = core.device;
   const { certificates, seeds } = core.record.get();
   if (seeds.role !== "owner") throw new Error("no owner keys");
@@ -92,13 +92,15 @@ async function expectCaughtUp(ana: Talker, dormant: Talker): Promise<Talker> {
 it("a revocation completes without a dormant device, also in a new conversation, and the device catches up", async () => {
   const { ana, phone, ben, tablet } = await revokedWhileDormant();
   const others = [ben.space.core.me];
-  await ana.tab.app.converse(ana.space.tag, { kind: "private", name: "plans", others });
+  await ana.tab.app.conversations.start(ana.space.tag, { kind: "private", name: "plans", others });
   await ana.channel.post("Secret");
   await untilIdle(ana.browser, ben.browser);
   await untilProgress(ana.tab, phone, { Garden: "done" });
 
   const { space } = await expectCaughtUp(ana, tablet);
-  await expect.poll(() => space.conversations.get(), eventually).toMatchObject([{ name: "plans" }]);
+  await expect
+    .poll(() => space.conversations.rows.get(), eventually)
+    .toMatchObject([{ name: "plans" }]);
   const readable = await recoverableAtRelay(phone.space.core, relay.store);
   expect(["Before", "Secret"].filter((text) => readable.includes(text))).toEqual(["Before"]);
 });
@@ -156,5 +158,5 @@ it("an unsigned request to sign out is cancelled, even from a device that has ne
   await app.setSetting(key, "1");
   await expect.poll(() => app.setting(key).get(), eventually).toBe("1");
   await expect.poll(() => app.setting(key).get(), eventually).toBeUndefined();
-  expect((await app.ownDevices()).get()).toHaveLength(2);
+  expect((await app.devices.own()).get()).toHaveLength(2);
 });

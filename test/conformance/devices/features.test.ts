@@ -23,7 +23,10 @@ it("an updated app replaces the features of an earlier release with its traits, 
   world.advertisesCalls = true;
   const [ana, ben] = await together(world, "Ana", "Ben").finally(() => earlier.mockRestore());
   const { me, replica } = ben.space.core;
-  const tag = await ana.tab.app.converse(ana.space.tag, { kind: "direct", others: [me] });
+  const tag = await ana.tab.app.conversations.start(ana.space.tag, {
+    kind: "direct",
+    others: [me],
+  });
   const bens = () => ana.space.core.board.features.get(replica);
   const names = () => bens()?.items.map((item) => new TextDecoder().decode(item));
   await expect.poll(names, eventually).toEqual(["revocation"]);

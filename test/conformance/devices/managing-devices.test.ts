@@ -10,7 +10,7 @@ import { identityRecords } from "@skein/client/engine/core/identity.ts";
 import { custodyKey, forgetKey } from "@skein/client/engine/devices/device-requests.ts";
 import { goneKey } from "@skein/client/engine/devices/signed-out.ts";
 import { PersonalSettings } from "@skein/client/engine/core/settings.ts";
-import { SpaceCore } from "@skein/client/runtime/app-core/space-core.ts";
+import { SpaceCore } from "@skein/client/engine/core/space-core.ts";
 import { ownSpaceOf } from "@skein/client/engine/devices/own-spaces.ts";
 import { rotateWithout } from "@skein/client/engine/devices/personal-rotation.ts";
 import { memberOf } from "@skein/client/engine/devices/custody.ts";
@@ -54,14 +54,14 @@ beforeEach(async () => {
   [ana, ben] = await talking(world, "Ana", "Ben");
   await ana.channel.post("Before");
   phone = await alsoOn(world, ana, "phone");
-  words = (await ana.tab.app.recoveryWords()) ?? "";
+  words = (await ana.tab.app.account.recoveryWords()) ?? "";
   seed = asText(ana.space.core.identity().seed ?? new Uint8Array());
   await untilIdle(ana.browser, ben.browser, phone.browser);
 });
 afterEach(() => world.end());
 
 const idOf = ({ space }: Person) => space.core.identity().deviceId;
-const managerOf = ({ tab }: Pick<Person, "tab">) => tab.app.deviceManager();
+const managerOf = ({ tab }: Pick<Person, "tab">) => tab.app.devices.manager();
 const recordsOf = async ({ space }: Person): Promise<SpaceRecord[]> =>
   (await new SpaceRecords(space.core.device.kv).all()).map(({ value }) => value);
 const untilPersonal = (person: Person, expected: object) =>
@@ -104,7 +104,7 @@ async function revoke(by: Pick<Person, "tab">, lost: Person, secret?: string): P
 async function recovered(): Promise<Person> {
   const browser = world.browser("Ana’s new laptop");
   const tab = await browser.tab();
-  expect(await tab.app.link(words)).toBe("restored");
+  expect(await tab.app.account.link(words)).toBe("restored");
   return { browser, tab, space: await untilHas(tab, ana.space) };
 }
 
@@ -119,9 +119,9 @@ describe("the recovery seed", () => {
     const browser = world.browser("Ana’s new laptop");
     browser.online.set(false);
     const offline = await browser.tab();
-    await offline.app.link(words);
-    expect(await offline.app.recoveryWords()).toBeUndefined();
-    expect(await offline.app.link()).toEqual({ kind: "refusal", reason: "not from here" });
+    await offline.app.account.link(words);
+    expect(await offline.app.account.recoveryWords()).toBeUndefined();
+    expect(await offline.app.account.link()).toEqual({ kind: "refusal", reason: "not from here" });
     await revoke(ana, phone);
     offline.close();
     browser.online.set(true);
@@ -142,7 +142,7 @@ describe("the recovery seed", () => {
   it("is deleted where release 0.5.0 kept it after a recovery, but not after a restored backup", async () => {
     const browser = world.browser("restored");
     const tab = await browser.tab();
-    await tab.app.restore((await ana.tab.app.backUp(cheap)).file, cheap);
+    await tab.app.backups.restore((await ana.tab.app.backups.backUp(cheap)).file, cheap);
     const devices = [await managing(), { browser, tab, space: await untilHas(tab, ana.space) }];
     const upgraded: Person[] = [];
     for (const device of devices) {
@@ -154,7 +154,7 @@ describe("the recovery seed", () => {
       const next = await device.browser.tab();
       upgraded.push({ ...device, tab: next, space: await untilHas(next, ana.space) });
     }
-    expect(upgraded.map((each) => each.tab.app.custody.get())).toEqual(["none", "words"]);
+    expect(upgraded.map((each) => each.tab.app.account.custody.get())).toEqual(["none", "words"]);
     await expect
       .poll(() => Promise.all(upgraded.map(storesSeed)), eventually)
       .toEqual([false, true]);
@@ -165,7 +165,7 @@ describe("the recovery seed", () => {
     browser.online.set(false);
     const tab = await browser.tab();
     await tab.app.introduce("Cleo");
-    const own = (await tab.app.recoveryWords()) ?? "";
+    const own = (await tab.app.account.recoveryWords()) ?? "";
     await (
       await managerOf({ tab })
     ).protect(own, { here: { kind: "none" }, removesElsewhere: true });
@@ -175,15 +175,15 @@ describe("the recovery seed", () => {
     await untilIdle(browser);
     tab.close();
     const next = await world.browser("Cleo’s new laptop").tab();
-    await next.app.link(own);
+    await next.app.account.link(own);
     expect((await untilHas(next, orchard)).tag).toBe(orchard.tag);
   });
 
   it("is not stored on a linked device, which needs the recovery words to link or back up", async () => {
     const { app } = phone.tab;
     await untilPersonal(phone, { seeds: { role: "editor" } });
-    expect(await app.link()).toEqual({ kind: "refusal", reason: "not from here" });
-    await expect(app.backUp(cheap)).rejects.toThrow("A backup needs the recovery words,");
+    expect(await app.account.link()).toEqual({ kind: "refusal", reason: "not from here" });
+    await expect(app.backups.backUp(cheap)).rejects.toThrow("A backup needs the recovery words,");
     const manager = await managerOf(phone);
     await expect(manager.revoke(idOf(ana))).rejects.toThrow("needs the recovery words");
     await expect(manager.signOut(idOf(ana))).rejects.toThrow("needs the recovery words");
@@ -191,20 +191,20 @@ describe("the recovery seed", () => {
 
     const tablet = await linked(phone.tab, world.browser("tablet"), { secret: words });
     await untilHas(tablet, ana.space);
-    expect(tablet.app.custody.get()).toBe("none");
+    expect(tablet.app.account.custody.get()).toBe("none");
     const restored = await world.browser("restored").tab();
-    await restored.app.restore((await app.backUp(cheap, words)).file, cheap);
-    expect(await restored.app.recoveryWords()).toBe(words);
+    await restored.app.backups.restore((await app.backups.backUp(cheap, words)).file, cheap);
+    expect(await restored.app.account.recoveryWords()).toBe(words);
     expect([await storesSeed(ana), await storesSeed(phone)]).toEqual([true, false]);
   });
 
   it("is stored on a linked device only on request, which can then create backups and link more devices", async () => {
     const second = await linked(ana.tab, world.browser("second"));
     await untilHas(second, ana.space);
-    expect(await second.app.recoveryWords()).toBeUndefined();
+    expect(await second.app.account.recoveryWords()).toBeUndefined();
     await storeWords(second, words);
-    expect(await second.app.recoveryWords()).toBe(words);
-    expect((await second.app.backUp(cheap)).damaged).toEqual([]);
+    expect(await second.app.account.recoveryWords()).toBe(words);
+    expect((await second.app.backups.backUp(cheap)).damaged).toEqual([]);
     await untilHas(await linked(second, world.browser("third")), ana.space);
     await second.app.setSetting(outKey(idOf(phone)), "1");
     const { former } = await managerOf(ana);
@@ -222,15 +222,15 @@ describe("the recovery seed", () => {
 
     const otherTab = (await another(ana)).tab;
     expect(await manager.protect(words, protection)).toBe(true);
-    const devices = await ana.tab.app.ownDevices();
+    const devices = await ana.tab.app.devices.own();
     await expect
       .poll(() => devices.get().map(({ custody }) => custody), eventually)
       .toEqual(["passphrase", "none", "none"]);
     for (const each of [ana, old]) await untilPersonal(each, { seeds: { role: "editor" } });
     expect([await storesSeed(ana), await storesSeed(old)]).toEqual([false, false]);
-    await expect.poll(() => otherTab.app.recoveryWords(), eventually).toBeUndefined();
-    expect(await otherTab.app.recoveryWords("four cups of coffee")).toBeUndefined();
-    expect(await otherTab.app.recoveryWords(cheap.passphrase)).toBe(words);
+    await expect.poll(() => otherTab.app.account.recoveryWords(), eventually).toBeUndefined();
+    expect(await otherTab.app.account.recoveryWords("four cups of coffee")).toBeUndefined();
+    expect(await otherTab.app.account.recoveryWords(cheap.passphrase)).toBe(words);
 
     await revoke({ tab: otherTab }, phone, cheap.passphrase);
     for (const each of [ana, old])
@@ -296,7 +296,7 @@ describe("the personal space (a user's settings and list of spaces, synced betwe
     await untilIdle(ana.browser);
     ana.tab.close();
     const { app } = await world.browser("new").tab();
-    await app.link(words);
+    await app.account.link(words);
     // Each generation takes two refusals, two seconds apart.
     await expect.poll(() => app.setting("motto").get(), { timeout: 120_000 }).toBe("Still me");
   }, 180_000);
@@ -392,7 +392,7 @@ describe("a stolen device", () => {
   it("cannot make itself irrevocable by falsely claiming to hold the user's identity keys", async () => {
     await phone.tab.app.setSetting(custodyKey(idOf(phone)), "keys");
     await untilSetting(ana, custodyKey(idOf(phone)), "keys");
-    const devices = await ana.tab.app.ownDevices();
+    const devices = await ana.tab.app.devices.own();
     expect(devices.get().map(({ custody }) => custody)).toEqual(["words", undefined]);
   });
 
@@ -429,11 +429,11 @@ describe("a stolen device", () => {
       asks: true,
     });
     if (link.kind !== "link") throw new Error(link.detail);
-    await ana.tab.app.ask(link.url);
-    const asker = await vi.waitUntil(() => orchard.askers.get()[0], eventually);
+    await ana.tab.app.joining.ask(link.url);
+    const asker = await vi.waitUntil(() => orchard.invites.askers.get()[0], eventually);
     phone.tab.close();
     await revoke(ana, phone);
-    await orchard.answerAsker(asker.id, true);
+    await orchard.invites.answer(asker.id, true);
     await expect
       .poll(() => orchard.core.membership.get().revoked, eventually)
       .toMatchObject([{ device: idOf(phone) }]);
@@ -455,7 +455,7 @@ describe("a stolen device", () => {
       await untilIdle(phone.browser);
       phone.tab.close();
       const tab = await world.browser("new").tab();
-      await tab.app.link(words);
+      await tab.app.account.link(words);
       await untilSetting({ tab }, "motto", "Hidden");
       await revoke({ tab }, phone, words);
       expect(tab.app.spaces.get()).toEqual([]);

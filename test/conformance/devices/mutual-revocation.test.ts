@@ -1,6 +1,6 @@
 /** Managing devices that remove each other at the same time must not lose the last copy of the seed. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { SpaceCore } from "@skein/client/runtime/app-core/space-core.ts";
+import { SpaceCore } from "@skein/client/engine/core/space-core.ts";
 import { PersonalSettings } from "@skein/client/engine/core/settings.ts";
 import { goneKey } from "@skein/client/engine/devices/signed-out.ts";
 import { outKey } from "@skein/client/engine/api/devices.ts";
@@ -20,7 +20,7 @@ beforeEach(async () => {
   const browser = world.browser("second");
   const tab = await linked(first.tab, browser);
   second = { browser, tab, space: await untilHas(tab, first.space) };
-  await storeWords(tab, await first.tab.app.recoveryWords());
+  await storeWords(tab, await first.tab.app.account.recoveryWords());
   await untilIdle(first.browser, browser);
 });
 afterEach(() => {
@@ -30,9 +30,9 @@ afterEach(() => {
 
 const idOf = ({ space }: Person) => space.core.identity().deviceId;
 const revoke = async ({ tab }: Person, target: Person) =>
-  (await tab.app.deviceManager()).revoke(idOf(target));
+  (await tab.app.devices.manager()).revoke(idOf(target));
 const signOut = async ({ tab }: Person, target: Person) =>
-  (await tab.app.deviceManager()).signOut(idOf(target));
+  (await tab.app.devices.manager()).signOut(idOf(target));
 
 it("two devices that revoke each other concurrently both keep the recovery words, until one repeats its revocation", async () => {
   // Neither appends its rotation until both have made one.
@@ -48,10 +48,10 @@ it("two devices that revoke each other concurrently both keep the recovery words
   });
   await Promise.all([revoke(first, second), revoke(second, first)]);
   for (const { tab } of [first, second]) {
-    const { former } = await tab.app.deviceManager();
+    const { former } = await tab.app.devices.manager();
     await expect.poll(() => former.get(), eventually).toHaveLength(2);
   }
-  const custody = () => [first, second].map(({ tab }) => tab.app.custody.get());
+  const custody = () => [first, second].map(({ tab }) => tab.app.account.custody.get());
   expect(custody()).toEqual(["words", "words"]);
   await revoke(first, second);
   await expect.poll(custody, eventually).toEqual(["words", "none"]);
@@ -77,7 +77,7 @@ it("refuses to revoke or sign out from a device that has begun to erase itself",
   await signOut(second, first);
   const refused = { status: "rejected", reason: new Error("this device is being signed out") };
   expect(await attempts.promise).toEqual([refused, refused, refused]);
-  const devices = await second.tab.app.ownDevices();
+  const devices = await second.tab.app.devices.own();
   await expect
     .poll(() => devices.get(), eventually)
     .toMatchObject([{ isThis: true, isTold: false, custody: "words" }]);
@@ -97,8 +97,8 @@ it("a device ignores a remote sign-out from the device that it is revoking", asy
     return this.appendMembership(...operations);
   });
   await revoke(first, second);
-  await expect.poll(() => second.tab.app.custody.get(), eventually).toBe("none");
+  await expect.poll(() => second.tab.app.account.custody.get(), eventually).toBe("none");
   await untilIdle(first.browser);
   expect(isGone()).toBe(false);
-  expect((await first.browser.tab()).app.custody.get()).toBe("words");
+  expect((await first.browser.tab()).app.account.custody.get()).toBe("words");
 });

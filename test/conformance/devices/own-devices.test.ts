@@ -14,7 +14,7 @@ import type { MemberId } from "@skein/shared/id/id.ts";
 import { wordsOf } from "@skein/shared/space/linking-secret.ts";
 import { storeKeys } from "@skein/client/engine/core/identity.ts";
 import type { OpenChannel } from "@skein/client/runtime/chat/api.ts";
-import type { Space } from "@skein/client/runtime/api/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import {
   arrive,
   eventually,
@@ -54,7 +54,7 @@ it("a linked device gets every space's full history, with correct receipts and r
   await vi.waitFor(() => expect(second.app.spaces.get()).toHaveLength(1), eventually);
   expect(second.app.me.get()).toMatchObject({ name: "Ana", member: ana.tab.app.me.get()?.member });
   const space = spaceOf(second, ana.space.tag);
-  await vi.waitFor(() => expect(space.channels.get()).toHaveLength(1), eventually);
+  await vi.waitFor(() => expect(space.chat.channels.get()).toHaveLength(1), eventually);
   const there = await openGeneral(space);
   const all = ["The plums", "are ripe", "I bring a ladder"];
   await vi.waitFor(() => expect(textsIn(there)).toEqual(all), eventually);
@@ -86,13 +86,13 @@ it("a newly linked device that closes while syncing shows what is pending, and r
   for (const text of ["The plums", "are ripe"]) await ana.channel.post(text);
   const browser = world.browser("Ana’s telephone");
   const second = await linked(ana.tab, browser);
-  const arrival = await second.app.arrival();
+  const arrival = await second.app.devices.arrival();
   const coming = { kind: "coming", names: ["Garden"] };
   await vi.waitFor(() => expect(arrival.get()).toEqual(coming), eventually);
   second.close();
   const again = await browser.tab();
   const space = await vi.waitFor(() => spaceOf(again, ana.space.tag), eventually);
-  await vi.waitFor(() => expect(space.channels.get()).toHaveLength(1), eventually);
+  await vi.waitFor(() => expect(space.chat.channels.get()).toHaveLength(1), eventually);
   const there = await openGeneral(space);
   await vi.waitFor(() => expect(textsIn(there)).toEqual(["The plums", "are ripe"]), eventually);
 });
@@ -101,18 +101,19 @@ it("creating, changing and leaving spaces and conversations syncs between a user
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const { member = "" } = ben.tab.app.me.get() ?? {};
   const others = [member as MemberId];
-  const before = await ana.tab.app.converse(ana.space.tag, { kind: "direct", others });
+  const before = await ana.tab.app.conversations.start(ana.space.tag, { kind: "direct", others });
   await (await openGeneral(spaceOf(ana.tab, before))).post("Are you there?");
   const second = await linked(ana.tab, world.browser("Ana’s telephone"));
   const space = await vi.waitFor(() => spaceOf(second, ana.space.tag), eventually);
-  const names = ({ conversations }: Space) => conversations.get().map(({ name }) => name);
+  const names = ({ conversations: { rows: conversations } }: Space) =>
+    conversations.get().map(({ name }) => name);
   await vi.waitFor(() => expect(names(space)).toEqual(["Ben"]), eventually);
 
   // Either device can create a space while nobody else is online.
   ben.tab.close();
   const orchard = await second.app.createSpace("Orchard");
   const talk = { kind: "private", name: "Jam", others } as const;
-  await ana.tab.app.converse(ana.space.tag, talk);
+  await ana.tab.app.conversations.start(ana.space.tag, talk);
   await vi.waitFor(() => spaceOf(ana.tab, orchard), eventually);
   await vi.waitFor(() => expect(names(space).toSorted()).toEqual(["Ben", "Jam"]), eventually);
   const list = ({ app }: Tab) => app.spaces.get().map(({ name }) => name);
@@ -124,7 +125,7 @@ it("creating, changing and leaving spaces and conversations syncs between a user
 
   await ana.tab.app.rename("Ana Maria");
   await vi.waitFor(() => expect(second.app.me.get()?.name).toBe("Ana Maria"), eventually);
-  const devices = await ana.tab.app.ownDevices();
+  const devices = await ana.tab.app.devices.own();
   await vi.waitFor(() => expect(devices.get()).toHaveLength(2), eventually);
   expect(devices.get().map(({ isThis }) => isThis)).toEqual([true, false]);
 });
@@ -136,17 +137,17 @@ it("a user who lost all devices recovers with the recovery words", async () => {
   const { seed = new Uint8Array() } = ana.space.core.identity();
   // Her name and list of spaces have reached the relay once another device can read them.
   const probe = await world.browser("lost as well").tab();
-  await probe.app.link(wordsOf(seed));
+  await probe.app.account.link(wordsOf(seed));
   await vi.waitFor(() => spaceOf(probe, ana.space.tag), eventually);
   await expect.poll(() => probe.app.me.get()?.name, eventually).toBe("Ana");
   probe.close();
   ana.tab.close();
 
   const found = await world.browser("a new one").tab();
-  expect(await found.app.link(wordsOf(seed))).toBe("restored");
+  expect(await found.app.account.link(wordsOf(seed))).toBe("restored");
   const space = await vi.waitFor(() => spaceOf(found, ana.space.tag), eventually);
   await vi.waitFor(() => expect(found.app.me.get()?.name).toBe("Ana"), eventually);
-  await vi.waitFor(() => expect(space.channels.get()).toHaveLength(1), eventually);
+  await vi.waitFor(() => expect(space.chat.channels.get()).toHaveLength(1), eventually);
   const channel = await openGeneral(space);
   await vi.waitFor(() => expect(textsIn(channel)).toEqual(["The plums"]), eventually);
   await channel.post("I am back");
@@ -165,30 +166,30 @@ it("a newly linked device does not report existing devices as new", async () => 
   const space = await vi.waitFor(() => spaceOf(second, ana.space.tag), eventually);
   await vi.waitFor(() => expect(devicesIn(space)).toHaveLength(4), eventually);
   await vi.waitFor(() => expect(space.core.record.get().knownDevices).toBeDefined(), eventually);
-  expect(space.furtherDevices.get()).toEqual([]);
+  expect(space.people.furtherDevices.get()).toEqual([]);
 });
 
 it("a device added with stolen recovery words is reported, and locked out when the user starts over with new keys", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const further = ({ space }: { readonly space: Space }) =>
-    space.furtherDevices.get().map(({ name, isMe }) => (isMe ? "me" : name));
+    space.people.furtherDevices.get().map(({ name, isMe }) => (isMe ? "me" : name));
   const stolen = await world.browser("a thief’s").tab();
   const known = () => [ana, ben].map(({ space }) => space.core.record.get().knownDevices?.counts);
   await vi.waitFor(() => expect(known()).toEqual([{}, {}]), eventually);
-  expect(await stolen.app.link(await ben.tab.app.recoveryWords())).toBe("restored");
+  expect(await stolen.app.account.link(await ben.tab.app.account.recoveryWords())).toBe("restored");
   const thiefs = await vi.waitFor(() => spaceOf(stolen, ana.space.tag), eventually);
   await vi.waitFor(() => expect([ana, ben].map(further)).toEqual([["Ben"], ["me"]]), eventually);
-  await ana.space.knowDevices();
+  await ana.space.people.knowDevices();
   expect([ana, ben, { space: thiefs }].map(further)).toEqual([[], ["me"], []]);
 
-  const own = await ben.tab.app.ownDevices();
+  const own = await ben.tab.app.devices.own();
   await vi.waitFor(() => expect(own.get()).toHaveLength(2), eventually);
   // A user's existing devices follow them into a new space, and are not reported to them as new.
   const orchard = spaceOf(ben.tab, await ben.tab.app.createSpace("Orchard"));
   await vi.waitFor(() => expect(orchard.members.get()[0]?.devices).toHaveLength(2), eventually);
   expect(further({ space: orchard })).toEqual([]);
 
-  expect([ana, ben].map(({ space }) => space.removers.get())).toEqual([[], ["Ana"]]);
+  expect([ana, ben].map(({ space }) => space.people.removers.get())).toEqual([[], ["Ana"]]);
   await ana.space.removeMember(ben.space.core.me);
   await ben.tab.app.lock.erase();
   ben.tab.close();
@@ -198,7 +199,7 @@ it("a device added with stolen recovery words is reported, and locked out when t
   await vi.waitFor(() => expect(ana.space.core.record.get().entered).toBe(2), eventually);
   const bens = await joined(anew, await inviteFrom(ana.space));
   await ana.channel.post("Without the thief");
-  await vi.waitFor(() => expect(bens.channels.get()).toHaveLength(1), eventually);
+  await vi.waitFor(() => expect(bens.chat.channels.get()).toHaveLength(1), eventually);
   const [there, theirs] = [await openGeneral(bens), await openGeneral(thiefs)];
   await vi.waitFor(() => expect(textsIn(there)).toEqual(["Without the thief"]), eventually);
   await vi.waitFor(() => expect(thiefs.sync.get().network.kind).toBe("refused"), eventually);
@@ -228,23 +229,25 @@ it("a backup restores everything on a new device, without a relay and while the 
   await ana.channel.post("Nobody else has this");
   await vi.waitFor(() => expect(receiptOfLast(ana.channel).level).toBe("waiting"), eventually);
   const cheap = { passphrase: "four cups of tea", cost: { memoryKib: 64, passes: 1, lanes: 1 } };
-  const { file } = await ana.tab.app.backUp(cheap);
+  const { file } = await ana.tab.app.backups.backUp(cheap);
   const sealed = new TextDecoder("latin1").decode(await file.arrayBuffer());
   expect(sealed).not.toContain("Nobody else");
 
   const found = await world.browser("a new one").tab();
   const taken = "This device is already in use.";
-  await expect(ben.tab.app.restore(file, cheap)).rejects.toThrow(taken);
+  await expect(ben.tab.app.backups.restore(file, cheap)).rejects.toThrow(taken);
   // None of his data was replaced by hers.
   const bens = await openGeneral(spaceOf(await ben.browser.tab(), ben.space.tag));
   expect(textsIn(bens)).toEqual(["The plums", "are ripe"]);
   const wrong = { ...cheap, passphrase: "four cups of coffee" };
-  await expect(found.app.restore(file, wrong)).rejects.toMatchObject({ fault: "wrong passphrase" });
-  await expect(found.app.restore(file.slice(0, -40), cheap)).rejects.toMatchObject({
+  await expect(found.app.backups.restore(file, wrong)).rejects.toMatchObject({
+    fault: "wrong passphrase",
+  });
+  await expect(found.app.backups.restore(file.slice(0, -40), cheap)).rejects.toMatchObject({
     fault: "damaged",
   });
   expect(found.app.me.get()).toBeUndefined();
-  await found.app.restore(file, cheap);
+  await found.app.backups.restore(file, cheap);
   expect(found.app.me.get()?.name).toBe("Ana");
   const channel = await openGeneral(spaceOf(found, ana.space.tag));
   const all = ["The plums", "are ripe", "Nobody else has this"];
@@ -284,7 +287,7 @@ it("a device linked after a member's removal changed the keys reads all messages
   await ben.channel.post("Between us");
   const later = await linked(ben.tab, world.browser("Ben’s tablet"));
   const there = await vi.waitFor(() => spaceOf(later, ana.space.tag), eventually);
-  await vi.waitFor(() => expect(there.channels.get()).toHaveLength(1), eventually);
+  await vi.waitFor(() => expect(there.chat.channels.get()).toHaveLength(1), eventually);
   const channel = await openGeneral(there);
   const all = ["With her", "Without her", "Between us"];
   await vi.waitFor(() => expect(textsIn(channel)).toEqual(all), eventually);
@@ -313,15 +316,15 @@ it("an account created before recovery words existed still works, but only its f
   const first = await browser.tab();
   const me = { name: "Ana", member: memberIdOf(suite, publicKeysOf(member)) };
   expect(first.app.me.get()).toMatchObject(me);
-  expect(await first.app.recoveryWords()).toBeUndefined();
+  expect(await first.app.account.recoveryWords()).toBeUndefined();
   const garden = await first.app.createSpace("Garden");
   const second = await linked(first, world.browser("Ana’s telephone"));
   await vi.waitFor(() => spaceOf(second, garden), eventually);
   expect(second.app.me.get()).toMatchObject(me);
-  expect(await second.app.link()).toEqual({ kind: "refusal", reason: "not from here" });
+  expect(await second.app.account.link()).toEqual({ kind: "refusal", reason: "not from here" });
 
   const { deviceId } = spaceOf(second, garden).core.identity();
-  expect(await (await first.app.deviceManager()).revoke(deviceId)).toBe("revoked");
+  expect(await (await first.app.devices.manager()).revoke(deviceId)).toBe("revoked");
   await expect
     .poll(() => second.app.troubles.get(), eventually)
     .toContainEqual(expect.objectContaining({ space: garden, why: "revoked" }));

@@ -63,7 +63,7 @@ it("a revocation ends other members' guest links and published notes, and so doe
   const open = async (links: readonly string[]): Promise<boolean[]> => {
     await sleep(20_000);
     const previews = await Promise.all(links.map((link) => tab.app.readInvite(link)));
-    const isPublished = cleo.space.notes.get()[0]?.published !== undefined;
+    const isPublished = cleo.space.catalog.notes.get()[0]?.published !== undefined;
     return [isPublished, ...previews.map(({ kind }) => kind === "invite")];
   };
   const before = await share();
@@ -87,7 +87,7 @@ it("a revocation reaches a space that was deleted from the revoking device", asy
   phone.browser.online.set(false);
   await revoke(ben.tab, phone);
   await untilProgress(ben.tab, phone, { Garden: "done" });
-  expect(ana.space.hasRevokedDevices.get()).toBe(true);
+  expect(ana.space.people.hasRevokedDevices.get()).toBe(true);
 });
 
 it("an owner's link that is created right after their revocation stays open", async () => {

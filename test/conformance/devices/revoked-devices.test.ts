@@ -7,9 +7,9 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { deviceKey, deviceValue } from "@skein/client/model/settings/notify-settings.ts";
 import { pushKey } from "@skein/client/model/settings/push-preferences.ts";
 import type { PushPort } from "@skein/client/platform/push-port.ts";
-import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import { readSummaries } from "@skein/client/runtime/conversations/idle-rows.ts";
-import { SpaceCore } from "@skein/client/runtime/app-core/space-core.ts";
+import { SpaceCore } from "@skein/client/engine/core/space-core.ts";
 import { newReplica } from "@skein/client/engine/core/space-records.ts";
 import { readEpochs } from "@skein/client/engine/keys/key-change.ts";
 import { LackingKeys } from "@skein/client/engine/keys/lacking-keys.ts";
@@ -58,9 +58,9 @@ afterEach(() => {
 const idle = (...people: readonly Pick<Person, "browser">[]) =>
   untilIdle(...people.map(({ browser }) => browser));
 const entered = (tab: Tab, tag: SpaceTag) => vi.waitFor(() => spaceOf(tab, tag), eventually);
-const certificatesOf = ({ core }: LiveSpace) => core.record.get().certificates.length;
+const certificatesOf = ({ core }: Space) => core.record.get().certificates.length;
 
-async function say(from: LiveSpace, to: LiveSpace, text: string): Promise<void> {
+async function say(from: Space, to: Space, text: string): Promise<void> {
   const [here, there] = await Promise.all([openGeneral(from), openGeneral(to)]);
   await here.post(text);
   await vi.waitFor(() => expect(textsIn(there)).toContain(text), eventually);
@@ -68,7 +68,7 @@ async function say(from: LiveSpace, to: LiveSpace, text: string): Promise<void> 
 }
 
 async function converse(from: Person, to: Person): Promise<SpaceTag> {
-  const tag = await from.tab.app.converse(from.space.tag, {
+  const tag = await from.tab.app.conversations.start(from.space.tag, {
     kind: "direct",
     others: [to.space.core.me],
   });
@@ -77,7 +77,7 @@ async function converse(from: Person, to: Person): Promise<SpaceTag> {
 }
 
 /** Even with all that the relay stores, the thief reads the past and nothing else. */
-async function expectSecret(from: LiveSpace, to: LiveSpace, thief: LiveSpace): Promise<void> {
+async function expectSecret(from: Space, to: Space, thief: Space): Promise<void> {
   await expect.poll(() => RevocationWatch.of(from.core).ofAll()?.state, eventually).toBe("done");
   await say(from, to, "Secret");
   const readable = await recoverableAtRelay(thief.core, relay.store);
@@ -198,7 +198,7 @@ it("a revoked device loses direct connections, presence and pushes before the ke
 
   // The relay still accepts what it writes.
   await phone.channel.post("From the thief");
-  const tag = await phone.tab.app.converse(phone.space.tag, {
+  const tag = await phone.tab.app.conversations.start(phone.space.tag, {
     kind: "private",
     name: "trap",
     others: [cleo.space.core.me],
@@ -295,7 +295,7 @@ it("a revocation rotates the keys of idle conversations, but not of later conver
   const { kv } = (await reload()).space.core.device;
   await expect.poll(async () => (await readSummaries(kv)).has(tag), eventually).toBe(true);
   const page = await reload();
-  expect(page.space.inner.all.get()).toHaveLength(0);
+  expect(page.space.conversations.all.get()).toHaveLength(0);
 
   await revoke(page.tab, phone);
   await untilProgress(page.tab, phone, { Garden: "done", "Conversation with Ben": "done" });
@@ -304,7 +304,7 @@ it("a revocation rotates the keys of idle conversations, but not of later conver
   await expectSecret(spaceOf(page.tab, tag), await entered(back.tab, tag), stolen);
 
   const others = [ben.space.core.me];
-  const channel = await page.tab.app.converse(page.space.tag, {
+  const channel = await page.tab.app.conversations.start(page.space.tag, {
     kind: "private",
     name: "later",
     others,
@@ -313,7 +313,7 @@ it("a revocation rotates the keys of idle conversations, but not of later conver
   await joined(page.tab, await inviteFrom(orchard));
   await untilMembers(orchard, 2);
   const later = await entered(back.tab, channel);
-  await expect.poll(() => later.hasRevokedDevices.get(), eventually).toBe(true);
+  await expect.poll(() => later.people.hasRevokedDevices.get(), eventually).toBe(true);
   await untilProgress(page.tab, phone, { Garden: "done", "Conversation with Ben": "done" });
   await idle(page, back);
   expect([later, orchard].map(certificatesOf)).toEqual([1, 1]);
@@ -335,7 +335,7 @@ it("a revoked device is not sent a direct chat's new keys while its revocation i
 
 it("the recovery words alone can revoke the only device, and recover every key afterwards", async () => {
   const [lost, ben] = await talking(world, "Ana", "Ben");
-  const words = await lost.tab.app.recoveryWords();
+  const words = await lost.tab.app.account.recoveryWords();
   await say(lost.space, ben.space, "Before");
   const tag = await converse(lost, ben);
   const tags = [lost.space.tag, tag];
@@ -344,7 +344,7 @@ it("the recovery words alone can revoke the only device, and recover every key a
   const recover = async (name: string) => {
     const browser = world.browser(name);
     const tab = await browser.tab();
-    expect(await tab.app.link(words)).toBe("restored");
+    expect(await tab.app.account.link(words)).toBe("restored");
     return { browser, tab };
   };
 
@@ -404,7 +404,7 @@ it("revoking a device lists the invites and role changes that it made, and undoe
   await untilMembers(ana.space, 3);
   await say(ana.space, accomplice, "Before");
   await untilKept(ana.space, phone.space);
-  const revocations = await ana.tab.app.revocations();
+  const revocations = await ana.tab.app.devices.revocations();
   const acts = await revocations.review(deviceOf(phone));
   expect(acts).toMatchObject([
     { where: "Garden", kind: "invited", role: "editor", names: ["Mallory"], isUndone: false },
@@ -414,7 +414,7 @@ it("revoking a device lists the invites and role changes that it made, and undoe
   await revocations.setUndone(acts[0]?.id ?? "", true);
   // The thief's own choice does not count.
   await idle(ana, phone);
-  const thiefs = await phone.tab.app.revocations();
+  const thiefs = await phone.tab.app.devices.revocations();
   await thiefs.setUndone(acts[0]?.id ?? "", false);
   await thiefs.setUndone(acts[1]?.id ?? "", true);
   await idle(ana, phone);

@@ -20,7 +20,7 @@ it("a revoked device writes nothing by itself while no owner is online", async (
   await ana.tab.app.setOffline(true);
   await phone.tab.app.setOffline(true);
   await phone.channel.post("Not seen by the revoking device");
-  await (await ben.tab.app.deviceManager()).revoke(phone.tab.app.me.get()!.device);
+  await (await ben.tab.app.devices.manager()).revoke(phone.tab.app.me.get()!.device);
   await sleep(5_000);
   const before = phone.space.core.head.get();
   await phone.tab.app.setOffline(false);

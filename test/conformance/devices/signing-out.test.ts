@@ -57,7 +57,7 @@ it("a device signed out while offline sends its changes, then erases its data in
   await vi.waitFor(() => expect(second.space.sync.get().waiting).toBe(1), eventually);
   second.tab.close();
   await signOut(ana.tab, device);
-  const devices = await ana.tab.app.ownDevices();
+  const devices = await ana.tab.app.devices.own();
   expect(devices.get()).toMatchObject([{ isThis: true }, { device, isTold: true }]);
 
   const anew = [vi.fn<() => void>(), vi.fn<() => void>()];
@@ -79,7 +79,7 @@ it("a device signed out while offline sends its changes, then erases its data in
   // It is then a new device, which is not signed out.
   const again = await linked(ana.tab, browser);
   const space = await vi.waitFor(() => spaceOf(again, ana.space.tag), eventually);
-  await vi.waitFor(() => expect(space.channels.get()).toHaveLength(1), eventually);
+  await vi.waitFor(() => expect(space.chat.channels.get()).toHaveLength(1), eventually);
   await (await openGeneral(space)).post("Here again");
   await vi.waitFor(() => expect(textsIn(ben.channel)).toContain("Here again"), eventually);
   expect(again.app.troubles.get()).toEqual([]);
@@ -134,13 +134,13 @@ it.each([0, 1])(
     const onLocked = vi.fn<() => void>();
     const away = world.browser("Ana’s second");
     await linked(tab, away).then(async (first) => {
-      await storeWords(first, await tab.app.recoveryWords());
+      await storeWords(first, await tab.app.account.recoveryWords());
       await untilIdle(browser, away);
       first.close();
     });
     away.online.set(false);
     const second = await away.tab({ onLocked });
-    const devices = await tab.app.ownDevices();
+    const devices = await tab.app.devices.own();
     await signOut(tab, deviceOf(second));
     world.aheadMs += 1_000;
     await signOut(second, deviceOf(tab));

@@ -3,7 +3,7 @@ import { Repo } from "@automerge/automerge-repo";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { readSpaceFile, type SpaceFile } from "@skein/client/model/export/space-file.ts";
 import { exportWithPrivate } from "@skein/client/runtime/api/export-private.ts";
-import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import { documentNamed, StoredDocument } from "@skein/client/engine/core/stored-document.ts";
 import { markDeleted } from "@skein/client/runtime/erasure/document-deletion.ts";
 import { createFromSaved } from "@skein/client/runtime/import/saved-space.ts";
@@ -53,7 +53,7 @@ async function benWrites(): Promise<void> {
 it("SDK documents are hidden from the app's notes, search, tasks and unread list, but are included when devices compare content", async () => {
   const before = await compared(ana.space);
   await benWrites();
-  expect([ana.space.notes.get(), ana.space.news.get()]).toEqual([[], []]);
+  expect([ana.space.catalog.notes.get(), ana.space.chat.news.get()]).toEqual([[], []]);
   await expect
     .poll(() => ana.space.search(wordsAlone("Kitchen")), eventually)
     .toMatchObject({ isReading: false, texts: [] });
@@ -75,12 +75,14 @@ it("the app can cancel an unsent message queued between edits of an SDK document
   await planText(ben.space, "One");
   await ben.channel.post("Never mind");
   await planText(ben.space, " two");
-  const { outbox } = ben.space;
+  const {
+    outbox: { items: outbox },
+  } = ben.space;
   await expect
     .poll(() => outbox.get().map(({ canTakeBack }) => canTakeBack), eventually)
     .toEqual([false, true, false]);
   for (const { key, canTakeBack } of outbox.get())
-    expect((await ben.space.takeBack(key)).kind === "taken back").toBe(canTakeBack);
+    expect((await ben.space.outbox.takeBack(key)).kind === "taken back").toBe(canTakeBack);
   await ben.tab.app.setOffline(false);
   await expect.poll(() => planText(ana.space), eventually).toBe("One two");
 });
@@ -91,7 +93,7 @@ it("includes SDK documents in a backup", async () => {
   const browser = world.browser("restored");
   browser.online.set(false);
   const tab = await browser.tab();
-  await tab.app.restore((await ana.tab.app.backUp(cheap)).file, cheap);
+  await tab.app.backups.restore((await ana.tab.app.backups.backUp(cheap)).file, cheap);
   expect(await planText(spaceOf(tab, ana.space.tag))).toBe(text);
 });
 
@@ -104,7 +106,7 @@ it("includes SDK documents in an export and in a copy of the space, unless they 
   };
   await benWrites();
   const life = new Lifetime();
-  const documentsOf = ({ core, link, notePeers }: LiveSpace) =>
+  const documentsOf = ({ core, link, peers: notePeers }: Space) =>
     documentsFacade({ core, link, peers: notePeers }, life);
   const bens = documentsOf(ben.space);
   await bens.connect("tasks", new Repo().create({ count: 7 })).waitFor("sent");
@@ -124,7 +126,7 @@ it("includes SDK documents in an export and in a copy of the space, unless they 
   expect(await recoverableOnDevice(space.core, true)).not.toContain("Kitchen");
 });
 
-const contextOf = ({ app }: Talker["tab"], space: LiveSpace): SpaceContext => ({
+const contextOf = ({ app }: Talker["tab"], space: Space): SpaceContext => ({
   ...{ app, space, life: new Lifetime() },
   inTurn: (write) => write(),
   sync: async () => {},
@@ -181,15 +183,15 @@ it("does not erase a note or a channel that has a deleted document's id", async 
   await catalog.createNotes([note, commented].map((id) => ({ id, title: "Minutes" })));
   await idle(ana, ben);
   await append(ana, { space: core.tag, note }, "Plums");
-  const comments = await ana.space.openComments(commented);
+  const comments = await ana.space.comments.open(commented);
   await comments.add("Medlars", undefined);
   comments.close();
-  const open = await ana.space.openChannel(channel);
+  const open = await ana.space.chat.open(channel);
   await open.post("Quinces");
   open.close();
   await idle(ana, ben);
   for (const name of ["note", "commented", "channel", "plan"]) {
-    const stored = new StoredDocument(core, documentNamed(core, name), ben.space.notePeers);
+    const stored = new StoredDocument(core, documentNamed(core, name), ben.space.peers);
     stored.carrier.setName(name);
     await stored.commit();
     await markDeleted(core, stored.id);

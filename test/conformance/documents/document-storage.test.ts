@@ -9,9 +9,9 @@ import { offersOf } from "@skein/shared/device/snapshot/offers.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import { deviceStores, stores } from "@skein/shared/device/stores.ts";
 import { writeValue } from "@skein/shared/device/value-bytes.ts";
-import { DocumentsApp, documentsDevice } from "@skein/client/runtime/compose/documents-app.ts";
-import type { LiveApp } from "@skein/client/runtime/compose/app.ts";
-import { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import { documentsFeature } from "@skein/client/runtime/documents/feature.ts";
+import { Engine } from "@skein/client/engine/engine.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import { finishUpkeep } from "@skein/client/engine/core/upkeep.ts";
 import { baseSpaceFacade } from "@skein/client/sdk/base-space.ts";
 import { documentsFacade } from "@skein/client/sdk/documents.ts";
@@ -46,7 +46,7 @@ afterEach(() => {
   return world.end();
 });
 
-async function start(runtime: Runtime, browser: Browser): Promise<LiveApp | DocumentsApp> {
+async function start(runtime: Runtime, browser: Browser): Promise<Engine> {
   if (runtime === "app") return (await browser.tab()).app;
   const { platform } = browser.page();
   const name = "documents";
@@ -54,7 +54,7 @@ async function start(runtime: Runtime, browser: Browser): Promise<LiveApp | Docu
   if (opened.kind !== "open") throw new Error(opened.detail);
   const onBug = (error: unknown) => world.bugs.push(error);
   const parts = { name, platform, kv: opened.kv, relay: relay.origin as RelayOrigin, onBug };
-  const app = new DocumentsApp(await documentsDevice(parts));
+  const app = await Engine.create({ ...parts, features: [documentsFeature()] });
   await app.begin();
   return app;
 }
@@ -67,9 +67,8 @@ async function visit(runtime: Runtime, browser: Browser, invite?: string) {
     app.spaces.get()[0]?.tag ?? (await (invite ? app.join(invite) : app.createSpace("Studio")));
   const space = typeof tag === "string" ? app.space(tag) : undefined;
   if (space === undefined) throw new Error("The space did not open.");
-  const { core, link } = space;
+  const { core, link, peers } = space;
   const life = new Lifetime();
-  const peers = space instanceof LiveSpace ? space.notePeers : space.peers;
   const doc = new Y.Doc();
   const provider = documentsFacade({ core, link, peers }, life).connect("plan", doc);
   await (browser.online.get() ? provider.whenSynced : provider.whenLoaded);
@@ -249,8 +248,8 @@ it(
   "the browser SDK can join from a snapshot that contains chat and notes, but does not take part in verifying it",
   async () => {
     const ana = await visit("app", world.browser("Ana"));
-    const space = ana.space as LiveSpace;
-    const note = await space.openNote(await space.createNote("Plan"));
+    const space = ana.space as Space;
+    const note = await space.notes.open(await space.catalog.createNote("Plan"));
     note.doc.getXmlFragment(note.fragment).push([new Y.XmlText("A note")]);
     await (await openGeneral(space)).post("Hello");
     await overwrite(ana, 20);

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import * as Y from "yjs";
 import { stampOfName } from "@skein/client/runtime/chat/api.ts";
-import type { EngineCore } from "@skein/client/engine/core/engine-core.ts";
+import type { SpaceCore } from "@skein/client/engine/core/space-core.ts";
 import { hasOnlyDocuments } from "@skein/client/engine/core/only-documents.ts";
 import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
@@ -27,7 +27,7 @@ afterEach(() => pages.end());
 const secret = "free cruise";
 const eager = { ...snapshotPolicy, idleAfterMs: 100, spreadMs: 0, againAfterMs: 100, witnesses: 5 };
 
-const expectStored = (core: EngineCore, isStored: boolean, text = secret) =>
+const expectStored = (core: SpaceCore, isStored: boolean, text = secret) =>
   vi.waitFor(async () => expect((await recoverableOnDevice(core)).includes(text)).toBe(isStored), {
     ...eventually,
     interval: 200,
@@ -50,21 +50,21 @@ const deletedMessage =
   };
 
 const deletedNote: Content = async (ana, ben) => {
-  const note = await ben.space.createNote(`A ${secret}`);
-  const open = await ben.space.openNote(note);
+  const note = await ben.space.catalog.createNote(`A ${secret}`);
+  const open = await ben.space.notes.open(note);
   const paragraph = new Y.XmlElement("paragraph");
   paragraph.insert(0, [new Y.XmlText(secret)]);
   open.doc.getXmlFragment(open.fragment).push([paragraph]);
   await open.close();
-  await (await ben.space.openComments(note)).add(`A ${secret}?`, undefined);
+  await (await ben.space.comments.open(note)).add(`A ${secret}?`, undefined);
   return async () => {
-    await ana.space.trashNote(note, true);
-    await ana.space.deleteNotes([note]);
+    await ana.space.catalog.trashNote(note, true);
+    await ana.space.deletion.request([note]);
   };
 };
 
 const expiredMessage: Content = async (ana, ben) => {
-  await ben.space.setStays(ben.channel.id, 1);
+  await ben.space.catalog.setStays(ben.channel.id, 1);
   await ben.channel.post(secret);
   return async () => {
     world.aheadMs += 2 * dayMs;
@@ -88,7 +88,7 @@ describe.each([...lasting, ["an expired message", expiredMessage] as const])("%s
     if (state === "updated later") preventErasing(page);
     page.edit().text.insert(0, "Kitchen");
     const erase = await write(ana, ben);
-    const other = await ben.space.openChannel(await ben.space.createChannel("other"));
+    const other = await ben.space.chat.open(await ben.space.catalog.createChannel("other"));
     await other.post("kept message");
     await expectStored(page.host.core, true);
     await settle();
@@ -122,7 +122,7 @@ it.each(lasting)(
     const erase = await write(ana, ben);
     await idle(ana, ben);
     for (let count = 0; count < 12; count++) await ana.channel.post("filler");
-    const notice = ({ replica }: EngineCore) => ana.space.core.board.notices.get(replica);
+    const notice = ({ replica }: SpaceCore) => ana.space.core.board.notices.get(replica);
     const confirmed = () =>
       vi.waitFor(() => {
         const digest = notice(ana.space.core)?.published?.digest;

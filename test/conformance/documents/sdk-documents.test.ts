@@ -33,7 +33,7 @@ const expectText = ({ text }: { text: Y.Text }, value: string) =>
   expectSoon(() => text.toJSON(), value);
 
 async function storedIn(facade: FullSpace) {
-  const { core, notePeers } = runtimeOf(facade).space;
+  const { core, peers: notePeers } = runtimeOf(facade).space;
   await core.untilApplied(core.head.get());
   const stored = new StoredDocument(core, documentNamed(core, name), notePeers);
   await stored.read();

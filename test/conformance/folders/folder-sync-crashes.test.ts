@@ -45,7 +45,7 @@ async function story() {
     }
     for (const { id } of await space.notes()) {
       if (below(3) > 0) await space.updateNote(id, edit);
-      if (below(10) === 0) await live.renameNote(id as DocumentId, `Note: ${++next}`);
+      if (below(10) === 0) await live.notes.rename(id as DocumentId, `Note: ${++next}`);
     }
     if (notes === 5 || below(3) > 0) return;
     if (notes++ % 2 === 0) write(`new/File ${++next}.md`, newText());
@@ -86,7 +86,7 @@ async function story() {
   const opened = new Map<string, NoteComments>();
   const wordsThatLost = async () => {
     for (const { id } of await space.notes())
-      if (!opened.has(id)) opened.set(id, await live.openComments(id as DocumentId));
+      if (!opened.has(id)) opened.set(id, await live.comments.open(id as DocumentId));
     const texts = [...opened.values()].flatMap(({ channel }) => channel.messages.get());
     return new Set(texts.flatMap(({ text }) => wordsIn(text.split("was not:")[1] ?? "")));
   };
@@ -181,7 +181,7 @@ it("neither loses nor duplicates text when sync crashes while saving its state a
   for (let hasEnded = false; !hasEnded;) {
     const wrap = crashingAt(++point);
     const replace = await addThenReplace();
-    for (const id of ids.slice(1)) await live.renameNote(id, `Note: ${point}`);
+    for (const id of ids.slice(1)) await live.notes.rename(id, `Note: ${point}`);
     await sync({ wrap, isConfirmed: false }).then(
       () => (hasEnded = true),
       (error: unknown) => expect(error).toBe(crash),

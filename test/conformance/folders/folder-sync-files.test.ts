@@ -25,10 +25,10 @@ it("restores the trashed notes and folders of a directory that is removed and th
   fs.cpSync(join(home, "Trips"), at("Trips"), { recursive: true });
   expect((await sync()).map((line) => line.split(":")[0])).toEqual(Array(4).fill("restore note"));
   expect([files(), note("Packing")?.parent, note("Route")?.parent]).toEqual([all, ...ids]);
-  expect(ids.map((each) => live.tree.get().is("trashed", each))).toEqual([false, false]);
+  expect(ids.map((each) => live.catalog.tree.get().is("trashed", each))).toEqual([false, false]);
 
   // One file from a folder that a member trashed brings no other note back.
-  await live.trashNote(id("Trips"), true);
+  await live.catalog.trashNote(id("Trips"), true);
   await sync();
   fs.mkdirSync(at("Trips"));
   move(".trash/Trips/Packing.md", "Trips/Packing.md");
@@ -48,7 +48,7 @@ it.for(["moved", "copied", "moved after 0.3.0", "copied before the original was 
     const beds = "We dig the north bed in May.\n";
     await space.updateNote("Beds", beds, { overwrite: true });
     await space.trashNote("Gone");
-    await live.renameNote(id("Old"), "New");
+    await live.notes.rename(id("Old"), "New");
     await space.createNote("Later", "later");
     const garden = join(home, "garden");
     if (how === "moved after 0.3.0") fs.rmSync(at(".skein/folder.json"));
@@ -82,8 +82,8 @@ it("keeps long and unusual file names when their notes move, also in a second sy
     ...Object.fromEntries(names.map((name) => [`${name}.md`, name])),
     "Index.md": index,
   });
-  const old = await live.createFolder("Old");
-  for (const name of names) await live.moveNote(id(name), old, "last");
+  const old = await live.catalog.createFolder("Old");
+  for (const name of names) await live.catalog.moveNote(id(name), old, "last");
   await sync();
   expect(paths()).toEqual(["Index.md", ...names.map((name) => `Old/${name}.md`)]);
   expect(read("Index.md")).toBe(index);
@@ -102,7 +102,7 @@ it("updates the links to a file that gets another name because its own is taken"
     "Wiki.md": "[[Plan]]\n",
     "Index.md": "[the plan](Plan.md)\n",
   });
-  await live.moveNote(id("Plan"), id("Old"), "last");
+  await live.catalog.moveNote(id("Plan"), id("Old"), "last");
   await sync();
   expect(files()).toEqual({
     "Old/Plan 2.md": "top",
@@ -138,7 +138,7 @@ it("leaves backups, conflict copies and the paths in .skeinignore alone", async 
   write("C.md", "[own](own.pdf)");
   fs.rmSync(at("A.md"));
   await space.updateNote("B", "theirs b\n", { overwrite: true });
-  await live.createNote("D", id("Drafts"));
+  await live.catalog.createNote("D", { parent: id("Drafts") });
   expect(await sync()).toEqual([
     "create note: A (conflicted copy 2031-05-04 101500).md",
     "create note: C.md",
@@ -179,7 +179,7 @@ it("creates no note or folder for a file that is nested too deeply, and gives th
   const refusal =
     "Steps/Deep.md: It is nested too deeply for a note, which can have 19 levels of lists or 38 of quotes.";
   expect([await sync({ isDryRun: true }), await sync()]).toEqual([[refusal], [refusal]]);
-  expect(live.tree.get().notes).toEqual([]);
+  expect(live.catalog.tree.get().notes).toEqual([]);
   write("Steps/Deep.md", nested(19));
   write("Quotes.md", `${">".repeat(38)} deep\n`);
   expect(await sync()).toEqual(["create note: Quotes.md", "create note: Steps/Deep.md"]);
@@ -218,7 +218,7 @@ it("keeps a file's mode, owner, group and extended attributes", async () => {
   const xattr = process.platform === "win32" ? undefined : await import("@napi-rs/xattr");
   await xattr?.setAttribute(at("A.md"), "user.xdg.tags", "garden");
   await space.updateNote("A", "a theirs\n", { overwrite: true });
-  await live.createNote("B", await live.createFolder("New"));
+  await live.catalog.createNote("B", { parent: await live.catalog.createFolder("New") });
   await sync();
   expect([ownerOf("A.md"), fs.statSync(at("A.md")).mode & 0o777]).toEqual([before, 0o640]);
   const tags = await xattr?.getAttribute(at("A.md"), "user.xdg.tags");
@@ -245,10 +245,10 @@ it("deletes a permanently deleted note's downloaded files, unless they are edite
   await other.sync();
   const present = (root: string) => names.filter((name) => fs.existsSync(`${root}/${name}`));
   expect(present(other.root)).toEqual(names);
-  await author.live.trashNote(author.id("A"), true);
+  await author.live.catalog.trashNote(author.id("A"), true);
   await other.sync();
   other.write("edited.csv", "mine");
-  await author.live.deleteNotes([author.id("A")]);
+  await author.live.deletion.request([author.id("A")]);
   await author.sync();
   expect(await other.sync()).toContain("delete file: gone.csv");
   expect([present(author.root), present(other.root)]).toEqual([names, names.slice(1)]);
@@ -261,14 +261,14 @@ it("deletes the copies of permanently deleted notes from the trash, except an ed
   );
   const trash = () => fs.readdirSync(at(".trash"), { recursive: true, encoding: "utf8" }).sort();
   const deleted = ["Earlier", "Now", "Edited", "Obsidian"].map(id);
-  for (const title of ["Trashed", "Earlier"]) await live.trashNote(id(title), true);
+  for (const title of ["Trashed", "Earlier"]) await live.catalog.trashNote(id(title), true);
   await sync();
   write(".trash/overwritten/Now.md", "About Now\n");
   write(".trash/Own.md", "Never synced\n");
   write("Edited.md", "About Edited, and more\n");
   fs.cpSync(at("Obsidian.md"), at(".trash/Obsidian 2.md"));
-  for (const note of deleted) await live.trashNote(note, true);
-  await live.deleteNotes(deleted);
+  for (const note of deleted) await live.catalog.trashNote(note, true);
+  await live.deletion.request(deleted);
   expect(await sync()).toContain("delete file: .trash/Work/Earlier.md");
   expect(trash()).toEqual(["Edited.md", "Own.md", "Trashed.md"]);
 });

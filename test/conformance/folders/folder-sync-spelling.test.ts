@@ -20,7 +20,7 @@ async function twoFolders(files: Files) {
   const b = await a.another();
   await b.sync();
   const id = (title: string) =>
-    a.live.tree.get().notes.find((each) => each.title === title)?.id as DocumentId;
+    a.live.catalog.tree.get().notes.find((each) => each.title === title)?.id as DocumentId;
   const both = async () => [...(await a.sync()), ...(await b.sync()), ...(await a.sync())];
   const change = (title: string, from: string, to: string) =>
     a.space.updateNote(title, (text) => text.replace(from, to));
@@ -201,7 +201,7 @@ it("rewrites only link targets when notes move or are renamed", async () => {
   const gate = await a.space.readNote("Gate");
   await live.catalog.moveNote(id("Shed"), id("One"), "last");
   await live.catalog.moveNote(id("Gate"), id("Two"), "last");
-  await live.renameNote(id("Plan"), "The year");
+  await live.notes.rename(id("Plan"), "The year");
   expect((await both()).filter((line) => /note|load/.test(line))).toEqual([]);
   const wanted = {
     "One/Shed.md": "![plan](../Inbox/img/plan.png) \n",
@@ -227,7 +227,7 @@ it("rewrites link definitions when their note or target moves", async () => {
     "Plan.md": "plan",
   });
   await live.catalog.moveNote(id("Gate"), id("Two"), "last");
-  await live.renameNote(id("Plan"), "The year");
+  await live.notes.rename(id("Plan"), "The year");
   expect((await both()).filter((line) => /note|load/.test(line))).toEqual([]);
   const wanted = {
     ...others,
@@ -252,7 +252,7 @@ it.skipIf(process.platform === "win32")(
     };
     const { a, b, both, live, id } = await twoFolders(files);
     expect(b.files()).toEqual(files);
-    await live.renameNote(id("Aux"), "~$ignored");
+    await live.notes.rename(id("Aux"), "~$ignored");
     await both();
     expect([a.files(), b.files()]).toEqual([files, files]);
   },
@@ -307,7 +307,7 @@ it("takes the saved value of a word that has just arrived, and keeps the other i
   expect(await a.sync({ isDryRun: true })).toEqual(report);
   expect(await both()).toEqual([...report, "update file: A.md"]);
   expect([a.read("A.md"), b.read("A.md")]).toEqual([fee(35), fee(35)]);
-  const comments = await live.openComments(id("A"));
+  const comments = await live.comments.open(id("A"));
   await expect
     .poll(() => comments.threads.get().map(({ messages }) => messages.map(({ text }) => text)))
     .toEqual([

@@ -86,14 +86,14 @@ it("syncs renames and moves in both directions without creating new notes", asyn
   move("Old", "New");
   write("New/E.md", "one two three four");
   fs.rmSync(at("D.md"));
-  await live.renameNote(id("C"), "F");
+  await live.notes.rename(id("C"), "F");
   await sync();
   expect(["B", "A", "F", "E"].map(id)).toEqual(ids);
   expect([note("F")?.parent, note("Old")?.trashed]).toEqual([id("New"), true]);
   await Promise.all([
-    live.renameNote(id("A"), "B"),
-    live.renameNote(id("B"), "A"),
-    live.renameNote(id("New"), "Newer"),
+    live.notes.rename(id("A"), "B"),
+    live.notes.rename(id("B"), "A"),
+    live.notes.rename(id("New"), "Newer"),
   ]);
   await sync();
   expect(files()).toEqual({
@@ -121,7 +121,7 @@ it("gives every note a safe, unique file name, and ignores hidden folders and sy
   await space.updateNote("Linked", "changed", { overwrite: true });
   const names = ["Plan", "Plan", "plan", "CON", "../up", "a:b.", ".git"];
   for (const name of names) await space.createNote(name, name);
-  await live.createNote("In", await live.createFolder("Out"));
+  await live.catalog.createNote("In", { parent: await live.catalog.createFolder("Out") });
   await sync();
   expect([...new Disk(root).list().files.keys()].sort()).toEqual([
     "CON.md",
@@ -145,10 +145,10 @@ it("syncs deletions both ways, and keeps a note that was edited concurrently", a
   const { space, live, sync, write, read, files, at, id, titles, move } = await withFiles(
     Object.fromEntries(["A", "B", "C", "D", "E"].map((name) => [`${name}.md`, name])),
   );
-  await live.createNote("Child", id("A"));
+  await live.catalog.createNote("Child", { parent: id("A") });
   await sync();
   for (const name of ["A", "C", "E"]) fs.rmSync(at(`${name}.md`));
-  for (const name of ["B", "D"]) await live.trashNote(id(name), true);
+  for (const name of ["B", "D"]) await live.catalog.trashNote(id(name), true);
   await space.updateNote("C", "C edited", { overwrite: true });
   write("D.md", "D edited");
   await sync();
@@ -159,8 +159,8 @@ it("syncs deletions both ways, and keeps a note that was edited concurrently", a
   // An edit that was made offline reaches the trashed note.
   await (await draftEdit(live, id("E"), (content) => [...content, ...content]))?.append();
   move(".trash/B.md", "B.md");
-  await live.trashNote(id("C"), true);
-  await live.deleteNotes([id("C")]);
+  await live.catalog.trashNote(id("C"), true);
+  await live.deletion.request([id("C")]);
   expect(await sync()).toEqual([
     "create file: E.md",
     "delete file: .trash/C.md",
@@ -177,7 +177,7 @@ it("restores a note that was trashed before the file's edit could be sent", asyn
   const unconfirmed = vi.spyOn(sent, "get").mockReturnValue(sent.get());
   write("A.md", "edited");
   await sync({ isConfirmed: false }).finally(() => unconfirmed.mockRestore());
-  await live.trashNote(id("A"), true);
+  await live.catalog.trashNote(id("A"), true);
   expect(await sync()).toEqual(["restore note: A.md"]);
 });
 
@@ -201,8 +201,8 @@ it("an edited file survives its note being trashed only if the trashing device h
 
   // Later than the edits, both by the clock and in Lamport time.
   const other = id("C");
-  for (let count = 0; count < 20; count++) await offline.renameNote(other, `C${count}`);
-  for (const title of ["A", "Old"]) await offline.trashNote(id(title), true);
+  for (let count = 0; count < 20; count++) await offline.notes.rename(other, `C${count}`);
+  for (const title of ["A", "Old"]) await offline.catalog.trashNote(id(title), true);
   await app.setOffline(false);
   await deliver(laptop.space(), space);
   await deliver(laptop.space(), joined);
@@ -212,7 +212,7 @@ it("an edited file survives its note being trashed only if the trashing device h
   // The laptop's trashing depends on this edit only through the owner's entry.
   write("A.md", "a again");
   await sync();
-  await live.trashNote(id("B"), true);
+  await live.catalog.trashNote(id("B"), true);
   await deliver(space, laptop.space());
   await laptop.space().trashNote("A");
   await deliver(laptop.space(), joined);
@@ -247,7 +247,7 @@ it("keeps a link's label when its line changes, also after the target is trashed
     "B.md": "b",
   });
   await space.updateNote("A", (text) => text.replace("see", "read"));
-  await live.trashNote(id("B"), true);
+  await live.catalog.trashNote(id("B"), true);
   await sync();
   expect(read("A.md")).toBe("x\r\n\r\nread [this](B.md#top)\n");
   write("A.md", "read [this](B.md#top) first");
@@ -258,7 +258,7 @@ it("keeps a link's label when its line changes, also after the target is trashed
 it("moves an edited file to the trash, keeping the edit, if its note was made private meanwhile", async () => {
   const { space, live, sync, write, read, id } = await withFiles({ "A.md": "a" });
   const { app } = runtimeOf(space);
-  await (await app.openSharing(live.tag, id("A"))).move(await app.onlyMe(live.tag));
+  await (await app.sharing.open(live.tag, id("A"))).move(await app.conversations.onlyMe(live.tag));
   write("A.md", "a edited");
   expect(await sync()).toEqual(["trash file: A.md", "update note: A.md"]);
   expect(read(".trash/A.md")).toBe("a edited");
@@ -275,8 +275,8 @@ it("moves the notes of files that are put in a private directory, and has their 
     "Old.md": "pears\n",
   });
   const { app, space, life } = runtimeOf(joined);
-  const own = app.space(await app.onlyMe(space.tag)) as typeof space;
-  const comments = await space.openComments(id("Pay"));
+  const own = app.space(await app.conversations.onlyMe(space.tag)) as typeof space;
+  const comments = await space.comments.open(id("Pay"));
   await comments.add("medlars", undefined);
   comments.close();
 
@@ -288,8 +288,8 @@ it("moves the notes of files that are put in a private directory, and has their 
   move("Work/Pay.md", `${directory}/Money/Wages.md`);
   await mine.sync();
   expect(await sync()).toEqual([]);
-  const wages = own.notes.get().find(({ title }) => title === "Wages")!;
-  expect(titlesTo(own.tree.get(), wages.id)).toEqual(["Money", "Wages"]);
+  const wages = own.catalog.notes.get().find(({ title }) => title === "Wages")!;
+  expect(titlesTo(own.catalog.tree.get(), wages.id)).toEqual(["Money", "Wages"]);
   const threads = [...(await readThreads(own.core, wages.id)).values()].flat();
   expect(threads).toMatchObject([{ text: expect.stringContaining("medlars") as unknown }]);
 
@@ -439,10 +439,10 @@ it("waits for an editor that truncates the file or moves it aside", async () => 
 it("refuses to sync a folder that holds the device's keys, and syncs private notes only with --private", async () => {
   const { joined, sync, files, read, command, titles } = await withFiles({ "A.md": "a" });
   const { app, space, life } = runtimeOf(joined);
-  const own = app.space(await app.onlyMe(space.tag)) as typeof space;
+  const own = app.space(await app.conversations.onlyMe(space.tag)) as typeof space;
   await spaceFacade(app, own, life).createNote("Diary", "mine");
   const others = space.members.get().flatMap(({ id, isMe }) => (isMe ? [] : id));
-  const direct = app.space(await app.converse(space.tag, { kind: "direct", others }));
+  const direct = app.space(await app.conversations.start(space.tag, { kind: "direct", others }));
   await spaceFacade(app, direct as typeof space, life).createNote("Loan", "50");
   await (await space.moderation()).setBlocked(others[0]!, true);
   expect(await sync()).toEqual([]);

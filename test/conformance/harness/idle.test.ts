@@ -61,6 +61,6 @@ it("does not wait for messages that an offline device cannot send", async () => 
   await ana.tab.app.setOffline(true);
   await ana.channel.post("Plums");
   await untilIdle(ana.browser, ben.browser);
-  expect(ana.space.outbox.get()).toHaveLength(1);
+  expect(ana.space.outbox.items.get()).toHaveLength(1);
   expect(textsIn(ben.channel)).toEqual([]);
 });

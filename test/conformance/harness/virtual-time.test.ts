@@ -31,7 +31,7 @@ describe("code that runs on a simulated clock", { tags: "real-time" }, () => {
         const [{ app }] = [await browser.tab(), await browser.tab()];
         await app.introduce("Ana");
         const tag = await app.createSpace("Garden");
-        await app.space(tag)?.createNote("Plan");
+        await app.space(tag)?.catalog.createNote("Plan");
         await untilIdle(browser);
         await world.end();
         return [tag, kernel.eventCount, kernel.elapsedMs, Math.random()];

@@ -5,7 +5,7 @@
  */
 import { expect, it, onTestFinished, vi } from "vitest";
 import { createFileDownloader } from "@skein/client/runtime/api/file-downloader.ts";
-import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import { keysToHand } from "@skein/client/engine/core/key-record.ts";
 import { compareBytes, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
@@ -53,7 +53,7 @@ it("a new member and a recovered device can read the whole history after 200 mem
     said.push(text);
   }
   await vi.waitFor(() => expect(ana.space.sync.get().equal).toBe(true), eventually);
-  const [link, words] = [await inviteFrom(ana.space), await ana.tab.app.recoveryWords()];
+  const [link, words] = [await inviteFrom(ana.space), await ana.tab.app.account.recoveryWords()];
   await untilIdle(ana.browser);
   // Nobody is online to answer a key request.
   ana.tab.close();
@@ -67,7 +67,7 @@ it("a new member and a recovered device can read the whole history after 200 mem
       return toHex(core.device.suite.hash("skein/joined-content-keys", ...parts));
     }),
   );
-  const readsAll = async (space: LiveSpace): Promise<void> => {
+  const readsAll = async (space: Space): Promise<void> => {
     const channel = await vi.waitFor(() => openGeneral(space), eventually);
     await vi.waitFor(() => expect(textsIn(channel)).toEqual(said), eventually);
     const theirs = await space.files();
@@ -88,13 +88,13 @@ it("a new member and a recovered device can read the whole history after 200 mem
   await readsAll(await joined(cleo.tab, link));
   cleo.tab.close();
   const recovered = await world.browser("Ana’s new phone").tab();
-  expect(await recovered.app.link(words)).toBe("restored");
+  expect(await recovered.app.account.link(words)).toBe("restored");
   await readsAll(await vi.waitFor(() => spaceOf(recovered, tag), eventually));
 }, 420_000);
 
 it("a new member ignores forged keys in the archive of old encryption keys, and can still read messages", async () => {
   const invented = Array.from({ length: 250 }, (_, at) => new Uint8Array(32).fill(at));
-  const inventedIn = ({ core }: LiveSpace): number =>
+  const inventedIn = ({ core }: Space): number =>
     core.record.get().contentKeys.filter((key) => new Set(key).size === 1).length;
   // The owner's page has too many keys to be true. Cleo, an editor, publishes a plausible number.
   const { setKeyPage, setProfile } = Object.getOwnPropertyDescriptors(OwnRegisterStore.prototype);

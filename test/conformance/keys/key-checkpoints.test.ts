@@ -5,7 +5,7 @@
  */
 import { setTimeout as pause } from "node:timers/promises";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import { changeMember, readEpochs } from "@skein/client/engine/keys/key-change.ts";
 import { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
 import { entriesWithin } from "@skein/shared/clock/version-vector.ts";
@@ -50,7 +50,7 @@ afterEach(() => {
 });
 
 /** The numbers of the certificates whose grants the device stores. */
-const granted = async ({ core }: LiveSpace) =>
+const granted = async ({ core }: Space) =>
   (await readEpochs(core)).all.filter((epoch) => !isRetired(epoch)).map(({ n }) => n);
 
 it("a newcomer and a returning member can read all messages from a snapshot that omits old key rotations", async () => {

@@ -101,7 +101,7 @@ it("a long-absent device catches up without downloading most key changes, and ke
   const { rotations, entryBytes } = await comeBack(ben);
   expect(rotations).toBeLessThan(missed / 2);
   expect(entryBytes).toBe(0);
-  expect(ben.space.channels.get()).toMatchObject([{ unread: 1 }]);
+  expect(ben.space.chat.channels.get()).toMatchObject([{ unread: 1 }]);
   await expect.poll(() => textsIn(ana.channel), eventually).toContain("Unsent");
 });
 

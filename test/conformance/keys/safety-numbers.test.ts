@@ -86,10 +86,12 @@ describe("people who share a space", () => {
 
   it("see the same safety number, verify it by scanning, and stay verified after a reload", async () => {
     const [ana, ben] = await together(world, "Ana", "Ben");
-    const number = await ana.space.safetyNumber(idOf(ben));
+    const number = await ana.space.people.safetyNumber(idOf(ben));
     expect(number).toMatch(/^\d{60}$/u);
-    expect(await ben.space.safetyNumber(idOf(ana))).toBe(number);
-    expect(await ana.space.safetyNumber(undefined)).toBe(await ben.space.safetyNumber(undefined));
+    expect(await ben.space.people.safetyNumber(idOf(ana))).toBe(number);
+    expect(await ana.space.people.safetyNumber(undefined)).toBe(
+      await ben.space.people.safetyNumber(undefined),
+    );
 
     const scan = (digits: string, shows = idOf(ana)) =>
       comparedWith(ben.tab.app, compareLink("https://skein.example", shows, digits));
@@ -98,7 +100,7 @@ describe("people who share a space", () => {
     expect((await scan(number ?? "", "00".repeat(16) as MemberId)).kind).toBe("nobody");
     expect((await scan("12")).kind).toBe("no code");
 
-    await ben.space.setVerified(idOf(ana), true);
+    await ben.space.people.setVerified(idOf(ana), true);
     await vi.waitFor(() => expect(seenBy(ben, idOf(ana))?.isVerified).toBe(true), eventually);
     ben.tab.close();
     const { app } = await ben.browser.tab();

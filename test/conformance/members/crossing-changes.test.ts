@@ -1,7 +1,7 @@
 /** Nothing is lost or left behind when a change of membership crosses other changes. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import * as Y from "yjs";
-import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import { HandingOver } from "@skein/client/runtime/conversations/handing-over.ts";
 import { finishUpkeep } from "@skein/client/engine/core/upkeep.ts";
 import type { DocumentId, MemberId, SpaceTag } from "@skein/shared/id/id.ts";
@@ -39,23 +39,23 @@ async function settle(...people: Talker[]): Promise<void> {
   await idle(...people);
 }
 
-async function type(space: LiveSpace, id: DocumentId, text: string): Promise<void> {
-  const note = await space.openNote(id);
+async function type(space: Space, id: DocumentId, text: string): Promise<void> {
+  const note = await space.notes.open(id);
   const paragraph = new Y.XmlElement("paragraph");
   paragraph.insert(0, [new Y.XmlText(text)]);
   note.doc.getXmlFragment(note.fragment).push([paragraph]);
   await note.close();
 }
 
-async function shownIn(space: LiveSpace) {
+async function shownIn(space: Space) {
   const notes: string[][] = [];
-  for (const { id, title } of space.notes.get()) {
-    const note = await space.openNote(id);
+  for (const { id, title } of space.catalog.notes.get()) {
+    const note = await space.notes.open(id);
     const xml = note.doc.getXmlFragment(note.fragment).toJSON();
     notes.push([title, xml.replaceAll(/(<[^>]*>)+/g, " ").trim()]);
     await note.close();
   }
-  return { channels: space.channels.get().length, notes };
+  return { channels: space.chat.channels.get().length, notes };
 }
 
 async function enter(person: Talker, tag: SpaceTag): Promise<Talker> {
@@ -76,7 +76,7 @@ const untilGone = ({ tab }: Talker, tag: SpaceTag): Promise<void> =>
 
 it("a reader with changes that cannot be sent erases the messages and notes that an owner deletes", async () => {
   const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
-  const note = await ana.space.createNote("Contacts");
+  const note = await ana.space.catalog.createNote("Contacts");
   await type(ana.space, note, "treasurer");
   await cleo.channel.post("insult");
   await idle(ana, ben, cleo);
@@ -87,8 +87,8 @@ it("a reader with changes that cannot be sent erases the messages and notes that
   ben.browser.online.set(true);
   await settle(ana, ben);
   await remove(ana, "insult");
-  await ana.space.trashNote(note, true);
-  await ana.space.deleteNotes([note]);
+  await ana.space.catalog.trashNote(note, true);
+  await ana.space.deletion.request([note]);
   await settle(ana, ben);
   expect(ben.space.sync.get().mayOnlyRead).toBe(true);
   const stored = await recoverableOnDevice(ben.space.core);
@@ -99,14 +99,14 @@ it("a reader with changes that cannot be sent erases the messages and notes that
 
 it("a member who was made a reader while offline sees what the others see, and loses no text", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
-  const note = await ana.space.createNote("Beans");
+  const note = await ana.space.catalog.createNote("Beans");
   await type(ana.space, note, "runner");
   await ana.channel.post("Early");
   await idle(ana, ben);
   ben.browser.online.set(false);
   await type(ben.space, note, "broad");
-  await ben.space.renameNote(note, "Peas");
-  await ben.space.createChannel("seeds");
+  await ben.space.notes.rename(note, "Peas");
+  await ben.space.catalog.createChannel("seeds");
   await ben.channel.post("Written on the train");
   await ana.space.setRole(idOf(ben), "reader");
   await untilNewKeys(ana.space, 2);
@@ -114,7 +114,7 @@ it("a member who was made a reader while offline sees what the others see, and l
   await settle(ana, ben);
   const shared = { channels: 1, notes: [["Beans", "runner"]] };
   expect([await shownIn(ana.space), await shownIn(ben.space)]).toEqual([shared, shared]);
-  const { unfinished } = await ben.tab.app.workJournal();
+  const { unfinished } = await ben.tab.app.devices.workJournal();
   await expect
     .poll(() => unfinished.get(), eventually)
     .toMatchObject([{ text: "Written on the train" }]);
@@ -125,7 +125,7 @@ it("a member who was made a reader while offline sees what the others see, and l
   await type(ana.space, note, "dwarf");
   await settle(ana, again);
   expect(await shownIn(again.space)).toEqual(await shownIn(ana.space));
-  const own = spaceOf(again.tab, await again.tab.app.onlyMe(ben.space.tag));
+  const own = spaceOf(again.tab, await again.tab.app.conversations.onlyMe(ben.space.tag));
   expect((await shownIn(own)).notes).toEqual([["Peas (late edits)", "runner broad"]]);
   expect(textsIn(again.channel)).toEqual(["Early", "Written on the train"]);
   const { key } = again.channel.messages.get()[1]!;
@@ -144,7 +144,7 @@ it("a member who was made a reader while offline sees what the others see, and l
 
 it("a program that closes right after learning of its demotion undoes its late edits, and keeps them privately", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
-  const note = await ana.space.createNote("Beans");
+  const note = await ana.space.catalog.createNote("Beans");
   await type(ana.space, note, "runner");
   await idle(ana, ben);
   ben.browser.online.set(false);
@@ -161,7 +161,7 @@ it("a program that closes right after learning of its demotion undoes its late e
   ben.browser.online.set(false);
   const again = await another(ben);
   expect((await shownIn(again.space)).notes).toEqual([["Beans", "runner"]]);
-  const own = spaceOf(again.tab, await again.tab.app.onlyMe(core.tag));
+  const own = spaceOf(again.tab, await again.tab.app.conversations.onlyMe(core.tag));
   await own.catalog.catchUp();
   expect((await shownIn(own)).notes).toEqual([["Beans (late edits)", "runner broad"]]);
 });
@@ -180,7 +180,10 @@ it.each([
     ana.tab.close();
     ben.browser.online.set(false);
     const { app } = ben.tab;
-    const tag = await app.converse(ben.space.tag, { kind: "direct", others: [idOf(ana)] });
+    const tag = await app.conversations.start(ben.space.tag, {
+      kind: "direct",
+      others: [idOf(ana)],
+    });
     await (await enter(ben, tag)).channel.post("The key is under the pot");
     const left = action === "leaves it" ? tag : ben.space.tag;
     await (action === "deletes the space here" ? app.putAway(left) : app.leave(left));
@@ -197,7 +200,7 @@ it("a member who was offered a group's old keys by someone who left takes a part
   cleo.tab.close();
   const [anas, bens] = await conversationOf("private", ana, ben);
   const { tag } = anas.space;
-  await anas.space.admit([idOf(cleo)]);
+  await anas.space.people.admit([idOf(cleo)]);
   await idle(ana, ben);
   await ana.tab.app.leave(tag);
   // Ben's device offers the new keys only when it next starts.
@@ -333,8 +336,8 @@ it("keeps private notes that only a lost device had, when their author leaves on
   const phone = await alsoOn(world, ben);
   await idle(ben, phone);
   ben.browser.online.set(false);
-  const own = spaceOf(phone.tab, await phone.tab.app.onlyMe(phone.space.tag));
-  await own.createNote("Diary");
+  const own = spaceOf(phone.tab, await phone.tab.app.conversations.onlyMe(phone.space.tag));
+  await own.catalog.createNote("Diary");
   await settle(phone);
   phone.tab.close();
   await ben.tab.app.leave(ben.space.tag);
@@ -344,5 +347,5 @@ it("keeps private notes that only a lost device had, when their author leaves on
     expect.stringMatching(/private notes/i),
   ]);
   const kept = spaceOf(ben.tab, own.tag);
-  await expect.poll(() => kept.notes.get(), eventually).toMatchObject([{ title: "Diary" }]);
+  await expect.poll(() => kept.catalog.notes.get(), eventually).toMatchObject([{ title: "Diary" }]);
 });

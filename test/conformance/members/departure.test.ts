@@ -36,8 +36,8 @@ const settle = () => new Promise((done) => setTimeout(done, 15_000));
 const names = ({ app }: Tab) => app.spaces.get().map(({ name }) => name);
 
 async function writePrivately({ tab, space }: Talker, text: string) {
-  const own = spaceOf(tab, await tab.app.onlyMe(space.tag));
-  const open = await own.openNote(await own.createNote("Diary"));
+  const own = spaceOf(tab, await tab.app.conversations.onlyMe(space.tag));
+  const open = await own.notes.open(await own.catalog.createNote("Diary"));
   const paragraph = new Y.XmlElement("paragraph");
   paragraph.insert(0, [new Y.XmlText(text)]);
   open.doc.getXmlFragment(open.fragment).push([paragraph]);
@@ -85,7 +85,7 @@ it("keeps private notes as a separate space after their workspace is deleted, un
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const [phone, otherTab] = [await alsoOn(world, ben), await another(ben)];
   const notes = await writePrivately(ben, "Plums");
-  await ana.tab.app.onlyMe(ana.space.tag);
+  await ana.tab.app.conversations.onlyMe(ana.space.tag);
   await deleteForAll(ana, ben, phone);
   expect(names(ana.tab)).toEqual([]);
   const later = await linked(ben.tab, world.browser("Ben’s third"));
@@ -99,9 +99,9 @@ it("keeps private notes as a separate space after their workspace is deleted, un
   const orders = await relay.store.dueOrders(world.env.clock.now() + 365 * dayMs, 10);
   expect(orders.map(({ space }) => space)).not.toContain(notes);
 
-  await spaceOf(otherTab.tab, notes).createNote("Afterwards");
+  await spaceOf(otherTab.tab, notes).catalog.createNote("Afterwards");
   await settle();
-  expect(spaceOf(later, notes).notes.get()).toHaveLength(2);
+  expect(spaceOf(later, notes).catalog.notes.get()).toHaveLength(2);
   await ben.tab.app.leave(notes);
   await settle();
   expect(tabs.flatMap(names)).toEqual([]);
@@ -132,13 +132,13 @@ it.each(["leaves", "is removed and leaves", "is removed and deletes the space he
     const isHereOnly = how.endsWith("here");
     await (isHereOnly ? ben.tab.app.putAway(ben.space.tag) : ben.tab.app.leave(ben.space.tag));
     await settle();
-    await spaceOf(phone.tab, notes).createNote("Afterwards");
+    await spaceOf(phone.tab, notes).catalog.createNote("Afterwards");
     await settle();
     expect(names(phone.tab)).toEqual(isHereOnly ? ["Garden", kept] : [kept]);
     for (const { tab } of [ben, otherTab]) expect(names(tab)).toEqual([kept]);
     for (const { tab } of [ben, otherTab, phone]) {
       expect(await exported(tab)).toContain("Plums");
-      expect(spaceOf(tab, notes).notes.get()).toHaveLength(2);
+      expect(spaceOf(tab, notes).catalog.notes.get()).toHaveLength(2);
     }
     expect(ben.tab.app.troubles.get()).toEqual([]);
   },
@@ -147,9 +147,9 @@ it.each(["leaves", "is removed and leaves", "is removed and deletes the space he
 
 it("keeps private notes that are all in the trash when their author leaves, but no empty ones", async () => {
   const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
-  const own = spaceOf(ben.tab, await ben.tab.app.onlyMe(ben.space.tag));
-  await own.trashNote(await own.createNote("Diary"), true);
-  await cleo.tab.app.onlyMe(ana.space.tag);
+  const own = spaceOf(ben.tab, await ben.tab.app.conversations.onlyMe(ben.space.tag));
+  await own.catalog.trashNote(await own.catalog.createNote("Diary"), true);
+  await cleo.tab.app.conversations.onlyMe(ana.space.tag);
   await settle();
   for (const { tab } of [ben, cleo]) await tab.app.leave(ana.space.tag);
   await settle();
@@ -195,7 +195,7 @@ it("a deleted workspace's private notes can be restored on a device that had alr
   await phone.tab.app.putAway(ana.space.tag);
   await deleteForAll(ana, ben, phone);
   expect(phone.tab.app.away.get()).toEqual([{ tag, name: kept }]);
-  await phone.tab.app.bringBack(tag);
+  await phone.tab.app.joining.bringBack(tag);
   await settle();
   expect(await exported(phone.tab)).toContain("Plums");
 }, 120_000);
@@ -205,7 +205,11 @@ async function withPhone() {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const phone = await alsoOn(world, ben);
   const others = [ana.space.core.me];
-  const tag = await phone.tab.app.converse(ben.space.tag, { kind: "private", name: "jam", others });
+  const tag = await phone.tab.app.conversations.start(ben.space.tag, {
+    kind: "private",
+    name: "jam",
+    others,
+  });
   await writePrivately(phone, "Synced");
   await settle();
   const conversation = spaceOf(phone.tab, tag);
@@ -262,7 +266,7 @@ it("a device with an unsent message keeps a conversation that the user left on a
   const { phone, conversation, jam, leaveAndReconnect } = await withPhone();
   await jam.post("Quinces");
   await leaveAndReconnect(conversation.tag);
-  expect(phone.space.conversations.get()).toMatchObject([{ name: "jam" }]);
+  expect(phone.space.conversations.rows.get()).toMatchObject([{ name: "jam" }]);
   expect([conversation, phone.space].map((each) => each.isLeftElsewhere.get())).toEqual([
     true,
     false,
@@ -325,7 +329,7 @@ it.each(["no", "empty", "other"])(
   async (known) => {
     const [ana, ben] = await talking(world, "Ana", "Ben");
     const phone = await alsoOn(world, ben);
-    if (known === "empty") await phone.tab.app.onlyMe(phone.space.tag);
+    if (known === "empty") await phone.tab.app.conversations.onlyMe(phone.space.tag);
     if (known === "other") await writePrivately(phone, "Synced");
     await settle();
     phone.browser.online.set(false);

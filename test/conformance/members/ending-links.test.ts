@@ -61,7 +61,7 @@ it("removing a member revokes even offline members' invite links, but not links 
   await idle(ana, ben);
   await joined((await arrive(world, "Eve")).tab, await inviteFrom(ben.space));
   await untilMembers(ana.space, 4);
-  expect(ben.space.invites.get().filter(({ revoked }) => !revoked)).toHaveLength(2);
+  expect(ben.space.invites.rows.get().filter(({ revoked }) => !revoked)).toHaveLength(2);
   await untilNewKeys(ana.space, 2);
 });
 
@@ -87,7 +87,9 @@ it("after removing a member offline, an owner revokes invite links created in th
   const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
   ana.browser.online.set(false);
   await remove(ana, cleo);
-  await expect.poll(() => ana.space.invites.get(), eventually).toMatchObject([{ isEnding: true }]);
+  await expect
+    .poll(() => ana.space.invites.rows.get(), eventually)
+    .toMatchObject([{ isEnding: true }]);
   const link = await inviteFrom(ben.space);
   const { url } = (await ben.space.createInvite(approval)) as InviteLink;
   await joined((await arrive(world, "Dan")).tab, link);
@@ -152,10 +154,10 @@ it("removing a member revokes an invite link that someone other than its creator
 });
 
 async function publish({ space }: Person, title: string): Promise<void> {
-  await space.publishing.publish(await space.createNote(title), undefined);
+  await space.publishing.publish(await space.catalog.createNote(title), undefined);
 }
 const publishedOn = ({ space }: Person) =>
-  space.notes.get().flatMap(({ title, published }) => (published ? title : []));
+  space.catalog.notes.get().flatMap(({ title, published }) => (published ? title : []));
 
 it("removing a member unpublishes notes, even those the remover has not seen, but not notes published afterwards", async () => {
   const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
@@ -172,7 +174,7 @@ it("removing a member unpublishes notes, even those the remover has not seen, bu
   await publish(ana, "Later");
   ana.browser.online.set(true);
   await vi.waitUntil(() => ana.space.core.record.get().endingsUnpublished, eventually);
-  expect([ana.space.notes.get().length, publishedOn(ana)]).toEqual([3, ["Later"]]);
+  expect([ana.space.catalog.notes.get().length, publishedOn(ana)]).toEqual([3, ["Later"]]);
   ben.browser.online.set(true);
   await expect.poll(() => publishedOn(ben), eventually).toEqual(["Later"]);
   expect(ben.space.publishing.carriers.get().size).toBe(0);

@@ -86,7 +86,7 @@ it("a guest's edits to a shared note sync through any device of the link's creat
   const hosted = await untilHas(phone.tab, gus.space);
   await idle(ana, ben, phone, gus);
   for (const space of [gus.space, hosted])
-    expect(space.authors().map(({ name }) => name)).toEqual(["Ben", "Gus"]);
+    expect(space.people.authors().map(({ name }) => name)).toEqual(["Ben", "Gus"]);
   expect(await fileText(gus, gus.copy, map)).toBe("Map");
 
   await Promise.all([
@@ -108,7 +108,9 @@ it("a guest's edits to a shared note sync through any device of the link's creat
   await phone.tab.app.setOffline(true);
   const sharing = await sharingOf(ana, plan);
   expect(sharing.links.get()).toEqual([{ space: gus.space.tag, role: "editor", creator: "Ben" }]);
-  await expect(sharing.move(await ana.tab.app.onlyMe(ana.space.tag))).rejects.toThrow("Revoke");
+  await expect(sharing.move(await ana.tab.app.conversations.onlyMe(ana.space.tag))).rejects.toThrow(
+    "Revoke",
+  );
   await sharing.revokeLink(gus.space.tag);
   await append(ana, plan, "Secret");
   await append(gus, gus.copy, "Late");
@@ -117,7 +119,7 @@ it("a guest's edits to a shared note sync through any device of the link's creat
   await phone.tab.app.setOffline(false);
   await untilOut(gus);
   await expect
-    .poll(() => phone.space.inner.all.get().map(({ name }) => name.get()), eventually)
+    .poll(() => phone.space.conversations.all.get().map(({ name }) => name.get()), eventually)
     .toEqual(["Only me"]);
   await expect.poll(() => sharing.closingLinks.get(), eventually).toEqual([]);
   expect([await linesOf(ana, plan), await linesOf(gus, gus.copy)]).toEqual([
@@ -133,16 +135,18 @@ it("on a private relay, a member can share a private note by read-only link, and
   const tag = await tab.app.createSpace("Garden");
   await vi.waitUntil(async () => (await tab.app.enterToken(tag, token)) === "taken", eventually);
   const ben = await visit(await inviteFrom(spaceOf(tab, tag)), "Ben");
-  const mine = spaceOf(ben.tab, await ben.tab.app.onlyMe(tag));
+  const mine = spaceOf(ben.tab, await ben.tab.app.conversations.onlyMe(tag));
   const poem = await written(ben, mine, "Poem", "Roses");
   await idle(ben);
   const sharing = await sharingOf(ben, poem);
   const link = await sharing.createLink("reader");
   const [gus, hal] = [await visit(link), await visit(link, "Hal")];
   await append(ben, poem, "Violets");
-  await mine.renameNote(poem.note, "Ode");
+  await mine.notes.rename(poem.note, "Ode");
   await untilReads(gus, gus.copy, "Roses", "Violets");
-  await expect.poll(() => gus.space.notes.get(), eventually).toMatchObject([{ title: "Ode" }]);
+  await expect
+    .poll(() => gus.space.catalog.notes.get(), eventually)
+    .toMatchObject([{ title: "Ode" }]);
   expect(gus.space.core.mayWrite).toBe(false);
 
   relay.memberSpacesMax = 0;
@@ -150,7 +154,7 @@ it("on a private relay, a member can share a private note by read-only link, and
   await expect.poll(() => ben.space.sync.get().waiting, eventually).toBe(0);
   expect(sharing.links.get()).toHaveLength(1);
   await idle(ben, gus, hal);
-  await mine.trashNote(poem.note, true);
+  await mine.catalog.trashNote(poem.note, true);
   await outwaitUndo(ben);
   await Promise.all([gus, hal].map(untilOut));
 });
@@ -176,18 +180,18 @@ it("a guest copy is named after its note's current title, which its host's later
   ];
   const names = () => copies.map(({ name }) => name.get());
   await expect.poll(names, eventually).toEqual(copies.map(() => "Dismissal"));
-  await ana.space.renameNote(note, "Dismissal in May");
+  await ana.space.notes.rename(note, "Dismissal in May");
   await expect.poll(names, eventually).toEqual(copies.map(() => "Dismissal in May"));
 
-  await ana.space.trashNote(note, true);
-  await ana.space.deleteNotes([note]);
+  await ana.space.catalog.trashNote(note, true);
+  await ana.space.deletion.request([note]);
   await untilOut(gus);
   await idle(ana, phone, gus);
   expect(gus.space.name.get()).toBe("Dismissal in May");
   const tablet = await alsoOn(world, ana, "tablet");
   await idle(ana, tablet);
   const recovered = [
-    await recoverableOnDevice(personalSpace(tablet.tab.app.engine.held)[0]),
+    await recoverableOnDevice(personalSpace(tablet.tab.app.held)[0]),
     await recoverableAtRelay(gus.space.core, relay.store),
   ];
   expect(recovered.map((text) => text.includes("Dismissal"))).toEqual([false, false]);
@@ -200,7 +204,7 @@ it("a guest link is revoked when its creator is made read-only, even if they hav
   const gus = await visit(link);
   await idle(ana, ben, gus);
   await ben.tab.app.setOffline(true);
-  await ben.space.createNote("Unsent");
+  await ben.space.catalog.createNote("Unsent");
   await ana.space.setRole(ben.space.core.me, "reader");
   await idle(ana);
   await ben.tab.app.setOffline(false);
@@ -230,15 +234,15 @@ it.each(["leaves", "is removed", "finds the note deleted"])(
     const sharing = await sharingOf(ben, plan);
     const link = await sharing.createLink("editor");
     const gus = await visit(link);
-    await ana.space.restrictInvites(true);
+    await ana.space.people.restrictInvites(true);
     await idle(ana, ben, gus);
     await expect(sharing.createLink("reader")).rejects.toThrow("can invite");
     if (how === "leaves") await ben.tab.app.leave(ben.space.tag);
     else if (how === "is removed") await ana.space.removeMember(ben.space.core.me);
     else {
       await ben.tab.app.setOffline(true);
-      await ana.space.trashNote(plan.note, true);
-      await ana.space.deleteNotes([plan.note]);
+      await ana.space.catalog.trashNote(plan.note, true);
+      await ana.space.deletion.request([plan.note]);
       await idle(ana);
       await ben.tab.app.setOffline(false);
     }
@@ -290,11 +294,11 @@ it("only one of the link creator's devices merges a guest's edit, although neith
 
 it("guest edits do not reach a note while it is in the trash, and the link works again once it is restored", async () => {
   const { ana, ben, gus, plan, link } = await hosting();
-  await ana.space.trashNote(plan.note, true);
+  await ana.space.catalog.trashNote(plan.note, true);
   await append(gus, gus.copy, "Sow");
   await idle(ana, ben, gus);
   expect(await linesOf(ana, plan)).toEqual(["Dig"]);
-  await ana.space.trashNote(plan.note, false);
+  await ana.space.catalog.trashNote(plan.note, false);
   await untilReads(ana, plan, "Dig", "Sow");
   const hal = await visit(link, "Hal");
   await untilReads(hal, hal.copy, "Dig", "Sow");
@@ -310,7 +314,7 @@ async function comment(
   [first = "", ...replies]: string[],
   place?: CommentPlace,
 ) {
-  const comments = await spaceOf(person.tab, at.space).openComments(at.note);
+  const comments = await spaceOf(person.tab, at.space).comments.open(at.note);
   await comments.add(first, place);
   const thread = await vi.waitUntil(
     () =>
@@ -368,7 +372,7 @@ it("revoking a guest link copies the guests' comments to the note, and leaves un
   const longest = "🌱".repeat(limits.postBytesMax / 4);
   await comment(gus, gus.copy, [longest]);
   await idle(ana, ben, gus);
-  await (await spaceOf(ben.tab, gus.space.tag).openComments(gus.copy.note)).answer(thread, "Yes");
+  await (await spaceOf(ben.tab, gus.space.tag).comments.open(gus.copy.note)).answer(thread, "Yes");
   await idle(ben, gus);
   await gus.tab.app.setOffline(true);
   await append(gus, gus.copy, "Unsent");
@@ -399,7 +403,9 @@ it("revoking a guest link copies the guests' comments to the note, and leaves un
   gus.tab.close();
   const back = await another(gus);
   await untilReads(back, gus.copy, "Dig", "Dig again", "Unsent");
-  await expect.poll(() => back.space.outbox.get(), eventually).toMatchObject([{ kind: "note" }]);
+  await expect
+    .poll(() => back.space.outbox.items.get(), eventually)
+    .toMatchObject([{ kind: "note" }]);
   expect(await threadsAt(back, gus.copy)).toEqual([["Twice?", "Yes"], [longest]]);
 });
 
@@ -461,7 +467,7 @@ it.each(["returns", "is lost"])(
       hasStopped = true;
       throw new Error("stopped");
     });
-    await ana.space.trashNote(plan.note, true);
+    await ana.space.catalog.trashNote(plan.note, true);
     await outwaitUndo(ana, stopping);
     await vi.waitUntil(() => hasStopped, eventually);
     if (fate === "is lost") world.aheadMs += 25 * 3_600_000;
@@ -494,7 +500,7 @@ it.each(["a revocation", "the host's removal"])(
     await idle(ana, gus, hal);
     await ben.tab.app.setOffline(false);
     const { kind, space } = await vi.waitUntil(() => ben.space.audiences.get()[1], eventually);
-    const { id, title } = await vi.waitUntil(() => space.notes.get()[0], eventually);
+    const { id, title } = await vi.waitUntil(() => space.catalog.notes.get()[0], eventually);
     const kept = { space: space.tag, note: id };
     expect([kind, title]).toEqual(["me", "Plan (guest edits)"]);
     await untilReads(ben, kept, "Dig", "Sow", "Reap");
@@ -540,7 +546,7 @@ it.each(["revoking", "trashing"])(
     const { sync } = spaceOf(ben.tab, gus.space.tag);
     await expect.poll(() => sync.get().network.kind, eventually).not.toBe("connected");
     if (how === "revoking") await (await sharingOf(ben, plan)).revokeLink(gus.space.tag);
-    else await ben.space.trashNote(plan.note, true);
+    else await ben.space.catalog.trashNote(plan.note, true);
     await append(ben, gus.copy, "Sow");
     await ben.tab.app.leave(ben.space.tag);
     await ben.tab.app.setOffline(false);
@@ -554,8 +560,8 @@ it.each(["can edit", "cannot read"])(
   async (reach) => {
     const { ana, ben, gus, plan } = await hosting();
     const audience = await (reach === "can edit"
-      ? ana.tab.app.converse(plan.space, { kind: "direct", others: [ben.space.core.me] })
-      : ana.tab.app.onlyMe(plan.space));
+      ? ana.tab.app.conversations.start(plan.space, { kind: "direct", others: [ben.space.core.me] })
+      : ana.tab.app.conversations.onlyMe(plan.space));
     await idle(ana, ben);
     await ben.tab.app.setOffline(true);
     await comment(gus, gus.copy, ["Why?"]);
@@ -566,7 +572,10 @@ it.each(["can edit", "cannot read"])(
     await ben.tab.app.setOffline(false);
     await untilClosed(ana);
     await idle(ana, ben);
-    const kept = { space: await ben.tab.app.onlyMe(plan.space), note: gus.space.tag.slice(16, 32) };
+    const kept = {
+      space: await ben.tab.app.conversations.onlyMe(plan.space),
+      note: gus.space.tag.slice(16, 32),
+    };
     const threads =
       reach === "can edit" ? threadsAt(ana, moved) : threadsAt(ben, kept as NotePlace);
     expect(await threads).toEqual([[via("Gus", "Why?")]]);
@@ -576,7 +585,7 @@ it.each(["can edit", "cannot read"])(
 
 it("a guest who is typing as the link closes is offered the text that was not saved", async () => {
   const { ana, gus, plan } = await hosting();
-  const open = await gus.space.openNote(gus.copy.note);
+  const open = await gus.space.notes.open(gus.copy.note);
   const text = (noteContent(open.doc).get(0) as Y.XmlElement).get(0) as Y.XmlText;
   await (await sharingOf(ana, plan)).revokeLink(gus.space.tag);
   await vi.waitUntil(
@@ -587,7 +596,7 @@ it("a guest who is typing as the link closes is offered the text that was not sa
     { ...eventually, interval: 20 },
   );
   const typed = text.toJSON();
-  const { unfinished } = await gus.tab.app.workJournal();
+  const { unfinished } = await gus.tab.app.devices.workJournal();
   await expect.poll(() => unfinished.get(), eventually).toMatchObject([{ text: typed }]);
 });
 
@@ -597,7 +606,7 @@ it("neither a link's creator nor its guests connect directly, which would reveal
   const hal = await visit(link, "Hal");
   await sleep(10_000);
   const peersIn = ({ tab }: Person, { tag }: Person["space"]) =>
-    tab.app.engine.link.status.get().spaces.get(tag)?.peers.direct.length;
+    tab.app.link.status.get().spaces.get(tag)?.peers.direct.length;
   expect([ben, gus, hal].map((person) => peersIn(person, gus.space))).toEqual([0, 0, 0]);
   expect(peersIn(ben, ben.space)).toBe(1);
 });
@@ -665,7 +674,7 @@ it("a note and its copy for guests are not merged until both have recorded the p
 it("after a space moves to another relay, guests' edits still arrive and private notes can be recovered there", async () => {
   const { ana, ben, gus, plan } = await hosting();
   const next = world.relay("https://new.test");
-  const mine = spaceOf(ben.tab, await ben.tab.app.onlyMe(plan.space));
+  const mine = spaceOf(ben.tab, await ben.tab.app.conversations.onlyMe(plan.space));
   const diary = await written(ben, mine, "Diary", "Plums");
   await (await ana.space.relay()).announce(next.origin);
   await untilAt(gus.space, next);

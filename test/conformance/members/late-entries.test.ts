@@ -6,7 +6,7 @@
  */
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import * as Y from "yjs";
-import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import { steadyRead } from "@skein/client/engine/core/steady-reads.ts";
 import { finishUpkeep } from "@skein/client/engine/core/upkeep.ts";
 import { documentsFacade } from "@skein/client/sdk/documents.ts";
@@ -43,14 +43,14 @@ async function settle(...people: Person[]) {
   await untilIdle(...people.map(({ browser }) => browser));
 }
 
-async function type(space: LiveSpace, id: DocumentId, text: string) {
-  const note = await space.openNote(id);
+async function type(space: Space, id: DocumentId, text: string) {
+  const note = await space.notes.open(id);
   note.doc.getXmlFragment(note.fragment).push([new Y.XmlText(text)]);
   await note.close();
 }
 
-async function textOf(space: LiveSpace, id: DocumentId) {
-  const note = await space.openNote(id);
+async function textOf(space: Space, id: DocumentId) {
+  const note = await space.notes.open(id);
   const text = note.doc.getXmlFragment(note.fragment).toJSON();
   await note.close();
   return text;
@@ -73,13 +73,13 @@ async function garden(isFromSnapshot = false) {
       idleAfterMs: 300,
     };
   const [ana, ben] = await talking(world, "Ana", "Ben");
-  const note = await ben.space.createNote("Beans");
+  const note = await ben.space.catalog.createNote("Beans");
   await type(ben.space, note, "runner");
   const posted = await ben.channel.post("Early");
   if (posted.kind !== "posted") throw new Error(posted.kind);
   if (isFromSnapshot) {
     for (let count = 0; count < 20; count++)
-      await ben.space.setNoteIcon(note, count % 2 === 0 ? "🌱" : undefined);
+      await ben.space.catalog.setNoteIcon(note, count % 2 === 0 ? "🌱" : undefined);
     await settle(ana, ben);
   }
   const cleo = await join(ana, "Cleo", "reader");
@@ -96,14 +96,14 @@ describe.each([
   it("undoes in every tab what a member wrote before learning of their removal, and reapplies it if they are readmitted", async () => {
     const { ana, ben, cleo, note, message } = await garden(isFromSnapshot);
     const tabs = [cleo, await another(cleo)];
-    const views = await Promise.all(tabs.map(({ space }) => space.openNote(note)));
+    const views = await Promise.all(tabs.map(({ space }) => space.notes.open(note)));
     const expectShown = async (expected: object) => {
       for (const { space, channel } of tabs) {
         expect({
           messages: textsIn(channel),
           unread: space.summary.get().unread,
-          channels: space.channels.get().length,
-          titles: space.notes.get().map(({ title }) => title),
+          channels: space.chat.channels.get().length,
+          titles: space.catalog.notes.get().map(({ title }) => title),
           text: await textOf(space, note),
         }).toEqual(expected);
       }
@@ -126,8 +126,8 @@ describe.each([
     await ana.space.removeMember(ben.space.core.me);
     await ben.channel.edit(message, "Edited");
     await ben.channel.post("Weeds");
-    await ben.space.createChannel("seeds");
-    await ben.space.renameNote(note, "Peas");
+    await ben.space.catalog.createChannel("seeds");
+    await ben.space.notes.rename(note, "Peas");
     await type(ben.space, note, " weeds");
     await settle(ben, cleo);
     await expectShown(late);
@@ -141,7 +141,7 @@ describe.each([
     await expectFound("runner", 1);
     expect(cleo.space.core.vector.get()).toEqual(ana.space.core.vector.get());
     await sleep(120_000);
-    expect(tabs.map(({ space }) => space.rewinds.get())).toEqual([1, 1]);
+    expect(tabs.map(({ space }) => space.notes.rewinds.get())).toEqual([1, 1]);
 
     await ana.space.setRole(ben.space.core.me, "editor");
     await settle(ana, cleo);
@@ -161,7 +161,7 @@ it("keeps a message sent before its author learned of their removal, if a member
   ana.browser.online.set(true);
   await settle(ana, cleo, dev);
   for (const { channel } of [ana, cleo]) expect(textsIn(channel)).toEqual(["Early", "Late"]);
-  expect(cleo.space.rewinds.get()).toBe(0);
+  expect(cleo.space.notes.rewinds.get()).toBe(0);
 });
 
 it("a member who posted before learning of their demotion still sees that message, but not a later one from another demoted member", async () => {
@@ -237,7 +237,7 @@ it("shutdown cleanup drops a message written after its author's removal, and con
     core.onAnew.on(() => done(steadyRead(core, async () => textsIn(channel))));
   });
   await finishUpkeep(core);
-  expect(space.rewinds.get()).toBe(1);
+  expect(space.notes.rewinds.get()).toBe(1);
   expect([await before, await during]).toEqual([["Early", "Late"], ["Early"]]);
 });
 
@@ -246,7 +246,7 @@ it("drops a message written after its author's removal even if that author is bl
   await (await cleo.space.moderation()).setBlocked(ben.space.core.me, true);
   await settle(ana, cleo);
   expect(cleo.space.core.vector.get()).toEqual(ana.space.core.vector.get());
-  expect([...cleo.space.blocked.get().keys()]).toEqual([ben.space.core.me]);
+  expect([...cleo.space.people.blocked.get().keys()]).toEqual([ben.space.core.me]);
 });
 
 it("a restarted device with a full disk drops a message written after its author's removal once there is room", async () => {
@@ -264,7 +264,7 @@ it("a restarted device with a full disk drops a message written after its author
 
 it("a reader promoted to editor can sync an open Yjs document that contains text rejected because its author was removed", async () => {
   const { ana, ben, cleo } = await garden();
-  const connect = ({ space: { core, link, notePeers } }: Person) => {
+  const connect = ({ space: { core, link, peers: notePeers } }: Person) => {
     const doc = new Y.Doc();
     documentsFacade({ core, link, peers: notePeers }, new Lifetime())
       .connect("plan", doc)

@@ -75,7 +75,7 @@ it("leaving a space applies to all of the member's devices, and allows rejoining
   await vi.waitFor(() => expect(keys()).toEqual(settled), eventually);
   const again = await joined(ben.tab, await inviteFrom(ana.space));
   await vi.waitFor(() => expect(names()).toEqual(["Ana", "Ben"]), eventually);
-  await vi.waitFor(() => expect(again.channels.get()).toHaveLength(1), eventually);
+  await vi.waitFor(() => expect(again.chat.channels.get()).toHaveLength(1), eventually);
   await (await openGeneral(again)).post("Back");
   await vi.waitFor(() => expect(textsIn(ana.channel)).toEqual(["Farewell", "Back"]), eventually);
   await vi.waitFor(() => expect(spaces(second)).toEqual(["Garden"]), eventually);
@@ -101,10 +101,10 @@ it("a space removed from one device can be restored with all its content", async
   expect(spaces(second)).toEqual(["Garden"]);
   expect(ana.space.members.get()).toHaveLength(2);
 
-  expect(await ben.tab.app.bringBack(ana.space.tag)).toBe(true);
+  expect(await ben.tab.app.joining.bringBack(ana.space.tag)).toBe(true);
   expect(ben.tab.app.away.get()).toEqual([]);
   const back = spaceOf(ben.tab, ana.space.tag);
-  await vi.waitFor(() => expect(back.channels.get()).toHaveLength(1), eventually);
+  await vi.waitFor(() => expect(back.chat.channels.get()).toHaveLength(1), eventually);
   const channel = await openGeneral(back);
   await vi.waitFor(() => expect(textsIn(channel)).toEqual(texts), eventually);
   const logs = () => back.core.membership.get().members.get(back.core.me)?.replicas;
@@ -134,8 +134,8 @@ it("a space and its conversations can be left while it is being removed from the
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const { app } = ben.tab;
   const others = [ana.space.core.me];
-  await app.converse(ben.space.tag, { kind: "private", name: "plums", others });
-  const inPlums = () => ana.space.conversations.get()[0]?.others.map(({ name }) => name);
+  await app.conversations.start(ben.space.tag, { kind: "private", name: "plums", others });
+  const inPlums = () => ana.space.conversations.rows.get()[0]?.others.map(({ name }) => name);
   await vi.waitFor(() => expect(inPlums()).toEqual(["Ben"]), eventually);
   await vi.waitFor(() => expect(ben.space.sync.get().waiting).toBe(0), eventually);
   ben.browser.online.set(false);
@@ -161,7 +161,11 @@ it("a device that removed its copy of a space gets none of its new private chann
     await ben.tab.app.createSpace(name);
     await vi.waitFor(() => expect(spaces(second)).toContain(name), eventually);
   };
-  const plums = await ben.tab.app.converse(tag, { kind: "private", name: "plums", others: [] });
+  const plums = await ben.tab.app.conversations.start(tag, {
+    kind: "private",
+    name: "plums",
+    others: [],
+  });
   await heard("Orchard");
   await heard("Meadow");
   expect(second.app.space(plums)).toBeUndefined();
@@ -193,7 +197,7 @@ it("a space removed from the device right after its creation keeps its keys", as
   await pause();
   listing.resolve();
   await vi.waitFor(() => expect(app.away.get()).toEqual([{ tag, name: "Orchard" }]), eventually);
-  await vi.waitFor(async () => expect(await app.bringBack(tag)).toBe(true), eventually);
+  await vi.waitFor(async () => expect(await app.joining.bringBack(tag)).toBe(true), eventually);
   expect(app.spaces.get().map((each) => each.tag)).toEqual([ana.space.tag, first, tag]);
 });
 
@@ -246,9 +250,9 @@ it("restoring a space to a device works after a key rotation, or reports the mem
   await ana.space.removeMember(cleo.space.core.me);
   await untilNewKeys(ana.space, 2);
   await ana.channel.post("Under new keys");
-  for (const { tab } of [ben, cleo]) expect(await tab.app.bringBack(tag)).toBe(true);
+  for (const { tab } of [ben, cleo]) expect(await tab.app.joining.bringBack(tag)).toBe(true);
   const [his, hers] = [spaceOf(ben.tab, tag), spaceOf(cleo.tab, tag)];
-  await vi.waitFor(() => expect(his.channels.get()).toHaveLength(1), eventually);
+  await vi.waitFor(() => expect(his.chat.channels.get()).toHaveLength(1), eventually);
   const channel = await openGeneral(his);
   await vi.waitFor(() => expect(textsIn(channel)).toEqual(["Under new keys"]), eventually);
   await channel.post("Back");
@@ -280,7 +284,7 @@ it("does not join a conversation that starts while its space is being left", asy
   ben.browser.online.set(false);
   await ben.tab.app.leave(ben.space.tag);
   const others = [ben.space.core.me];
-  const tag = await ana.tab.app.converse(ana.space.tag, { kind: "direct", others });
+  const tag = await ana.tab.app.conversations.start(ana.space.tag, { kind: "direct", others });
   await pause();
   ben.browser.online.set(true);
   await vi.waitFor(() => expect(ben.tab.app.space(ana.space.tag)).toBeUndefined(), eventually);

@@ -137,7 +137,7 @@ it("a moderator's deletion erases a member's message and its edits everywhere, i
   const { device, tag } = fromLogs.space.core;
   await expect.poll(() => readErasures(device.kv, tag), eventually).toHaveLength(1);
   await expectShown([ana, await another(fromLogs), fromSnapshot], ["(removed)", ...filler]);
-  expect(fromSnapshot.space.channels.get()).toMatchObject([{ topic: undefined }]);
+  expect(fromSnapshot.space.chat.channels.get()).toMatchObject([{ topic: undefined }]);
   expect(fromSnapshot.space.core.rules.recordedFields(ana.channel.id).name).toBe("general");
 }, 60_000);
 
@@ -152,7 +152,7 @@ it("a member's deletion of someone else's message counts only if made while they
   await untilErased([ana, ben], "during");
   // Ben's next entry gets an earlier Lamport time than his demotion, as if backdated.
   await goOffline(ben);
-  for (let count = 0; count < 9; count++) await ana.space.createNote("Plan");
+  for (let count = 0; count < 9; count++) await ana.space.catalog.createNote("Plan");
   await ana.space.setRole(ben.space.core.me, "editor");
   await idle(ana);
   await forgeDeletion(ben, "after");
@@ -228,15 +228,15 @@ it.each(["direct", "private"] as const)(
 
 it("deletes all messages and comments of a removed member", async () => {
   const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
-  const note = await ben.space.createNote("Plan");
-  await (await ben.space.openComments(note)).add("cruise comment", undefined);
+  const note = await ben.space.catalog.createNote("Plan");
+  await (await ben.space.comments.open(note)).add("cruise comment", undefined);
   await cleo.channel.post("stays");
   await keyOf(ben, "stays");
   await postTogether(
     ben,
     Array.from({ length: 130 }, () => "spam"),
   );
-  await ben.space.setStays(ben.channel.id, 7);
+  await ben.space.catalog.setStays(ben.channel.id, 7);
   await ben.channel.post("cruise for a week");
   await idle(ana, ben, cleo);
   const { me } = ben.space.core;
@@ -275,7 +275,7 @@ it("refuses an editor's posts in an announcement channel, and tells their author
   await ana.channel.post("news");
   await idle(ana, ben);
   expect(textsIn(ana.channel)).toEqual(["earlier", "news"]);
-  expect(ana.space.channels.get()).toMatchObject([{ isAnnouncementOnly: true, unread: 1 }]);
+  expect(ana.space.chat.channels.get()).toMatchObject([{ isAnnouncementOnly: true, unread: 1 }]);
   expect((await ana.space.search(wordsAlone("forged")))?.texts).toEqual([]);
   const failed = { level: "failed", reason: { kind: "announcements only" } };
   expect(ben.channel.receipt(await keyOf(ben, "offline")).get()).toMatchObject(failed);
@@ -301,14 +301,14 @@ let nextActor = 100;
 /** Ana owns the space, and both have the channel "news" open. */
 async function withNews(): Promise<[Talker, Talker]> {
   const people = await talking(world, "Ana", "Ben");
-  const id = await people[0].space.createChannel("news", "Dates");
+  const id = await people[0].space.catalog.createChannel("news", "Dates");
   await idle(...people);
-  const open = async (each: Talker) => ({ ...each, channel: await each.space.openChannel(id) });
+  const open = async (each: Talker) => ({ ...each, channel: await each.space.chat.open(id) });
   return [await open(people[0]), await open(people[1])];
 }
 
 const rowOf = ({ space }: Pick<Talker, "space">, id: string) =>
-  space.channels.get().find((row) => row.id === id);
+  space.chat.channels.get().find((row) => row.id === id);
 
 const untouched = {
   name: "news",
@@ -375,10 +375,10 @@ it("ignores an editor's changes to an announcement channel, also without an owne
   await idle(ana, ben, cleo);
   await goOffline(ana);
   for (const change of [
-    () => ben.space.describeChannel(id, { topic: "AGM cancelled" }),
-    () => ben.space.archiveChannel(id, true),
-    () => ben.space.pinChannel(id, true),
-    () => ben.space.setStays(id, 1),
+    () => ben.space.chat.describe(id, { topic: "AGM cancelled" }),
+    () => ben.space.chat.archive(id, true),
+    () => ben.space.chat.pin(id, true),
+    () => ben.space.catalog.setStays(id, 1),
   ])
     await expect(change()).rejects.toThrow("Only owners");
   await writeCatalog(
@@ -388,7 +388,7 @@ it("ignores an editor's changes to an announcement channel, also without an owne
     (catalog) => catalog.pinChannel(id, true, 1_000),
     (catalog) => catalog.setStays(id, { days: 1, setBy: ben.space.core.me, setMs: 1_000 }),
   );
-  const namesake = await ben.space.createChannel("news");
+  const namesake = await ben.space.catalog.createChannel("news");
   await idle(ben);
   await writeCatalog(ben, (catalog) => catalog.moveChannel(namesake, "first", 1_000));
   await idle(ben, cleo);
@@ -400,7 +400,7 @@ it("ignores an editor's changes to an announcement channel, also without an owne
   await ana.channel.post("Fees are due in June");
   await keyOf(ana, "Fees are due in June");
   expect(ana.channel.messages.get()[0]?.expiresMs).toBeUndefined();
-  await ana.space.describeChannel(id, { topic: "Fees" });
+  await ana.space.chat.describe(id, { topic: "Fees" });
   await idle(ana, ben, cleo);
   expect(rowOf(cleo, id)).toMatchObject({ ...untouched, topic: "Fees" });
   await restrict(ana, false);
@@ -428,7 +428,7 @@ it("an announcement channel stays listed when an editor forges its deletion", as
   expect(rowOf(ben, id)).toMatchObject(untouched);
   await ana.tab.app.setOffline(false);
   await untilKept(ana.space, ben.space);
-  await ana.space.describeChannel(id, { topic: "Fees" });
+  await ana.space.chat.describe(id, { topic: "Fees" });
   await restrict(ana, false);
   await expect
     .poll(() => ben.space.catalog.storedChannel(id), eventually)
@@ -440,10 +440,10 @@ it("an editor's change to a channel is kept if made before it became announcemen
   const { id } = ana.channel;
   await goOffline(ana);
   await restrict(ana, true);
-  await ben.space.describeChannel(id, { name: "notices" });
+  await ben.space.chat.describe(id, { name: "notices" });
   await idle(ben);
   await goOffline(ben);
-  await ben.space.describeChannel(id, { topic: "Too late" });
+  await ben.space.chat.describe(id, { topic: "Too late" });
   await ana.tab.app.setOffline(false);
   await vi.waitFor(() => expect(ana.space.core.rules.awaitingCut).toEqual([]), eventually);
   await ben.tab.app.setOffline(false);
@@ -509,7 +509,7 @@ it("an announcement is still shown after hundreds of refused posts, and an expor
   const spam = Array.from({ length: 200 }, () => "spam");
   for (let count = 0; count < 3; count++) await postTogether(ben, spam);
   await untilKept(ana.space, ben.space);
-  expect(textsIn(await ana.space.openChannel(ana.channel.id))).toEqual(["news"]);
+  expect(textsIn(await ana.space.chat.open(ana.channel.id))).toEqual(["news"]);
 
   let json = "";
   await exportSpace(ana.space, {
@@ -522,5 +522,5 @@ it("an announcement is still shown after hundreds of refused posts, and an expor
   const copy = await createFromSaved(ana.tab.app, file, async () => undefined, {
     namesAuthors: false,
   });
-  expect(copy.channels.get()).toMatchObject([{ isAnnouncementOnly: true }]);
+  expect(copy.chat.channels.get()).toMatchObject([{ isAnnouncementOnly: true }]);
 });

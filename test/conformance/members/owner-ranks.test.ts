@@ -53,8 +53,8 @@ it("only the primary owner can add or remove owners, and their invite link for o
   await promote(ana, ben);
   await expect(ben.space.removeMember(idOf(ana))).rejects.toThrow("Only the primary owner");
   await expect(ben.space.setRole(idOf(cleo), "owner")).rejects.toThrow("Only the primary owner");
-  await expect(ben.space.namePrimary(idOf(ben))).rejects.toThrow("Only the primary owner");
-  await expect(ana.space.namePrimary(idOf(cleo))).rejects.toThrow("Only an owner");
+  await expect(ben.space.people.namePrimary(idOf(ben))).rejects.toThrow("Only the primary owner");
+  await expect(ana.space.people.namePrimary(idOf(cleo))).rejects.toThrow("Only an owner");
   const links = {
     owner: await inviteFrom(ana.space, "owner"),
     editor: await inviteFrom(ben.space, "owner"),
@@ -76,7 +76,7 @@ it("transferring ownership from a second tab revokes the owner invite links", as
   await promote(ana, ben);
   const { space } = await another(ana);
   await inviteFrom(space, "owner");
-  await space.namePrimary(idOf(ben));
+  await space.people.namePrimary(idOf(ben));
   await untilPrimary(ben, ana);
   expect(ben.space.core.membership.get().invites.at(-1)).toMatchObject({
     role: "owner",
@@ -95,7 +95,7 @@ it("after ownership is transferred, both open and new tabs reject a backdated tr
     core.tag,
     charterFor(core.membership.get(), idOf(cleo), core.vector.get()),
   );
-  await ana.space.namePrimary(idOf(ben));
+  await ana.space.people.namePrimary(idOf(ben));
   await vi.waitFor(() => expect(ben.space.core.record.get().terms).toHaveLength(2), eventually);
   const operations = await core.device.models.operations(core.tag, core.documents.membership);
   // A second version of an early entry, as after a fork.
@@ -119,13 +119,13 @@ it("a device that has missed a hand-over cannot hand the role over again, not ev
   await untilIdle(ana.browser, phone.browser);
   await ana.tab.app.setOffline(true);
   await untilIdle(ana.browser);
-  await phone.space.namePrimary(idOf(cleo), await ana.tab.app.recoveryWords());
+  await phone.space.people.namePrimary(idOf(cleo), await ana.tab.app.account.recoveryWords());
   await untilPrimary(cleo, ben);
-  await expect(ana.space.namePrimary(idOf(ben))).rejects.toThrow("Connect before");
+  await expect(ana.space.people.namePrimary(idOf(ben))).rejects.toThrow("Connect before");
   await expect(ana.tab.app.leave(ana.space.tag)).rejects.toThrow("Connect before");
 
   await ana.tab.app.setOffline(false);
-  await expect(ana.space.namePrimary(idOf(ben))).rejects.toThrow("Only the primary owner");
+  await expect(ana.space.people.namePrimary(idOf(ben))).rejects.toThrow("Only the primary owner");
   await untilIdle(ana.browser, ben.browser, cleo.browser);
   for (const { space } of [ana, ben, cleo])
     expect(space.ownership.get()).toMatchObject({ primary: idOf(cleo), isContested: false });
@@ -142,14 +142,14 @@ it("a primary owner who leaves transfers ownership to the longest-standing membe
 it("owners agree on a primary owner, who then removes the founder", async () => {
   const [ana, ben] = await together(withoutRanks(world), "Ana", "Ben");
   await promote(ana, ben);
-  await expect(ana.space.namePrimary(idOf(ben))).rejects.toThrow("has to ask");
-  await ben.space.namePrimary(idOf(ben));
+  await expect(ana.space.people.namePrimary(idOf(ben))).rejects.toThrow("has to ask");
+  await ben.space.people.namePrimary(idOf(ben));
   const waiting = {
     primary: undefined,
     proposals: [{ primary: idOf(ben), awaited: [idOf(ana)] }],
   };
   await vi.waitFor(() => expect(ana.space.ownership.get()).toMatchObject(waiting), eventually);
-  await ana.space.namePrimary(idOf(ben));
+  await ana.space.people.namePrimary(idOf(ben));
   await untilPrimary(ben, ana);
   await ben.space.removeMember(idOf(ana));
   await vi.waitFor(() => expect(ana.space.isRemoved.get()).toBe(true), eventually);
@@ -176,9 +176,9 @@ it("an owner whom an ordinary owner tries to demote keeps the role and regains i
 
 it("an invite restriction made offline locks out users whom an editor admits meanwhile", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
-  await expect(ben.space.restrictInvites(true)).rejects.toThrow("Only an owner");
+  await expect(ben.space.people.restrictInvites(true)).rejects.toThrow("Only an owner");
   ana.browser.online.set(false);
-  await ana.space.restrictInvites(true);
+  await ana.space.people.restrictInvites(true);
   const cleo = await joined((await arrive(world, "Cleo")).tab, await inviteFrom(ben.space));
   await untilMembers(ben.space, 3);
   ana.browser.online.set(true);

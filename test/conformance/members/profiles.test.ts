@@ -118,14 +118,18 @@ it.each([false, true])(
   "only owners can reorder channels (announcement-only: %s)",
   async (isRestricted) => {
     const [ana, ben] = await talking(ArchiveWorld.inMemory(), "Ana", "Ben");
-    const seeds = await ana.space.createChannel("seeds");
-    const tools = await ana.space.createChannel("tools");
+    const seeds = await ana.space.catalog.createChannel("seeds");
+    const tools = await ana.space.catalog.createChannel("tools");
     await idle(ana, ben);
     await (await ana.space.moderation()).setAnnouncementOnly(seeds, isRestricted);
-    await ana.space.moveChannel(seeds, { after: tools });
-    await expect(ben.space.moveChannel(tools, "last")).rejects.toThrow("Only owners");
+    await ana.space.catalog.moveChannel(seeds, { after: tools });
+    await expect(ben.space.catalog.moveChannel(tools, "last")).rejects.toThrow("Only owners");
     await idle(ana, ben);
-    expect(ben.space.channels.get().map(({ name }) => name)).toEqual(["general", "tools", "seeds"]);
+    expect(ben.space.chat.channels.get().map(({ name }) => name)).toEqual([
+      "general",
+      "tools",
+      "seeds",
+    ]);
   },
 );
 
@@ -133,7 +137,7 @@ it.each(["turning on the privacy setting", "a block"])(
   "others do not see a member's current channel, typing or cursor after %s",
   async (cause) => {
     const [ana, ben] = await talking(ArchiveWorld.inMemory(), "Ana", "Ben");
-    const id = await ana.space.createNote("Plan");
+    const id = await ana.space.catalog.createNote("Plan");
     const hide = async (isOn: boolean): Promise<void> =>
       cause === "a block"
         ? (await ana.space.moderation()).setBlocked(ben.space.core.me, isOn)
@@ -147,7 +151,7 @@ it.each(["turning on the privacy setting", "a block"])(
     ana.channel.typing();
     await expect.poll(() => seen()?.where, eventually).toBe(ana.space.core.documents.settings);
     expect(seen()).toMatchObject({ presence: "online", typingIn: undefined });
-    const [hers, his] = [await ana.space.openNote(id), await ben.space.openNote(id)];
+    const [hers, his] = [await ana.space.notes.open(id), await ben.space.notes.open(id)];
     const hasCursor = (): boolean => his.awareness.getStates().has(hers.awareness.clientID);
     hers.awareness.setLocalState({ cursor: 1 });
     his.awareness.setLocalState({ cursor: 1 });

@@ -92,7 +92,8 @@ it("every device ignores a read-only member's writes, even if a relay accepts th
   relay.start();
 
   for (const { tab: theirs } of [ana, ben]) {
-    const told = async () => expect(await theirs.app.diagnostics()).toContain("without effect: 1");
+    const told = async () =>
+      expect(await theirs.app.devices.diagnostics()).toContain("without effect: 1");
     await vi.waitFor(told, eventually);
   }
   const anas = await openGeneral(ana.space);
@@ -151,7 +152,7 @@ async function withReader() {
 
 it("a member can leave after their invite link was revoked, and the keys rotate", async () => {
   const { ana, tab, space } = await withReader();
-  await ana.space.revokeInvite(ana.space.invites.get()[0]?.id ?? "");
+  await ana.space.invites.revoke(ana.space.invites.rows.get()[0]?.id ?? "");
   await untilKept(space, ana.space);
   await tab.app.leave(space.tag);
   await untilMembers(ana.space, 1);
@@ -242,7 +243,7 @@ it("a member demoted by an offline owner is told which messages others cannot se
   for (const each of [ana.space, ben.space, cleo]) await untilMembers(each, 3);
   const [anas, bens] = [await openGeneral(ana.space), await openGeneral(ben.space)];
   const before = await bens.post("Before");
-  const note = await ben.space.openNote(await ben.space.createNote("Beans"));
+  const note = await ben.space.notes.open(await ben.space.catalog.createNote("Beans"));
   await untilKept(ana.space, ben.space);
   ana.browser.online.set(false);
   await ana.space.setRole(ben.space.core.me, "reader");
@@ -269,15 +270,15 @@ it("a demoted member is warned that others cannot see the channel they created, 
   const [ana, ben] = await together(world, "Ana", "Ben");
   const isWarned = () => ben.space.sync.get().hasIgnoredChanges === true;
   ana.browser.online.set(false);
-  await ben.space.createChannel("seeds");
+  await ben.space.catalog.createChannel("seeds");
   await ana.space.setRole(ben.space.core.me, "reader");
   await untilIdle(ben.browser);
   ana.browser.online.set(true);
   await expect.poll(isWarned, eventually).toBe(true);
-  expect(ana.space.channels.get()).toHaveLength(1);
+  expect(ana.space.chat.channels.get()).toHaveLength(1);
 
   await ana.space.setRole(ben.space.core.me, "editor");
-  await expect.poll(() => ana.space.channels.get(), eventually).toHaveLength(2);
+  await expect.poll(() => ana.space.chat.channels.get(), eventually).toHaveLength(2);
   await untilIdle(ana.browser, ben.browser);
   await ana.space.setRole(ben.space.core.me, "reader");
   await expect.poll(() => ben.space.core.mayOnlyRead, eventually).toBe(true);
@@ -297,26 +298,31 @@ it("a read-only member must confirm discarding unsendable changes to remove a sp
   await vi.waitFor(() => expect(ben.space.sync.get().mayOnlyRead).toBe(true), eventually);
   await new Promise((done) => setTimeout(done, 1_000));
   expect(ben.tab.app.space(tag)).toBeDefined();
-  ben.space.giveUpUnsent();
+  ben.space.outbox.giveUp();
   await vi.waitFor(() => expect(ben.tab.app.away.get()).toHaveLength(1), eventually);
-  expect(await ben.tab.app.bringBack(tag)).toBe(true);
+  expect(await ben.tab.app.joining.bringBack(tag)).toBe(true);
   await untilMembers(spaceOf(ben.tab, tag), 2);
 });
 
 it("the count of unsent changes that need write access includes a channel message but not a direct message", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const { app } = ben.tab;
-  const tag = await app.converse(ben.space.tag, { kind: "direct", others: [ana.space.core.me] });
+  const tag = await app.conversations.start(ben.space.tag, {
+    kind: "direct",
+    others: [ana.space.core.me],
+  });
   await vi.waitFor(() => {
-    expect(ben.space.conversations.get()).toHaveLength(1);
+    expect(ben.space.conversations.rows.get()).toHaveLength(1);
     expect(ben.space.sync.get().waiting).toBe(0);
   }, eventually);
   ben.browser.online.set(false);
   await (await openGeneral(ben.space)).post("To all");
-  const talk = await spaceOf(ben.tab, tag).openChannel(ben.space.conversations.get()[0]!.channel);
+  const talk = await spaceOf(ben.tab, tag).chat.open(
+    ben.space.conversations.rows.get()[0]!.channel,
+  );
   await talk.post("To Ana");
   await vi.waitFor(() => {
-    expect(ben.space.outbox.get()).toHaveLength(2);
+    expect(ben.space.outbox.items.get()).toHaveLength(2);
     expect(ben.space.sync.get().waiting).toBe(2);
   }, eventually);
   expect(unsendable(app, ben.space)).toBe(1);

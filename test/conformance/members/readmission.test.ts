@@ -66,6 +66,6 @@ it("a removed member's unread messages are still unread once their access is res
   const { space, channel } = await reload(ben);
   await expect.poll(() => textsIn(channel), eventually).toHaveLength(2);
   await expect
-    .poll(() => space.news.get(), eventually)
+    .poll(() => space.chat.news.get(), eventually)
     .toMatchObject([{ count: 2, mentions: { length: 1 } }]);
 });

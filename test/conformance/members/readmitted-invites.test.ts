@@ -58,7 +58,7 @@ it("stops offering a link that a void removal has deleted at the relay", async (
   await ana.space.setRole(cleo.space.core.me, "editor");
   await cleo.space.removeMember(ben.space.core.me);
   await sleep(10_000);
-  const links = ana.space.invites.get().flatMap(({ url }) => url ?? []);
+  const links = ana.space.invites.rows.get().flatMap(({ url }) => url ?? []);
   await ana.tab.app.setOffline(false);
   await sleep(120_000);
 
@@ -68,7 +68,7 @@ it("stops offering a link that a void removal has deleted at the relay", async (
     links.map(async (url) => (await app.readInvite(url)).kind === "invite"),
   );
   expect(admits).toContain(false);
-  expect(ana.space.invites.get().map(({ revoked }) => !revoked)).toEqual(admits);
+  expect(ana.space.invites.rows.get().map(({ revoked }) => !revoked)).toEqual(admits);
 }, 600_000);
 
 it.each(["editor", "reader"] as const)(

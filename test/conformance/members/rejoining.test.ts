@@ -124,10 +124,10 @@ it("a removed member can ask to rejoin through an old link that needs approval, 
   await idle(ana, ben);
   await remove(ana, ben);
   await idle(ana);
-  expect(await ben.tab.app.ask(url)).toBe("asked");
-  const asker = await vi.waitUntil(() => ana.space.askers.get()[0], eventually);
+  expect(await ben.tab.app.joining.ask(url)).toBe("asked");
+  const asker = await vi.waitUntil(() => ana.space.invites.askers.get()[0], eventually);
   expect(asker.wasHere).toBe("removed");
-  await ana.space.answerAsker(asker.id, true);
+  await ana.space.invites.answer(asker.id, true);
   await untilMembers(ana.space, 2);
   expect(ben.space.isRemoved.get()).toBe(false);
 });

@@ -460,7 +460,11 @@ it("a member rejects keys that differ from everyone else's, and gets the real on
 it("a removed member loses access to private channels, but keeps direct conversations", async () => {
   const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
   const begin = (kind: "private" | "direct", who: Person, ...others: Person[]) =>
-    who.tab.app.converse(who.space.tag, { kind, name: "Plans", others: others.map(idOf) });
+    who.tab.app.conversations.start(who.space.tag, {
+      kind,
+      name: "Plans",
+      others: others.map(idOf),
+    });
   // Ana, who removes Cleo, is not in it.
   const plans = await begin("private", ben, cleo);
   const talk = await begin("direct", ben, cleo);
@@ -479,7 +483,7 @@ it("a removed member loses access to private channels, but keeps direct conversa
   await vi.waitFor(() => expect(networkOf(plans)).toBe("refused"), eventually);
   expect(networkOf(talk)).toBe("connected");
   // Their local copy remains.
-  expect(cleo.space.conversations.get().map(({ space }) => space)).toContain(plans);
+  expect(cleo.space.conversations.rows.get().map(({ space }) => space)).toContain(plans);
   await untilMembers(spaceOf(ben.tab, talk), 2);
 });
 
@@ -645,11 +649,11 @@ it("a removed member who is given a role again receives the message written mean
   await ana.space.removeMember(idOf(ben));
   await ana.channel.post("Where is Ben?");
   await vi.waitFor(() => expect(ben.space.myRole.get()).toBe("reader"), eventually);
-  expect(ana.space.removedMembers.get()).toEqual([{ id: idOf(ben), name: "Ben", by: "Ana" }]);
+  expect(ana.space.people.removed.get()).toEqual([{ id: idOf(ben), name: "Ben", by: "Ana" }]);
   await untilKeys(ana, 2);
 
   await ana.space.setRole(idOf(ben), "editor");
-  await vi.waitFor(() => expect(ana.space.removedMembers.get()).toEqual([]), eventually);
+  await vi.waitFor(() => expect(ana.space.people.removed.get()).toEqual([]), eventually);
   ben.tab.close();
   const back = await another(ben);
   await untilKeys(back, 2);

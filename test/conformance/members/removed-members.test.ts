@@ -4,7 +4,7 @@
  */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { memberEventParts } from "@skein/client/features/presence/member-event-text.ts";
-import type { SpaceCore } from "@skein/client/runtime/app-core/space-core.ts";
+import type { SpaceCore } from "@skein/client/engine/core/space-core.ts";
 import { lastSeq } from "@skein/shared/log/entry.ts";
 import type { VerifiedRun } from "@skein/shared/log/store.ts";
 import {
@@ -82,7 +82,7 @@ it("all devices accept only those entries of a removed member that a remaining m
       (await device.store.heads(tag)).find((log) => log.replica === core.log);
     await vi.waitFor(async () => expect((await held())?.to).toBe(head.to), eventually);
     const told = async () =>
-      expect(await tab.app.diagnostics()).toMatch(/without effect: 3 entries/);
+      expect(await tab.app.devices.diagnostics()).toMatch(/without effect: 3 entries/);
     await vi.waitFor(told, eventually);
     expect(textsIn(channel)).toEqual(shown);
     expect(space.core.membership.get().spaceName).toBe("Garden");
@@ -93,7 +93,7 @@ it("all devices accept only those entries of a removed member that a remaining m
     );
   }
 
-  const { events, people } = await cleo.space.memberHistory();
+  const { events, people } = await cleo.space.people.history();
   expect(events.map((event) => memberEventParts(event).join(""))).toEqual([
     "Ana removed Ben",
     "Cleo joined as an editor with a link that Ana created",
@@ -111,7 +111,7 @@ it("all devices accept only those entries of a removed member that a remaining m
 
   // The trace does not even list the documents of late entries.
   const { general, catalog } = cleo.space.core.documents;
-  expect(await cleo.space.deviceTrace(core.replica)).toMatchObject({
+  expect(await cleo.space.people.deviceTrace(core.replica)).toMatchObject({
     places: [
       { document: general, messages: 2, changes: 0 },
       { document: catalog, messages: 0, changes: 1 },

@@ -104,7 +104,7 @@ it("a reloaded page loads the member list before showing messages if an owner ha
 it("an announcement-only channel is marked as such immediately after a reload", async () => {
   await (await ana.space.moderation()).setAnnouncementOnly(ana.channel.id, true);
   const { space } = await reload();
-  expect(space.channels.get()).toMatchObject([{ isAnnouncementOnly: true }]);
+  expect(space.chat.channels.get()).toMatchObject([{ isAnnouncementOnly: true }]);
 });
 
 it("a reloaded page loads the member list before showing messages if the cached member summary lacks an author", async () => {
@@ -171,7 +171,7 @@ it("a reloaded tab starts syncing and reads others' delivery receipts only after
 });
 
 it("the owners-only invite setting is enforced before the member list has loaded", async () => {
-  await ana.space.restrictInvites(true);
+  await ana.space.people.restrictInvites(true);
   const page = await reload();
   const inviting = page.space.createInvite({ role: "editor", expiresMs: undefined, uses: 1 });
   await paintAndLoadSlowly(page);
@@ -179,7 +179,7 @@ it("the owners-only invite setting is enforced before the member list has loaded
 });
 
 it("transfers ownership if the primary owner leaves before the members are loaded", async () => {
-  await ana.space.namePrimary(ana.space.core.me);
+  await ana.space.people.namePrimary(ana.space.core.me);
   maintainOutline(ana.space.core, 2).close();
   const { space, paint } = await reload(ana);
   const preparing = space.prepareToLeave();
@@ -237,7 +237,7 @@ it("the membership history is read only after the space is first rendered", asyn
   const page = await reload();
   const order: string[] = [];
   void page.space.core.preview?.replaced.then(() => order.push("painted"));
-  const reading = page.space.memberHistory().then(() => order.push("history"));
+  const reading = page.space.people.history().then(() => order.push("history"));
   await paintAndLoadSlowly(page);
   await reading;
   expect(order).toEqual(["painted", "history"]);

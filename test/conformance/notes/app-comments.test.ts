@@ -23,8 +23,8 @@ beforeEach(() => {
 afterEach(() => world.end());
 
 async function notePlans({ space }: Person): Promise<DocumentId> {
-  const id = await space.createNote("Plans");
-  const note = await space.openNote(id);
+  const id = await space.catalog.createNote("Plans");
+  const note = await space.notes.open(id);
   const line = new Y.XmlElement("paragraph");
   line.insert(0, [new Y.XmlText("Carrots and beans")]);
   note.doc.getXmlFragment(note.fragment).push([line]);
@@ -57,9 +57,9 @@ const untilSaid = (comments: NoteComments, said: string) =>
 it("comment threads on a selection or a whole note can be replied to, resolved and deleted", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const id = await notePlans(ana);
-  const hers = await ana.space.openComments(id);
+  const hers = await ana.space.comments.open(id);
   expect((await hers.add("Why?", place)).kind).toBe("posted");
-  const his = await ben.space.openComments(id);
+  const his = await ben.space.comments.open(id);
   await untilSaid(his, "Carrots: Ana Why?");
 
   const [thread] = his.threads.get();
@@ -88,7 +88,7 @@ it("comment threads on a selection or a whole note can be replied to, resolved a
 it("comments stay as drafts until committed, even if the page closes", async () => {
   const [ana] = await together(world, "Ana");
   const id = await notePlans(ana);
-  const comments = await ana.space.openComments(id);
+  const comments = await ana.space.comments.open(id);
   await comments.add("Why?", undefined);
   const thread = await vi.waitFor(() => {
     const [first] = comments.threads.get();
@@ -106,7 +106,7 @@ it("comments stay as drafts until committed, even if the page closes", async () 
 
   const tab = await ana.browser.tab();
   const space = spaceOf(tab, ana.space.tag);
-  const again = await space.openComments(id);
+  const again = await space.comments.open(id);
   expect(again.drafts.places.get()).toEqual([place]);
   expect(again.drafts.of(draftName.words(place))).toBe("Carrots are");
   await untilSaid(again, ": Ana Why?");
@@ -120,7 +120,7 @@ it("comments stay as drafts until committed, even if the page closes", async () 
   await untilSaid(again, ": Ana Why? | Ana Because / Carrots: Ana Carrots are / : Ana All in all");
   await vi.waitFor(() => expect(again.drafts.places.get()).toEqual([]), eventually);
   again.close();
-  const last = await space.openComments(id);
+  const last = await space.comments.open(id);
   expect(last.drafts.of(answer)).toBe("");
   expect(last.drafts.of(draftName.note)).toBe("All in all, fine");
   last.drafts.forget(draftName.note);
@@ -130,21 +130,21 @@ it("comments stay as drafts until committed, even if the page closes", async () 
 it("comments are unread for others until read, and identify their note", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const id = await notePlans(ana);
-  const hers = await ana.space.openComments(id);
+  const hers = await ana.space.comments.open(id);
   await hers.add("@Ben look", place);
-  const news = ben.space.newComments(id);
+  const news = ben.space.comments.unreadCount(id);
   await vi.waitFor(() => expect(news.get()).toBe(1), eventually);
   const unread = await vi.waitFor(() => {
-    const [first] = ben.space.news.get();
+    const [first] = ben.space.chat.news.get();
     expect(first).toMatchObject({ note: id, count: 1, mentions: [{ excerpt: "@Ben look" }] });
     return first;
   }, eventually);
-  expect(ben.space.noteCommentedIn(unread?.channel ?? id)?.title).toBe("Plans");
-  const his = await ben.space.openComments(id);
+  expect(ben.space.comments.noteOf(unread?.channel ?? id)?.title).toBe("Plans");
+  const his = await ben.space.comments.open(id);
   await untilSaid(his, "Carrots: Ana @Ben look");
   his.channel.markRead(his.threads.get()[0]?.messages[0]?.key ?? "");
   await vi.waitFor(() => expect(news.get()).toBe(0), eventually);
-  expect(ana.space.newComments(id).get()).toBe(0);
+  expect(ana.space.comments.unreadCount(id).get()).toBe(0);
   his.close();
   hers.close();
 });
@@ -152,12 +152,12 @@ it("comments are unread for others until read, and identify their note", async (
 it("comments are visible to read-only members, and are exported", async () => {
   const [ana] = await together(world, "Ana");
   const id = await notePlans(ana);
-  const hers = await ana.space.openComments(id);
+  const hers = await ana.space.comments.open(id);
   await hers.add("Why?", place);
   const { tab } = await arrive(world, "Rosa");
   const rosa = await joined(tab, await inviteFrom(ana.space, "reader"));
   const comments = await vi.waitFor(async () => {
-    const opened = await rosa.openComments(id);
+    const opened = await rosa.comments.open(id);
     if (saidIn(opened) === "Carrots: Ana Why?") return opened;
     opened.close();
     throw new Error("not there yet");

@@ -15,7 +15,7 @@ import { restoringOrigin } from "@skein/client/runtime/history/note-history.ts";
 import { storeNoteHistory } from "@skein/client/runtime/notes/past.ts";
 import { noteSnapshot } from "@skein/client/runtime/notes/note-snapshot.ts";
 import type { OpenNote } from "@skein/client/runtime/notes/api.ts";
-import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import {
   arrive,
   eventually,
@@ -74,7 +74,7 @@ async function textIn(history: NoteHistory, { key }: NoteVersion): Promise<strin
 }
 
 /** Compacts as the leader tab does when there are many updates. */
-async function compact({ core, tag }: LiveSpace, note: OpenNote, isRead = false): Promise<void> {
+async function compact({ core, tag }: Space, note: OpenNote, isRead = false): Promise<void> {
   await storeNoteHistory(core, note.id, isRead ? undefined : new Map());
   const { kv, store } = core.device;
   const epoch = await kv.read([stores.leadership], (tx) => tx.get(stores.leadership, "epoch"));
@@ -90,10 +90,10 @@ it.each(["imported", "duplicated"])(
     const lines = ["Chop the plums.", "Simmer for 95 minutes.", "Fill the jars."];
     const options = { signal: new AbortController().signal, onProgress: () => {}, fileBytesMax: 1 };
     await space.importNotes(chosenVault([new File([lines.join("\n\n")], "Chutney.md")]), options);
-    let id = space.notes.get().find(({ title }) => title === "Chutney")?.id;
-    if (id !== undefined && how === "duplicated") id = await space.duplicateNote(id, "Copy");
+    let id = space.catalog.notes.get().find(({ title }) => title === "Chutney")?.id;
+    if (id !== undefined && how === "duplicated") id = await space.notes.duplicate(id, "Copy");
     if (id === undefined) throw new Error("no note");
-    const note = await space.openNote(id);
+    const note = await space.notes.open(id);
     // This one is stored before the edit, as by compaction.
     if (how === "duplicated") await storeNoteHistory(space.core, id, undefined);
     note.doc.getXmlFragment(note.fragment).delete(1);
@@ -102,7 +102,7 @@ it.each(["imported", "duplicated"])(
     for (const days of [0, 100]) {
       world.aheadMs = days * 24 * 60 * minuteMs;
       if (days > 0) await storeNoteHistory(space.core, id, undefined);
-      const history = await space.openHistory(id);
+      const history = await space.history.open(id);
       const texts = await Promise.all(history.versions.get().map((each) => textIn(history, each)));
       expect(texts).toEqual([lines.toSpliced(1, 1).join("\n"), lines.join("\n")]);
       history.close();
@@ -112,7 +112,7 @@ it.each(["imported", "duplicated"])(
 
 /** The texts of a note's versions, oldest first. */
 async function versionsOn({ space }: Person, { id }: OpenNote): Promise<string[]> {
-  const history = await space.openHistory(id);
+  const history = await space.history.open(id);
   const texts = await Promise.all(history.versions.get().map((each) => textIn(history, each)));
   history.close();
   return texts.toReversed();
@@ -124,9 +124,9 @@ const pause = (ms: number) => new Promise((done) => setTimeout(done, ms));
 async function writingTogether() {
   world.relay();
   const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
-  const hers = await ana.space.openNote(await ana.space.createNote("Plans"));
+  const hers = await ana.space.notes.open(await ana.space.catalog.createNote("Plans"));
   await write(ana, hers, "Carrots");
-  const his = await ben.space.openNote(hers.id);
+  const his = await ben.space.notes.open(hers.id);
   const untilBoth = async (...lines: string[]) => {
     for (const note of [hers, his])
       await expect.poll(() => linesOf(note).toSorted(), eventually).toEqual(lines.toSorted());
@@ -198,11 +198,11 @@ it("a device that catches up later has a version from before offline edits were 
 it("restores a version as an undoable edit, and keeps others' concurrent edits", async () => {
   world.relay();
   const [ana, ben] = await together(world, "Ana", "Ben");
-  const note = await ana.space.openNote(await ana.space.createNote("Plans"));
+  const note = await ana.space.notes.open(await ana.space.catalog.createNote("Plans"));
   await write(ana, note, "Carrots");
   world.aheadMs += 10 * minuteMs;
   await write(ana, note, "Beans");
-  const his = await ben.space.openNote(note.id);
+  const his = await ben.space.notes.open(note.id);
   await vi.waitFor(() => expect(linesOf(his)).toEqual(["Carrots", "Beans"]), eventually);
 
   ben.browser.online.set(false);
@@ -214,7 +214,7 @@ it("restores a version as an undoable edit, and keeps others' concurrent edits",
   const undo = new Y.UndoManager(note.doc.getXmlFragment("content"), {
     trackedOrigins: new Set([restoringOrigin]),
   });
-  const history = await ana.space.openHistory(note.id);
+  const history = await ana.space.history.open(note.id);
   const [, older] = history.versions.get();
   const restored = await history.restore(older?.key ?? "");
   expect(linesOf(note)).toEqual(["Carrots"]);
@@ -294,8 +294,8 @@ it("restores each of 50 versions exactly, with all block types, two authors and 
   world.relay();
   const people = await together(world, "Ana", "Ben");
   const [ana, ben] = people;
-  const note = await ana.space.openNote(await ana.space.createNote("Plans"));
-  const notes = [note, await ben.space.openNote(note.id)];
+  const note = await ana.space.notes.open(await ana.space.catalog.createNote("Plans"));
+  const notes = [note, await ben.space.notes.open(note.id)];
   const [hers, his] = notes.map((each) => new LiveContent(each.doc.getXmlFragment(each.fragment)));
   const textOf = (live: LiveContent | undefined) => JSON.stringify(nodesOf(live?.content ?? []));
   const said: string[] = [];
@@ -330,7 +330,7 @@ it("restores each of 50 versions exactly, with all block types, two authors and 
     await vi.waitFor(() => expect(textOf(theirs)).toBe(said[at]), eventually);
     if (at % 20 === 19) await compact(ana.space, note);
   }
-  const history = await ana.space.openHistory(note.id);
+  const history = await ana.space.history.open(note.id);
   const versions = history.versions.get().toReversed();
   expect(versions.map(({ people: [author] }) => author?.name)).toEqual(
     said.map((_, at) => (at % 2 === 0 ? "Ana" : "Ben")),
@@ -346,9 +346,9 @@ it("restores each of 50 versions exactly, with all block types, two authors and 
 it("attributes every character to its author after merges, moves and compactions", async () => {
   world.relay();
   const [ana, ben] = await together(world, "Ana", "Ben");
-  const note = await ana.space.openNote(await ana.space.createNote("Plans"));
+  const note = await ana.space.notes.open(await ana.space.catalog.createNote("Plans"));
   const text = await write(ana, note, "aaaa");
-  const his = await ben.space.openNote(note.id);
+  const his = await ben.space.notes.open(note.id);
   await vi.waitFor(() => expect(linesOf(his)).toEqual(["aaaa"]), eventually);
   const hisText = () =>
     (his.doc.getXmlFragment("content").get(0) as Y.XmlElement).get(0) as Y.XmlText;
@@ -370,7 +370,7 @@ it("attributes every character to its author after merges, moves and compactions
   await vi.waitFor(() => expect(linesOf(note)).toEqual(["abbba", "aAAa"]), eventually);
 
   const whoWrote = async ({ space }: Person) => {
-    const history = await space.openHistory(note.id);
+    const history = await space.history.open(note.id);
     const [now] = history.versions.get();
     const version = await history.read(now?.key ?? "");
     history.close();
@@ -390,15 +390,15 @@ it("attributes every character to its author after merges, moves and compactions
 it("attributes the text of an open note while several members edit it", async () => {
   world.relay();
   const [ana, ben] = await together(world, "Ana", "Ben");
-  const note = await ana.space.openNote(await ana.space.createNote("Plans"));
+  const note = await ana.space.notes.open(await ana.space.catalog.createNote("Plans"));
   const text = await write(ana, note, "Carrots");
-  const authors = await ana.space.openAuthors(note);
+  const authors = await ana.space.history.openAuthors(note);
   const said = () => authors.now().map(([count, author]) => `${author?.name ?? "?"} ${count}`);
   expect(said()).toEqual(["Ana 7"]);
   // Before it is in any log.
   text.insert(7, "!");
   expect(said()).toEqual(["Ana 8"]);
-  const his = await ben.space.openNote(note.id);
+  const his = await ben.space.notes.open(note.id);
   await vi.waitFor(() => expect(linesOf(his)).toEqual(["Carrots!"]), eventually);
   await write(ben, his, "Beans");
   await vi.waitFor(() => expect(said()).toEqual(["Ana 8", "Ben 5"]), eventually);
@@ -411,7 +411,7 @@ it("attributes the text of an open note while several members edit it", async ()
   });
   expect(said()).toEqual(["Ana 8", "Ben 5"]);
   authors.close();
-  const again = await ben.space.openAuthors(his);
+  const again = await ben.space.history.openAuthors(his);
   await vi.waitFor(() => expect(linesOf(his)).toEqual(["Carrots!", "Be", "ans"]), eventually);
   expect(again.now().map(([count, author]) => `${author?.name} ${count}`)).toEqual([
     "Ana 8",
@@ -426,10 +426,10 @@ it("named versions reach everybody, and open after compactions and on new device
   // Connections end when the clocks jump, and with them whatever was being published.
   world.snapshots = { ...snapshotPolicy, ...soon, againAfterMs: 200 };
   const [ana, ben] = await together(world, "Ana", "Ben");
-  const note = await ana.space.openNote(await ana.space.createNote("Plans"));
+  const note = await ana.space.notes.open(await ana.space.catalog.createNote("Plans"));
   const long = "carrots ".repeat(20_000);
   await write(ana, note, long);
-  const history = await ana.space.openHistory(note.id);
+  const history = await ana.space.history.open(note.id);
   const [first] = history.versions.get();
   expect(await history.name(first?.key ?? "", "First draft")).toBe(true);
   world.aheadMs += 10 * minuteMs;
@@ -445,7 +445,7 @@ it("named versions reach everybody, and open after compactions and on new device
   const cleo = await joined(tab, await inviteFrom(ana.space));
   for (const space of [ana.space, ben.space, cleo]) {
     await vi.waitFor(async () => {
-      const theirs = await space.openHistory(note.id);
+      const theirs = await space.history.open(note.id);
       const [named] = theirs.named.get();
       expect(named).toMatchObject({ name: "First draft", people: [{ name: "Ana" }] });
       expect(named && (await textIn(theirs, named))).toBe(long);
@@ -458,12 +458,12 @@ it("named versions reach everybody, and open after compactions and on new device
 it("a named version can be renamed, unnamed and named again", async () => {
   world.relay();
   const [ana, ben] = await together(world, "Ana", "Ben");
-  const note = await ana.space.openNote(await ana.space.createNote("Plans"));
+  const note = await ana.space.notes.open(await ana.space.catalog.createNote("Plans"));
   await write(ana, note, "Carrots");
-  const hers = await ana.space.openHistory(note.id);
+  const hers = await ana.space.history.open(note.id);
   await vi.waitFor(() => expect(hers.versions.get()).toHaveLength(1), eventually);
   expect(await hers.name(hers.versions.get()[0]?.key ?? "", "First draft")).toBe(true);
-  const his = await ben.space.openHistory(note.id);
+  const his = await ben.space.history.open(note.id);
   await vi.waitFor(() => expect(his.named.get()).toHaveLength(1), eventually);
   const [named] = his.named.get();
   if (named === undefined) throw new Error("no version");
@@ -482,18 +482,18 @@ it("a named version can be renamed, unnamed and named again", async () => {
 it("shows who changed a note since the user last viewed it, and which versions are new", async () => {
   world.relay();
   const [ana, ben] = await together(world, "Ana", "Ben");
-  const note = await ana.space.openNote(await ana.space.createNote("Plans"));
+  const note = await ana.space.notes.open(await ana.space.catalog.createNote("Plans"));
   await write(ana, note, "Carrots");
-  const his = await ben.space.openNote(note.id);
+  const his = await ben.space.notes.open(note.id);
   expect(his.changedBy).toEqual([]);
   await vi.waitFor(() => {
-    expect(ben.space.readMark(note.id).size).toBeGreaterThan(0);
+    expect(ben.space.reads.mark(note.id).size).toBeGreaterThan(0);
     expect(linesOf(his)).toEqual(["Carrots"]);
   }, eventually);
   await his.close();
   await write(ana, note, "Beans");
   const again = await vi.waitFor(async () => {
-    const opened = await ben.space.openNote(note.id);
+    const opened = await ben.space.notes.open(note.id);
     if (opened.changedBy.length === 0) {
       await opened.close();
       throw new Error("nothing new yet");
@@ -502,10 +502,10 @@ it("shows who changed a note since the user last viewed it, and which versions a
   }, eventually);
   expect(again.changedBy).toEqual([ana.space.core.me]);
   // Opening the comments after reading the note does not count as a new visit.
-  const isRead = () => ben.space.readMark(note.id).get(ana.space.core.replica);
+  const isRead = () => ben.space.reads.mark(note.id).get(ana.space.core.replica);
   await vi.waitFor(() => expect(isRead()).toBe(ana.space.core.head.get()), eventually);
-  (await ben.space.openComments(note.id)).close();
-  const history = await ben.space.openHistory(note.id);
+  (await ben.space.comments.open(note.id)).close();
+  const history = await ben.space.history.open(note.id);
   expect(history.versions.get().map(({ isNew }) => isNew)).toEqual([true, false]);
   history.close();
 });
@@ -513,9 +513,9 @@ it("shows who changed a note since the user last viewed it, and which versions a
 it("a note edited by a newer app version becomes read-only, and loses no content", async () => {
   world.relay();
   const [ana, ben] = await together(world, "Ana", "Ben");
-  const note = await ana.space.openNote(await ana.space.createNote("Plans"));
+  const note = await ana.space.notes.open(await ana.space.catalog.createNote("Plans"));
   await write(ana, note, "Carrots");
-  const open = await ben.space.openNote(note.id);
+  const open = await ben.space.notes.open(note.id);
   await vi.waitFor(() => expect(linesOf(open)).toEqual(["Carrots"]), eventually);
   expect(open.readOnly.get()).toBe(false);
   world.aheadMs += 10 * minuteMs;
@@ -528,10 +528,10 @@ it("a note edited by a newer app version becomes read-only, and loses no content
   expect(open.readOnly.get()).toBe(true);
   await open.close();
 
-  const again = await ben.space.openNote(note.id);
+  const again = await ben.space.notes.open(note.id);
   expect(again.readOnly.get()).toBe(true);
   const head = ben.space.core.head.get();
-  const history = await ben.space.openHistory(note.id);
+  const history = await ben.space.history.open(note.id);
   expect(await history.restore(history.versions.get().at(-1)?.key ?? "")).toEqual({
     kind: "refused",
   });
@@ -540,5 +540,5 @@ it("a note edited by a newer app version becomes read-only, and loses no content
   again.doc.getXmlFragment(again.fragment).delete(1, 1);
   await again.close();
   expect(ben.space.core.head.get()).toBe(head);
-  expect(said(await ben.space.openNote(note.id))).toBe(said(note));
+  expect(said(await ben.space.notes.open(note.id))).toBe(said(note));
 });

@@ -13,7 +13,7 @@ import { isOnDevice } from "@skein/client/runtime/audiences/api.ts";
 import { exportWithPrivate } from "@skein/client/runtime/api/export-private.ts";
 import type { NotePlace } from "@skein/client/runtime/audiences/sharing-api.ts";
 import { fileNamesIn } from "@skein/client/runtime/audiences/copy-files.ts";
-import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import { NoteFiles } from "@skein/client/runtime/files/note-files.ts";
 import {
   eventually,
@@ -59,7 +59,7 @@ interface Note extends NotePlace {
 let world: AppWorld;
 let relay: RelayHost;
 let ana: Person, phone: Person, ben: Person, gus: Person;
-let spaces: Record<Exclude<Audience, "guest copy"> | "another space", LiveSpace>;
+let spaces: Record<Exclude<Audience, "guest copy"> | "another space", Space>;
 
 aroundAll(runOnVirtualTime);
 beforeAll(async () => {
@@ -71,13 +71,17 @@ beforeAll(async () => {
   const converse = async (kind: "private" | "direct") =>
     spaceOf(
       ana.tab,
-      await app.converse(ana.space.tag, { kind, name: "board", others: [ben.space.core.me] }),
+      await app.conversations.start(ana.space.tag, {
+        kind,
+        name: "board",
+        others: [ben.space.core.me],
+      }),
     );
   spaces = {
     "whole space": ana.space,
     "private channel": await converse("private"),
     "direct conversation": await converse("direct"),
-    "only me": spaceOf(ana.tab, await app.onlyMe(ana.space.tag)),
+    "only me": spaceOf(ana.tab, await app.conversations.onlyMe(ana.space.tag)),
     "another space": spaceOf(ana.tab, await app.createSpace("Shed")),
   };
 });
@@ -98,7 +102,7 @@ async function noteIn(audience: Audience | "another space", text: string): Promi
     );
     const place = { space: tag, note: guestNoteId(tag) };
     await untilReads(ana, place, text);
-    await poll(() => held(ana, place).notes.get()).toHaveLength(1);
+    await poll(() => held(ana, place).catalog.notes.get()).toHaveLength(1);
     return { ...place, reader: gus, seenAt };
   }
   const place = await written(ana, spaces[audience], text, text);
@@ -118,8 +122,8 @@ async function paste(from: NotePlace, to: NotePlace, file: string): Promise<stri
 }
 
 async function destroy(place: NotePlace): Promise<void> {
-  await held(ana, place).trashNote(place.note, true);
-  await held(ana, place).deleteNotes([place.note]);
+  await held(ana, place).catalog.trashNote(place.note, true);
+  await held(ana, place).deletion.request([place.note]);
 }
 
 const untilOpens = ({ reader, seenAt }: Note, file: string, text: string) =>
@@ -186,9 +190,9 @@ describe.each(audiences)("%s", (audience) => {
     expect(isOnDevice(ana.tab.app, mine).get()).toBe(true);
     await untilOpens(note, await attach(ana, note, word("figures")), word("figures"));
 
-    const comments = await mine.openComments(note.note);
+    const comments = await mine.comments.open(note.note);
     await comments.add(word("remark"), undefined);
-    const seen = await theirs.openComments(note.note);
+    const seen = await theirs.comments.open(note.note);
     await poll(() => seen.threads.get().map(({ messages }) => messages[0]?.text)).toEqual([
       word("remark"),
     ]);
@@ -232,7 +236,7 @@ describe.each(audiences)("%s", (audience) => {
     const file = await attach(ana, source, "Figures");
     await paste(source, note, file);
     await destroy(source);
-    const history = await held(ana, note).openHistory(note.note);
+    const history = await held(ana, note).history.open(note.note);
     expect(await history.name(history.versions.get()[0]!.key, "With file")).toBe(true);
     await poll(() => history.named.get()).toHaveLength(1);
     await edit(ana, note, () => [paragraph("Second")]);
@@ -248,10 +252,10 @@ describe.each(audiences)("%s", (audience) => {
 
 it("a guest cannot permanently delete a shared note, which stays listed and editable", async () => {
   const note = await noteIn("guest copy", "Kept");
-  expect(held(ana, note).mayDeleteNotes.get()).toBe(false);
+  expect(held(ana, note).deletion.isAllowed.get()).toBe(false);
   await expect(destroy(note)).rejects.toThrow(/owner/u);
   await idle();
-  expect(gus.space.tree.get().isListed(note.seenAt.note)).toBe(true);
+  expect(gus.space.catalog.tree.get().isListed(note.seenAt.note)).toBe(true);
   await append(gus, note.seenAt, "More");
   await untilReads(ana, note, "Kept", "More");
 });
@@ -264,14 +268,14 @@ describe.each(audiences.filter((each) => each !== "guest copy"))("%s", (audience
     const [mine, theirs] = [held(ana, note), held(note.reader, note)];
     const file = await attach(ana, note, "Figures");
     const copies = [
-      await mine.duplicateNote(note.note, "Copy"),
-      await mine.newFromTemplate(note.note),
+      await mine.notes.duplicate(note.note, "Copy"),
+      await mine.notes.newFromTemplate(note.note),
     ];
     await append(ana, note, word("secret"));
-    await mine.trashNote(note.note, true);
-    await poll(() => theirs.tree.get().is("trashed", note.note)).toBe(true);
-    await theirs.trashNote(note.note, false);
-    await poll(() => mine.tree.get().isListed(note.note)).toBe(true);
+    await mine.catalog.trashNote(note.note, true);
+    await poll(() => theirs.catalog.tree.get().is("trashed", note.note)).toBe(true);
+    await theirs.catalog.trashNote(note.note, false);
+    await poll(() => mine.catalog.tree.get().isListed(note.note)).toBe(true);
     await poll(() => found(note.reader, note, word("secret"))).toEqual([note.note]);
 
     await destroy(note);

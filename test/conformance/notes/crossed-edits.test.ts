@@ -42,7 +42,7 @@ const idle = (...people: Person[]) => untilIdle(...people.map(({ browser }) => b
 
 /** Opens the note in the background, which settles nothing. */
 async function storedText({ space }: Person, note: DocumentId): Promise<string> {
-  const open = await space.openNotes.carry(note);
+  const open = await space.notes.loaded.carry(note);
   const text = plainText(new LiveContent(noteContent(open.doc)).content);
   await open.close();
   return text;
@@ -280,7 +280,7 @@ it("shows one comment and restores text once when three devices settle a crossin
   for (const person of everyone) await sdkOf(person).readNote(note);
   for (const person of everyone) {
     expect(await outcome(person, note)).toEqual(expected);
-    const comments = await person.space.openComments(note);
+    const comments = await person.space.comments.open(note);
     expect(comments.channel.messages.get().map(({ author }) => author)).toEqual([
       person.space.core.me,
     ]);
@@ -290,7 +290,7 @@ it("shows one comment and restores text once when three devices settle a crossin
   await idle(...everyone);
   for (const person of everyone) {
     expect(await outcome(person, note)).toEqual(expected);
-    const comments = await person.space.openComments(note);
+    const comments = await person.space.comments.open(note);
     expect(comments.channel.messages.get().filter(({ isDeleted }) => !isDeleted)).toHaveLength(1);
     comments.close();
   }

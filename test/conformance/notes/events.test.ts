@@ -80,7 +80,7 @@ it("mentions those who are going when their date moves or is cancelled", async (
     `*Event cancelled:* ${link} · 2025-07-02 20:00 UTC+02:00\n@Ben`,
   ]);
   expect(translateMarkers(textsIn(ben.channel)[0])).toBe(`Event · ${link}`);
-  expect([ben, cleo].map(({ space }: Talker) => space.news.get()[0].mentions.length)).toEqual([
+  expect([ben, cleo].map(({ space }: Talker) => space.chat.news.get()[0].mentions.length)).toEqual([
     2, 0,
   ]);
 });
@@ -106,7 +106,7 @@ it("announces a change to dates without a card outside the thread of another dat
 });
 
 const foldersOf = ({ space }: Talker): string[][] => {
-  const tree = space.tree.get();
+  const tree = space.catalog.tree.get();
   return tree.notes
     .filter(({ id, kind }) => kind === "folder" && tree.isListed(id))
     .map(({ id, title }) => [
@@ -125,10 +125,10 @@ it.each(["none", "renamed", "trashed", "deleted"])(
     const [hers, his] = [await ana.space.events(), await ben.space.events()];
     if (earlier !== "none") {
       const note = await hers.create(choir);
-      const folder = ana.space.tree.get().parentOf(note);
-      if (earlier === "renamed") await ana.space.renameNote(folder, "Past");
-      else await ana.space.trashNote(folder, true);
-      if (earlier === "deleted") await ana.space.deleteNotes([folder]);
+      const folder = ana.space.catalog.tree.get().parentOf(note);
+      if (earlier === "renamed") await ana.space.notes.rename(folder, "Past");
+      else await ana.space.catalog.trashNote(folder, true);
+      if (earlier === "deleted") await ana.space.deletion.request([folder]);
     }
     await untilIdle(ana.browser, ben.browser);
     await ben.tab.app.setOffline(true);
@@ -158,7 +158,7 @@ it("keeps a title from mentioning anyone", async () => {
   const {
     people: [, ben],
   } = await invited(["Ana", "Ben"], { ...choir, title: "] @channel @Ben `" });
-  expect(ben.space.news.get()).toMatchObject([{ count: 1, mentions: [] }]);
+  expect(ben.space.chat.news.get()).toMatchObject([{ count: 1, mentions: [] }]);
 });
 
 it("keeps concurrent changes, and offers two times until a member chooses", async () => {
@@ -199,7 +199,7 @@ it("keeps a time when two members choose differently at once", async () => {
     await ben.tab.app.setOffline(true);
     await Promise.all([change(ana, note, changes[0]), change(ben, note, changes[1])]);
     await ben.tab.app.setOffline(false);
-    await expect.poll(() => ben.space.outbox.get(), eventually).toEqual([]);
+    await expect.poll(() => ben.space.outbox.items.get(), eventually).toEqual([]);
     await synced();
     return (await eventOf(ana, note))?.conflicts?.when.toSorted();
   };
@@ -223,7 +223,9 @@ it("tells those who are going by a comment where only owners can post", async ()
   await synced();
   expect(await change(ben, note, { kind: "cancel", scope: "all", key })).toBe("saved");
   await synced();
-  expect(ana.space.news.get()).toMatchObject([{ note, mentions: [{ author: ben.space.core.me }] }]);
+  expect(ana.space.chat.news.get()).toMatchObject([
+    { note, mentions: [{ author: ben.space.core.me }] },
+  ]);
 });
 
 it("does not announce a change to a duplicate under the original's card", async () => {
@@ -232,7 +234,7 @@ it("does not announce a change to a duplicate under the original's card", async 
     note,
     synced,
   } = await invited(["Ana"]);
-  const copy = await ana.space.duplicateNote(note, "Copy");
+  const copy = await ana.space.notes.duplicate(note, "Copy");
   expect(await change(ana, copy, { kind: "cancel", scope: "all", key })).toBe("saved");
   await synced();
   expect(textsIn(ana.channel)).toHaveLength(1);
@@ -252,10 +254,10 @@ it("finds an event by its place, without showing its properties", async () => {
 
 it("labels events in search results, also private and archived ones", async () => {
   const [{ tab, space }] = await talking(world, "Ana");
-  const own = spaceOf(tab, await tab.app.onlyMe(space.tag));
+  const own = spaceOf(tab, await tab.app.conversations.onlyMe(space.tag));
   const note = await (await space.events()).create(choir);
-  await space.archiveNote(note, true);
-  const plan = await space.createNote("Plan");
+  await space.catalog.archiveNote(note, true);
+  const plan = await space.catalog.createNote("Plan");
   const trip = await (await own.events()).create({ ...choir, title: "Trip" });
   await expect.poll(() => space.audiences.get().length, eventually).toBe(2);
   const events = await eventNotesIn(space.audiences.get());
@@ -277,7 +279,7 @@ it.each(["note", "folder"])(
     } = await invited(["Ana", "Ben"]);
     await answer(ben, "1️⃣");
     await synced();
-    const id = what === "note" ? note : ana.space.tree.get().parentOf(note)!;
+    const id = what === "note" ? note : ana.space.catalog.tree.get().parentOf(note)!;
     // Repeating a step changes nothing, and tells nobody.
     for (const isTrashed of [true, true, false, false])
       expect(await ana.space.trashAndAnnounce(id, isTrashed)).toBe(true);
@@ -317,7 +319,7 @@ it("restores a version's text without moving the event", async () => {
     note,
     synced,
   } = await invited(["Ana"]);
-  const history = await ana.space.openHistory(note);
+  const history = await ana.space.history.open(note);
   await history.name(history.versions.get()[0].key, "First");
   await change(ana, note, moveAll({ when: at("07-02T20:00") }));
   await (await ana.space.tasks()).add(note, plainLine("Pack"));
@@ -347,7 +349,7 @@ it("offers new events only where a member can still write", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const { me } = ben.space.core;
   const board = { kind: "private", name: "board", others: [me] } as const;
-  const tag = await ana.tab.app.converse(ana.space.tag, board);
+  const tag = await ana.tab.app.conversations.start(ana.space.tag, board);
   await expectTargets(ben).toEqual(["#general", "Only me", "board"]);
   await spaceOf(ana.tab, tag).removeMember(me);
   await expectTargets(ben).toEqual(["#general", "Only me"]);
@@ -360,18 +362,22 @@ it("offers new events only where a member can still write", async () => {
 
 it("neither offers nor creates private notes and events on a revoked device", async () => {
   const [ana] = await talking(world, "Ana");
-  await ana.tab.app.converse(ana.space.tag, { kind: "private", name: "board", others: [] });
+  await ana.tab.app.conversations.start(ana.space.tag, {
+    kind: "private",
+    name: "board",
+    others: [],
+  });
   const lost = await alsoOn(world, ana);
   await expectTargets(lost).toContain("Only me");
   await revoke(ana.tab, lost);
   await expectTargets(lost).toEqual([]);
   expect(audienceTargets(lost.tab.app, lost.space)).toEqual([]);
-  await expect(lost.tab.app.onlyMe(lost.space.tag)).rejects.toThrow("revoked");
+  await expect(lost.tab.app.conversations.onlyMe(lost.space.tag)).rejects.toThrow("revoked");
 });
 
 it("offers a revoked device no note for a new task", async () => {
   const [ana] = await talking(world, "Ana");
-  await ana.space.createNote("Plan");
+  await ana.space.catalog.createNote("Plan");
   const lost = await alsoOn(world, ana);
   await revoke(ana.tab, lost);
   await expect.poll(() => lost.tab.app.isRevoked.get(), eventually).toBe(true);
@@ -380,12 +386,12 @@ it("offers a revoked device no note for a new task", async () => {
 
 it("offers a removed member only a private note for a new task, and saves it", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
-  await ana.space.createNote("Plan");
+  await ana.space.catalog.createNote("Plan");
   await ana.space.removeMember(ben.space.core.me);
   await expect.poll(() => ben.space.isRemoved.get(), eventually).toBe(true);
   expect(await taskTargets(ben.tab.app, ben.space)).toMatchObject([{ value: "Only me" }]);
-  const own = spaceOf(ben.tab, await ben.tab.app.onlyMe(ben.space.tag));
-  const list = await own.createNote("To do");
+  const own = spaceOf(ben.tab, await ben.tab.app.conversations.onlyMe(ben.space.tag));
+  const list = await own.catalog.createNote("To do");
   expect(await (await own.tasks()).add(list, plainLine("Pack"))).toBe("saved");
 });
 
@@ -394,7 +400,7 @@ it("lists events and due tasks of all audiences on the reader's days, until they
     people: [ana],
     note,
   } = await invited(["Ana"]);
-  const own = spaceOf(ana.tab, await ana.tab.app.onlyMe(ana.space.tag));
+  const own = spaceOf(ana.tab, await ana.tab.app.conversations.onlyMe(ana.space.tag));
   const trip = await (await own.events()).create({ title: "Trip", when: { start: key, days: 2 } });
   await (await own.tasks()).add(trip, plainLine("Pack 📅 2025-07-01"));
   const sources = await agendaSources(ana.space.audiences.get());
@@ -404,11 +410,11 @@ it("lists events and due tasks of all audiences on the reader's days, until they
       rows.map((row) => (row.task ? "task" : row.note)),
     );
   await expect.poll(days, eventually).toEqual([[trip, "task"], [trip, note], []]);
-  await ana.space.trashNote(note, true);
+  await ana.space.catalog.trashNote(note, true);
   expect(days()).toEqual([[trip, "task"], [trip], []]);
   const cached = async () => JSON.stringify([...(await loadTasks(ana.space.core))]);
   await expect.poll(cached, eventually).toContain("Hall");
-  await ana.space.deleteNotes([note]);
+  await ana.space.deletion.request([note]);
   await expect.poll(cached, eventually).not.toContain("Hall");
   stop();
 });

@@ -101,9 +101,9 @@ async function upgrade(owner: Talker): Promise<Talker> {
 const expectNotes = (people: readonly Talker[], notes: readonly object[]): Promise<void> =>
   vi.waitFor(() => {
     for (const { space } of people)
-      expect(space.tree.get().notes.toSorted((a, b) => (a.id < b.id ? -1 : 1))).toMatchObject(
-        notes,
-      );
+      expect(
+        space.catalog.tree.get().notes.toSorted((a, b) => (a.id < b.id ? -1 : 1)),
+      ).toMatchObject(notes);
   }, eventually);
 
 const expectErased = (
@@ -124,12 +124,12 @@ it("two owners replace the catalog at once, which erases deleted titles and lose
   const world = ArchiveWorld.inMemory();
   const [oldAna, oldBen, cleo] = await beforeUpgrade(world);
   expect(await recoverableAtRelay(cleo.space.core, world.store)).toContain("Dismissal");
-  await oldAna.space.tagNote(plan, { add: ["leeks"], remove: ["beans"] });
-  await oldBen.space.setNoteIcon(plan, "🌱");
+  await oldAna.space.catalog.tagNote(plan, { add: ["leeks"], remove: ["beans"] });
+  await oldBen.space.catalog.setNoteIcon(plan, "🌱");
   const [ana, ben] = await Promise.all([upgrade(oldAna), upgrade(oldBen)]);
   await expectErased(world, [ana, ben], /Dismissal|misconduct/u);
-  await ana.space.trashNote(audit, true);
-  await ana.space.deleteNotes([audit]);
+  await ana.space.catalog.trashNote(audit, true);
+  await ana.space.deletion.request([audit]);
   await expectErased(world, [ana, ben], /Suspicion|Audit/u);
 
   await cleo.tab.app.setOffline(false);

@@ -1,7 +1,7 @@
 /** A page that closes with uncommitted edits to a note leaves them for the next one. */
 import { afterEach, beforeEach, expect, it } from "vitest";
 import * as Y from "yjs";
-import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import { toBase64Url } from "@skein/shared/bytes/base64url.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { spaceOf, together } from "../../support/app-people.ts";
@@ -15,16 +15,16 @@ beforeEach(() => {
 });
 afterEach(() => world.end());
 
-async function textIn(space: LiveSpace, id: DocumentId) {
-  const { doc, fragment } = await space.openNote(id);
+async function textIn(space: Space, id: DocumentId) {
+  const { doc, fragment } = await space.notes.open(id);
   return (doc.getXmlFragment(fragment).get(0) as Y.XmlElement).get(0) as Y.XmlText;
 }
 
 /** Ana and Ben have a note open that reads "Sow beans". */
 async function sharedNote() {
   const [ana, ben] = await together(world, "Ana", "Ben");
-  const id = await ana.space.createNote("Seeds");
-  const { doc, fragment } = await ana.space.openNote(id);
+  const id = await ana.space.catalog.createNote("Seeds");
+  const { doc, fragment } = await ana.space.notes.open(id);
   const [line, text] = [new Y.XmlElement("paragraph"), new Y.XmlText("Sow beans")];
   line.push([text]);
   doc.getXmlFragment(fragment).push([line]);

@@ -5,7 +5,7 @@ import type { NotePlace } from "@skein/client/runtime/audiences/sharing-api.ts";
 import { withPair } from "@skein/client/runtime/audiences/note-pair.ts";
 import { editsOf } from "@skein/client/runtime/audiences/note-ref.ts";
 import { recordMove } from "@skein/client/runtime/audiences/records.ts";
-import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import { readThreads } from "@skein/client/runtime/export/comments.ts";
 import { type Person, spaceOf, together } from "../../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../../support/app-world.ts";
@@ -32,16 +32,17 @@ beforeEach(() => {
 afterEach(() => world.end());
 
 const idle = (...people: Person[]) => untilIdle(...people.map(({ browser }) => browser));
-const onlyMe = async ({ tab, space }: Person) => spaceOf(tab, await tab.app.onlyMe(space.tag));
-const titles = ({ notes }: LiveSpace) => notes.get().map(({ title }) => title);
+const onlyMe = async ({ tab, space }: Person) =>
+  spaceOf(tab, await tab.app.conversations.onlyMe(space.tag));
+const titles = ({ catalog: { notes } }: Space) => notes.get().map(({ title }) => title);
 const atRelay = ({ space }: Person) => recoverableAtRelay(space.core, relay.store);
 
-async function move(person: Person, place: NotePlace, { tag }: LiveSpace): Promise<NotePlace> {
+async function move(person: Person, place: NotePlace, { tag }: Space): Promise<NotePlace> {
   return { space: tag, note: await (await sharingOf(person, place)).move(tag) };
 }
 
 async function comment({ tab }: Person, { space, note }: NotePlace, text: string): Promise<void> {
-  const comments = await spaceOf(tab, space).openComments(note);
+  const comments = await spaceOf(tab, space).comments.open(note);
   await comments.add(text, undefined);
   comments.close();
 }
@@ -51,7 +52,7 @@ const commentsOf = async ({ tab }: Person, { space, note }: NotePlace) =>
 
 /** Oldest first, each with its authors. */
 async function versionsOf({ tab }: Person, { space, note }: NotePlace): Promise<string[]> {
-  const history = await spaceOf(tab, space).openHistory(note);
+  const history = await spaceOf(tab, space).history.open(note);
   const all = [...history.versions.get().toReversed(), ...history.named.get()];
   const shown = all.map(async ({ key, name, people }) => {
     const text = plainText((await history.read(key))?.content ?? []).trim();
@@ -68,7 +69,7 @@ it("a note that an owner makes private keeps its history, comments and files, an
   await edit(ben, original, () => [paragraph("Quinces")]);
   await comment(ben, original, "Medlars");
   await idle(ana, ben);
-  const history = await ana.space.openHistory(original.note);
+  const history = await ana.space.history.open(original.note);
   await history.name(history.versions.get()[0]?.key ?? "", "Agreed");
   history.close();
   const before = await versionsOf(ana, original);
@@ -105,22 +106,26 @@ it("an owner's device erases the original of an editor's note, unless others wro
   await idle(ana, ben, cem);
   expect(titles(cem.space)).toEqual(["Edited", "Commented"]);
   expect(await atRelay(ana)).not.toContain("Plums");
-  expect(ana.space.originalsToDelete.get()).toHaveLength(2);
+  expect(ana.space.deletion.awaitingOwner.get()).toHaveLength(2);
   expect((await sharingOf(ben, moved)).originals.get()).toEqual([edited]);
 
-  await ana.space.deleteNotes([edited.note]);
-  await cem.space.trashNote(commented.note, false);
+  await ana.space.deletion.request([edited.note]);
+  await cem.space.catalog.trashNote(commented.note, false);
   await idle(ana, ben, cem);
-  await cem.space.trashNote(commented.note, true);
+  await cem.space.catalog.trashNote(commented.note, true);
   await idle(ana, ben, cem);
-  expect([titles(cem.space), ana.space.originalsToDelete.get()]).toEqual([["Commented"], []]);
+  expect([titles(cem.space), ana.space.deletion.awaitingOwner.get()]).toEqual([["Commented"], []]);
   expect(await linesOf(ben, moved)).toEqual(["Pears", "Quinces"]);
 });
 
 it("edits and comments that miss the move are offered to their author after the original is erased", async () => {
   const [ana, ben, cem] = await together(world, "Ana", "Ben", "Cem");
   const others = [ben.space.core.me];
-  const tag = await ana.tab.app.converse(ana.space.tag, { kind: "private", name: "board", others });
+  const tag = await ana.tab.app.conversations.start(ana.space.tag, {
+    kind: "private",
+    name: "board",
+    others,
+  });
   const board = spaceOf(ana.tab, tag);
   await untilHas(ben.tab, board);
   const original = await written(ben, ben.space, "Minutes", "Agenda");
@@ -138,7 +143,10 @@ it("edits and comments that miss the move are offered to their author after the 
   }
   expect(await atRelay(ana)).not.toMatch(/Agenda|Plums|Medlars|Quinces/u);
 
-  const { tag: space, notes } = await onlyMe(cem);
+  const {
+    tag: space,
+    catalog: { notes },
+  } = await onlyMe(cem);
   expect(notes.get()).toMatchObject([{ title: "Minutes (late edits)" }]);
   expect(await linesOf(cem, { space, note: notes.get()[0]!.id })).toEqual(["Agenda", "Quinces"]);
   const sharing = await sharingOf(ben, moved);
@@ -162,7 +170,7 @@ it("the original of a move by an earlier release hands over its history and comm
     copy.text.put(note.text.content, undefined);
   });
   await mine.catalog.createNotes([{ id: to.note, title: "Pay" }]);
-  await ana.space.trashNote(original.note, true);
+  await ana.space.catalog.trashNote(original.note, true);
   const copied = (await editsOf(from)).set(ana.space.core.log, ana.space.core.head.get());
   await recordMove(mine.core, { note: to.note, original: original.note, copied });
   await idle(ana, ben);
@@ -180,8 +188,8 @@ it("a private draft stays in its author's trash after it is shared, until the sh
   const shared = await move(ben, draft, ben.space);
   await idle(ana, ben);
   expect([titles(mine), await commentsOf(ana, shared)]).toEqual([["Draft"], []]);
-  await ana.space.trashNote(shared.note, true);
-  await ana.space.deleteNotes([shared.note]);
+  await ana.space.catalog.trashNote(shared.note, true);
+  await ana.space.deletion.request([shared.note]);
   await idle(ana, ben);
   expect(await recoverableOnDevice(mine.core)).not.toMatch(/Plums|Medlars/u);
 });

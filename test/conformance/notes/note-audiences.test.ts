@@ -10,7 +10,7 @@ import { linkTarget } from "@skein/client/runtime/audiences/api.ts";
 import { exportWithPrivate } from "@skein/client/runtime/api/export-private.ts";
 import type { NotePlace } from "@skein/client/runtime/audiences/sharing-api.ts";
 import { recordMove } from "@skein/client/runtime/audiences/records.ts";
-import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import {
   another,
   eventually,
@@ -45,12 +45,18 @@ beforeEach(() => {
 afterEach(() => world.end());
 
 const idle = (...people: Person[]) => untilIdle(...people.map(({ browser }) => browser));
-const onlyMe = async ({ tab, space }: Person) => spaceOf(tab, await tab.app.onlyMe(space.tag));
+const onlyMe = async ({ tab, space }: Person) =>
+  spaceOf(tab, await tab.app.conversations.onlyMe(space.tag));
 const listed = ({ space }: Person) =>
   space.audiences
     .get()
-    .flatMap(({ name, space: { notes } }) =>
-      notes.get().flatMap(({ title, trashed }) => (trashed ? [] : `${name}: ${title}`)),
+    .flatMap(
+      ({
+        name,
+        space: {
+          catalog: { notes },
+        },
+      }) => notes.get().flatMap(({ title, trashed }) => (trashed ? [] : `${name}: ${title}`)),
     )
     .sort();
 
@@ -62,11 +68,11 @@ async function board(
 ) {
   return spaceOf(
     tab,
-    await tab.app.converse(space.tag, { kind, name, others: [other.space.core.me] }),
+    await tab.app.conversations.start(space.tag, { kind, name, others: [other.space.core.me] }),
   );
 }
 
-async function move(person: Person, place: NotePlace, { tag }: LiveSpace): Promise<NotePlace> {
+async function move(person: Person, place: NotePlace, { tag }: Space): Promise<NotePlace> {
   return { space: tag, note: await (await sharingOf(person, place)).move(tag) };
 }
 
@@ -75,7 +81,7 @@ it("a thousand private notes use no more logs than one private note does", async
   const { store } = ana.space.core.device;
   const logs = async () => {
     await idle(ana);
-    const spaces = [ana.space, ...ana.space.inner.all.get()];
+    const spaces = [ana.space, ...ana.space.conversations.all.get()];
     return (await Promise.all(spaces.map(({ tag }) => store.heads(tag)))).flat().length;
   };
   await written(ana, await onlyMe(ana), "First", "Text");
@@ -104,7 +110,7 @@ it("private notes created independently on two devices are all listed, found, ex
       .toEqual(["Only me: Diary", "Only me: Ideas"]);
   await idle(ana, phone);
   expect((await onlyMe(ana)).tag).toBe((await onlyMe(phone)).tag);
-  expect(ana.space.conversations.get()).toEqual([]);
+  expect(ana.space.conversations.rows.get()).toEqual([]);
   await expect
     .poll(() => ana.space.search(wordsAlone("quinces")), eventually)
     .toMatchObject({ texts: [{ document: ideas.note }] });
@@ -133,7 +139,7 @@ it("revoking a device rotates the keys of private notes and guest links", async 
     "Private notes": "done",
     "Guest link to Diary": "done",
   });
-  const rows = (await ana.tab.app.revocations()).progress(deviceOf(phone)).get();
+  const rows = (await ana.tab.app.devices.revocations()).progress(deviceOf(phone)).get();
   expect(progressRows(rows).map(({ name }) => name)).toEqual([
     "Garden",
     "Private notes",
@@ -145,7 +151,7 @@ it("revoking a device rotates the keys of private notes and guest links", async 
 it("a note in a direct chat that the other member named 'Only me' is listed under that member, not as a private note", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const direct = await board(ben, ana, "direct", "Only me");
-  await direct.createNote("Trip");
+  await direct.catalog.createNote("Trip");
   await expect.poll(() => listed(ana), eventually).toEqual(["Ben: Trip"]);
   await idle(ana, ben);
   expect((await onlyMe(ana)).tag).not.toBe(direct.tag);
@@ -163,7 +169,7 @@ it("moving a note includes its files and offline edits, and asks about edits by 
   for (const { tab } of [owner, ben, cem]) await tab.app.setOffline(true);
   await edit(ben, original, (now) => [paragraph("Ben's"), ...now]);
   await edit(cem, original, (now) => now.with(0, paragraph("Agenda for May")));
-  await cem.space.renameNote(original.note, "May");
+  await cem.space.notes.rename(original.note, "May");
   const moved = await move(ana, original, audience);
   await append(ana, moved, "Secret");
 
@@ -196,7 +202,7 @@ it("moving a private note to a shared place reveals neither the titles of linked
   const [ana, ben] = await together(world, "Ana", "Ben");
   const mine = await onlyMe(ana);
   const draft = await written(ana, mine, "Draft", "Hello");
-  const link = { note: await mine.createNote("Resignation"), title: "Resignation" };
+  const link = { note: await mine.catalog.createNote("Resignation"), title: "Resignation" };
   await append(ana, draft, new Element("paragraph", {}, [new Element("noteLink", link, [])]));
   const shared = await move(ana, draft, await board(ana, ben));
   await append(ana, draft, "Afterthought");
@@ -218,8 +224,8 @@ it("edits to a moved note's original are not copied over once the moved note is 
   const [ana] = await together(world, "Ana");
   const [original, mine] = [await written(ana, ana.space, "Plan", "Dig"), await onlyMe(ana)];
   const { note } = await move(ana, original, mine);
-  await mine.trashNote(note, true);
-  await mine.deleteNotes([note]);
+  await mine.catalog.trashNote(note, true);
+  await mine.deletion.request([note]);
   await idle(ana);
   const changed: unknown[] = [];
   mine.core.onApplied.on((entries) => changed.push(...entries.map(({ document }) => document)));
@@ -232,10 +238,10 @@ it("once a moved note's original is restored from the trash, edits to it no long
   const [ana] = await together(world, "Ana");
   const original = await written(ana, ana.space, "Plan", "Keep this");
   const moved = await move(ana, original, await onlyMe(ana));
-  await ana.space.trashNote(original.note, false);
+  await ana.space.catalog.trashNote(original.note, false);
   await idle(ana);
   await edit(ana, original, () => [paragraph("Other")]);
-  await ana.space.trashNote(original.note, true);
+  await ana.space.catalog.trashNote(original.note, true);
   await idle(ana);
   const sharing = await sharingOf(ana, moved);
   await sharing.settle("ignore");
@@ -251,7 +257,7 @@ it("forging a record that a note was moved, or reusing its id, does not expose t
   const draft = await written(ana, mine, "Draft", "Hello");
   const shared = await move(ana, draft, audience);
   await append(ana, draft, "Secret");
-  await audience.trashNote(shared.note, true);
+  await audience.catalog.trashNote(shared.note, true);
   for (const [note, original] of [
     [ben.space.catalog.newNoteId(), shared.note],
     [shared.note, draft.note],
@@ -292,7 +298,7 @@ it("private notes and their history outlast removal, readmission, a backup and a
   wipe(relay);
   const again = await untilHas(restored.tab, mine);
   await untilReads(restored, diary, "Plums", "Pears");
-  const history = await again.openHistory(diary.note);
+  const history = await again.history.open(diary.note);
   await expect.poll(() => history.versions.get().length, eventually).toBe(2);
   const first = history.versions.get()[1]?.key ?? "";
   expect(plainText((await history.read(first))?.content ?? []).trim()).toBe("Plums");

@@ -10,13 +10,13 @@ it("closing a note right after two quick edits waits until both are saved", asyn
   onTestFinished(() => world.end());
   world.relay();
   const [{ space }] = await talking(world, "Ana");
-  const id = await space.createNote("Plan");
-  const note = await space.openNote(id);
+  const id = await space.catalog.createNote("Plan");
+  const note = await space.notes.open(id);
   for (const text of ["sow ", "beans"])
     note.doc.getXmlFragment(note.fragment).push([new Y.XmlText(text)]);
   await note.close();
   expect(note.level.get().level).not.toBe("saving");
-  const reopened = await space.openNote(id);
+  const reopened = await space.notes.open(id);
   expect(reopened.doc.getXmlFragment(note.fragment).toJSON()).toBe("sow beans");
   await reopened.close();
 });
@@ -28,8 +28,8 @@ it.each(["demoted", "removed"])(
     onTestFinished(() => world.end());
     world.relay();
     const [ana, ben] = await talking(world, "Ana", "Ben");
-    const { unfinished } = await ben.tab.app.workJournal();
-    const note = await ben.space.openNote(await ben.space.createNote("Plan"));
+    const { unfinished } = await ben.tab.app.devices.workJournal();
+    const note = await ben.space.notes.open(await ben.space.catalog.createNote("Plan"));
     const { me } = ben.space.core;
     await (how === "demoted" ? ana.space.setRole(me, "reader") : ana.space.removeMember(me));
     await expect.poll(() => ben.space.core.mayWrite).toBe(false);
@@ -52,8 +52,8 @@ describe("after a change of role", () => {
     onTestFinished(() => world.end());
     world.relay();
     const [ana, { space, browser }] = await talking(world, "Ana", "Ben");
-    const id = await space.createNote("Plan");
-    const open = () => space.openNote(id);
+    const id = await space.catalog.createNote("Plan");
+    const open = () => space.notes.open(id);
     const become = async (role: "reader" | "editor") => {
       await ana.space.setRole(space.core.me, role);
       await expect.poll(() => space.core.mayWrite, eventually).toBe(role === "editor");
@@ -61,7 +61,7 @@ describe("after a change of role", () => {
     const expectEditable = async () => {
       await become("editor");
       type(await open(), "saved");
-      const hers = await ana.space.openNote(id);
+      const hers = await ana.space.notes.open(id);
       await expect.poll(() => textOf(hers), eventually).toBe("saved");
       await untilIdle(browser);
     };

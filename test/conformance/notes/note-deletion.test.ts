@@ -63,7 +63,7 @@ const secret = "Treasurer 555 0142";
 const eager = { ...snapshotPolicy, idleAfterMs: 100, spreadMs: 0, againAfterMs: 100, witnesses: 5 };
 
 async function write({ space }: Talker, note: DocumentId, text: string) {
-  const open = await space.openNote(note);
+  const open = await space.notes.open(note);
   const paragraph = new Y.XmlElement("paragraph");
   paragraph.insert(0, [new Y.XmlText(text)]);
   open.doc.getXmlFragment(open.fragment).push([paragraph]);
@@ -71,7 +71,7 @@ async function write({ space }: Talker, note: DocumentId, text: string) {
 }
 
 async function noteOf(person: Talker, title: string, text: string, parent?: DocumentId) {
-  const note = await person.space.createNote(title, parent);
+  const note = await person.space.catalog.createNote(title, { parent });
   await write(person, note, text);
   return note;
 }
@@ -81,7 +81,7 @@ async function attach({ space }: Talker, note: DocumentId) {
   const object = await files.keep(new Blob(["1234"]), () => {}, new AbortController().signal);
   const file = { name: "safe.txt", object, preview: undefined };
   await files.say([file]);
-  const open = await space.openNote(note);
+  const open = await space.notes.open(note);
   await open.files.attach([file]);
   const element = new Y.XmlElement("file");
   element.setAttribute("file", nameOfObject(object));
@@ -91,9 +91,9 @@ async function attach({ space }: Talker, note: DocumentId) {
 }
 
 async function destroy({ space }: Talker, note: DocumentId) {
-  await vi.waitFor(() => expect(space.tree.get().get(note)).toBeDefined(), eventually);
-  await space.trashNote(note, true);
-  await space.deleteNotes([note]);
+  await vi.waitFor(() => expect(space.catalog.tree.get().get(note)).toBeDefined(), eventually);
+  await space.catalog.trashNote(note, true);
+  await space.deletion.request([note]);
 }
 
 async function goOffline(person: Talker) {
@@ -119,7 +119,7 @@ const expectListed = (people: readonly Talker[], titles: readonly string[]) =>
   vi.waitFor(() => {
     for (const { space } of people)
       expect(
-        space.tree
+        space.catalog.tree
           .get()
           .notes.map(({ title }) => title)
           .sort(),
@@ -149,22 +149,22 @@ const shelved = ({ space }: Talker) => new DeviceFileStore(space.core.device.kv,
 it("erases a folder's names, tags, text, history, comments and files for members, the relay and a new member", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await noteOf(ana, "Plan", "sow beans");
-  const folder = await ben.space.createFolder("Committee");
+  const folder = await ben.space.catalog.createFolder("Committee");
   const note = await noteOf(ben, "Contacts", secret, folder);
   const file = await attach(ben, note);
-  const comments = await ben.space.openComments(note);
+  const comments = await ben.space.comments.open(note);
   await comments.add("Ask the Treasurer", undefined);
   comments.drafts.keep(draftName.note, "unsent remark");
   comments.close();
   await idle(ana, ben);
-  const history = await ana.space.openHistory(note);
+  const history = await ana.space.history.open(note);
   await history.name(history.versions.get()[0]?.key ?? "", "First draft");
   history.close();
   await storeNoteHistory(ben.space.core, note, undefined);
   await expectFound(ben, 2);
-  await ana.space.renameNote(note, "Dismissal");
-  await ana.space.tagNote(note, { add: ["misconduct"] });
-  await ana.space.setNoteIcon(note, "gavel");
+  await ana.space.notes.rename(note, "Dismissal");
+  await ana.space.catalog.tagNote(note, { add: ["misconduct"] });
+  await ana.space.catalog.setNoteIcon(note, "gavel");
   const names = ["Committee", "Contacts", "Dismissal", "misconduct", "gavel"];
   const sought = [
     "sow beans",
@@ -187,7 +187,7 @@ it("erases a folder's names, tags, text, history, comments and files for members
   await expectReadable([cleo], sought, ["sow beans"]);
   expect(await exported(ana)).toContain("sow beans");
   expect(await exported(ana)).not.toMatch(/Treasurer|Contacts|Committee|safe/u);
-  expect(JSON.stringify(await cleo.space.noteActivity(100))).not.toMatch(/Contacts|Committee/u);
+  expect(JSON.stringify(await cleo.space.catalog.activity(100))).not.toMatch(/Contacts|Committee/u);
   await idle(ana, ben, cleo);
   expect((await compared(ana.space)).devices).toMatchObject([
     { verdict: "same" },
@@ -199,7 +199,7 @@ it("refuses permanent deletion by editors, outside the trash, and of built-in do
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const note = await noteOf(ana, "Contacts", secret);
   await ana.channel.post("welcome");
-  await expect(ana.space.deleteNotes([note])).rejects.toThrow("in the trash");
+  await expect(ana.space.deletion.request([note])).rejects.toThrow("in the trash");
   await expect(destroy(ben, note)).rejects.toThrow("Only an owner");
   for (const step of ["request", "confirm", "erase"] as const)
     await appendStep(ben.space.core, step, [note]);
@@ -211,16 +211,16 @@ it("refuses permanent deletion by editors, outside the trash, and of built-in do
 
 it("a permanently deleted folder stays erased despite an offline member's edit and restore, but their new note in it survives", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
-  const folder = await ana.space.createFolder("Committee");
+  const folder = await ana.space.catalog.createFolder("Committee");
   const note = await noteOf(ana, "Contacts", secret, folder);
-  await ana.space.trashNote(folder, true);
+  await ana.space.catalog.trashNote(folder, true);
   await idle(ana, ben);
   await goOffline(ben);
-  await ben.space.trashNote(folder, false);
+  await ben.space.catalog.trashNote(folder, false);
   await write(ben, note, "late edit");
-  await ben.space.renameNote(note, "late title");
+  await ben.space.notes.rename(note, "late title");
   await noteOf(ben, "Minutes", "sow beans", folder);
-  await ana.space.deleteNotes([folder]);
+  await ana.space.deletion.request([folder]);
   await expectReadable([ana], [secret], []);
   await ben.tab.app.setOffline(false);
   await idle(ana, ben);
@@ -235,7 +235,7 @@ it("keeps what a member wrote too late in a permanently deleted note as their pr
   const note = await noteOf(ben, "Contacts", secret);
   const place = { space: ana.space.tag, note };
   const comment = async ({ space }: Talker, text: string) => {
-    const comments = await space.openComments(note);
+    const comments = await space.comments.open(note);
     await comments.add(text, undefined);
     comments.close();
   };
@@ -262,7 +262,10 @@ it("keeps what a member wrote too late in a permanently deleted note as their pr
   for (const { tab } of [ben, cleo]) await tab.app.setOffline(false);
   await idle(ana, ben, cleo);
 
-  const { tag, notes } = spaceOf(ben.tab, await ben.tab.app.onlyMe(place.space));
+  const {
+    tag,
+    catalog: { notes },
+  } = spaceOf(ben.tab, await ben.tab.app.conversations.onlyMe(place.space));
   expect(notes.get()).toMatchObject([{ title: "Contacts (late edits)" }]);
   const kept = { space: tag, note: notes.get()[0]!.id };
   expect(await linesOf(ben, kept)).toEqual(["late item", "late line", "late remark"]);
@@ -296,20 +299,20 @@ it("erases a removed member's late edit with its note, although nobody applied i
 
 it("does not delete notes that were restored or moved out while the owner was offline", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
-  const folder = await ana.space.createFolder("Committee");
+  const folder = await ana.space.catalog.createFolder("Committee");
   await noteOf(ana, "Contacts", secret, folder);
   const restored = await noteOf(ana, "Minutes", "sow beans", folder);
   const moved = await noteOf(ana, "Plan", "lift leeks", folder);
-  await ana.space.trashNote(folder, true);
+  await ana.space.catalog.trashNote(folder, true);
   await idle(ana, ben);
   await goOffline(ana);
-  await ana.space.deleteNotes([folder]);
+  await ana.space.deletion.request([folder]);
   await expectListed([ana], []);
   await expectFound(ana, 0);
   expect(await exported(ana)).not.toContain(secret);
-  expect(await ana.space.noteActivity(100)).toEqual([]);
-  await ben.space.trashNote(restored, false);
-  await ben.space.moveNote(moved, undefined, "last");
+  expect(await ana.space.catalog.activity(100)).toEqual([]);
+  await ben.space.catalog.trashNote(restored, false);
+  await ben.space.catalog.moveNote(moved, undefined, "last");
   await idle(ben);
   await ana.tab.app.setOffline(false);
   await expectReadable(
@@ -317,7 +320,7 @@ it("does not delete notes that were restored or moved out while the owner was of
     [secret, "sow beans", "lift leeks"],
     ["sow beans", "lift leeks"],
   );
-  await ben.space.trashNote(restored, true);
+  await ben.space.catalog.trashNote(restored, true);
   await idle(ana, ben);
   await expectListed([ana, ben], ["Minutes", "Plan"]);
 });
@@ -329,17 +332,17 @@ it("a note that a member restored from the trash is not erased by an owner who d
   const cleo = await newcomer(world, "Cleo", ana);
   const restored = await noteOf(ana, "Minutes", "sow beans");
   const notes = [restored, await noteOf(ana, "Contacts", secret)];
-  for (const note of notes) await ana.space.trashNote(note, true);
+  for (const note of notes) await ana.space.catalog.trashNote(note, true);
   await vi.waitUntil(() => peers.openChannels > 0, eventually);
   await idle(ana, ben, cleo);
   cleo.browser.ledTo = world.relayBeside(relay);
   relay.stop();
-  await cleo.space.trashNote(restored, false);
+  await cleo.space.catalog.trashNote(restored, false);
   await cleo.space.core.untilSent(cleo.space.core.head.get());
 
   // The status can still report a relay when the peer's acknowledgement arrives.
   const status = vi.spyOn(ana.space.core.catchUp.isInSyncWithRelay, "get").mockReturnValue(true);
-  await ana.space.deleteNotes(notes);
+  await ana.space.deletion.request(notes);
   await expectListed([ana, ben], []);
   await vi.waitUntil(() => ana.space.sync.get().equal, eventually);
   await idle(ana, ben);
@@ -370,7 +373,7 @@ it.each(["online", "offline"])(
     const file = await attach(ben, note);
     await idle(ana, ben);
     if (how === "offline") await goOffline(ben);
-    const copy = (await ben.space.duplicateNote(note, "Copy")) ?? note;
+    const copy = (await ben.space.notes.duplicate(note, "Copy")) ?? note;
     await write(ana, note, "original only");
     await idle(ana, ben);
     await destroy(ana, note);
@@ -448,7 +451,7 @@ it.each(["before", "after"])(
     await ana.space.setRole(ben.space.core.me, "editor");
     await idle(ana, ben);
     await away.tab.app.setOffline(false);
-    await vi.waitFor(() => expect(ben.space.mayDeleteNotes.get()).toBe(false), eventually);
+    await vi.waitFor(() => expect(ben.space.deletion.isAllowed.get()).toBe(false), eventually);
     await idle(ana, ben);
     await expectListed([ana, ben], when === "before" ? ["Contacts"] : []);
     await expectReadable([ana, ben], [secret], when === "before" ? [secret] : []);
@@ -457,7 +460,7 @@ it.each(["before", "after"])(
 
 it("returns notes to the trash if the owner who is deleting them is demoted before they are erased", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
-  const folder = await ana.space.createFolder("Committee");
+  const folder = await ana.space.catalog.createFolder("Committee");
   const note = await noteOf(ana, "Draft", secret, folder);
   await ana.space.catalog.renameNote(note, "Contacts");
   await ana.space.catalog.tagNote(note, { add: ["old", "people"] });
@@ -473,12 +476,12 @@ it("returns notes to the trash if the owner who is deleting them is demoted befo
   await ana.space.setRole(ben.space.core.me, "editor");
   await ana.tab.app.setOffline(false);
   await expectListed([ben, ana], ["Committee", "Contacts"]);
-  expect(ben.space.notes.get()).toMatchObject([
+  expect(ben.space.catalog.notes.get()).toMatchObject([
     { id: note, trashed: true, tags: ["people"], createdBy: ana.space.core.me },
   ]);
 
-  await ana.space.trashNote(folder, false);
-  expect(ana.space.notes.get()).toMatchObject([{ trashed: false }]);
+  await ana.space.catalog.trashNote(folder, false);
+  expect(ana.space.catalog.notes.get()).toMatchObject([{ trashed: false }]);
   await idle(ana, ben);
   await expectReadable([ana, ben], [secret], [secret]);
   await destroy(ana, folder);
@@ -500,9 +503,9 @@ const settle = () => new Promise((done) => setTimeout(done, 20_000));
 
 async function shown({ space }: Talker, note: DocumentId) {
   const [open, comments, history] = await Promise.all([
-    space.openNote(note),
-    space.openComments(note),
-    space.openHistory(note),
+    space.notes.open(note),
+    space.comments.open(note),
+    space.history.open(note),
   ]);
   await new Promise((done) => setTimeout(done, 500));
   const state = {
@@ -528,7 +531,7 @@ it.each([
     await idle(ana, ben, cleo);
     world.aheadMs += 3_600_000;
     const file = await attach(ben, note);
-    const comments = await cleo.space.openComments(note);
+    const comments = await cleo.space.comments.open(note);
     for (const text of ["Ask Dora", "Regretted"]) await comments.add(text, undefined);
     await settle();
     const thread = comments.threads.get()[1]!;
@@ -551,7 +554,9 @@ it.each([
     await settle();
     for (const person of [ana, cleo, dan]) {
       // An editor makes the late changes count, including the move to the trash.
-      expect(person.space.notes.get()).toMatchObject([{ id: note, trashed: role === "editor" }]);
+      expect(person.space.catalog.notes.get()).toMatchObject([
+        { id: note, trashed: role === "editor" },
+      ]);
       expect(await shown(person, note)).toEqual(before);
       expect(await new NoteFiles(person.space.core, note).find(nameOfObject(file))).toBeDefined();
     }
@@ -595,7 +600,7 @@ it("a restored note has the comments that the restoring owner had not seen, and 
   const [ana, ben, cleo, dan] = await talking(world, "Ana", "Ben", "Cleo", "Dan");
   const note = await noteOf(ana, "Contacts", secret);
   await idle(ana, cleo, dan);
-  const [cleos, dans] = [await cleo.space.openComments(note), await dan.space.openComments(note)];
+  const [cleos, dans] = [await cleo.space.comments.open(note), await dan.space.comments.open(note)];
   await dans.add("Regretted", undefined);
   await settle();
   await cutOff(ana, ben, "removed");
@@ -621,7 +626,7 @@ it("a restored note has the comments that the restoring owner had not seen, and 
   const eve = await newcomer(world, "Eve", ana);
   await settle();
   for (const { space } of [ana, cleo, dan, eve]) {
-    const comments = await space.openComments(note);
+    const comments = await space.comments.open(note);
     await settle();
     const threads = comments.threads.get().map(({ messages }) => messages.map(({ text }) => text));
     expect(threads).toEqual([["Ask Dora first", "Or Emil"]]);
@@ -667,7 +672,7 @@ it("a note erased by a removed owner comes back as a copy if the restoring devic
   await settle();
   await phone.tab.app.setOffline(false);
   await settle();
-  const [copy, ...others] = ana.space.notes.get();
+  const [copy, ...others] = ana.space.catalog.notes.get();
   expect([copy!.id === note, others]).toEqual([false, []]);
   expect((await shown(ana, copy!.id)).text).toContain(secret);
 }, 600_000);
@@ -677,31 +682,33 @@ it("a note erased by a removed owner comes back as a copy if the relay skips the
   vi.spyOn(relay.store, "restoreBodies").mockResolvedValue();
   const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
   await ana.space.setRole(cleo.space.core.me, "reader");
-  const folder = await ben.space.createFolder("Committee");
+  const folder = await ben.space.catalog.createFolder("Committee");
   const note = await noteOf(ben, "Contacts", secret, folder);
   const file = await attach(ben, note);
   const trashed = await noteOf(ana, "Old", "discarded");
-  await ana.space.trashNote(trashed, true);
+  await ana.space.catalog.trashNote(trashed, true);
   await cutOff(ana, ben, "removed");
   await write(ana, note, "written offline");
-  await ana.space.createNote("Phones", note);
-  await ben.space.createNote("Late");
+  await ana.space.catalog.createNote("Phones", { parent: note });
+  await ben.space.catalog.createNote("Late");
   for (const each of [folder, trashed]) await destroy(ben, each);
   await expectReadable([ben, cleo], [secret, "discarded"], []);
 
   await ana.tab.app.setOffline(false);
-  await expect.poll(() => ana.space.deletedNotes.get().size, eventually).toBe(3);
+  await expect.poll(() => ana.space.catalog.deleted.get().size, eventually).toBe(3);
   const dan = await newcomer(world, "Dan", ana);
   await expectListed([ana, cleo, dan], ["Committee", "Contacts", "Old", "Phones"]);
   for (const person of [ana, cleo, dan]) {
     expect(await exported(person)).toMatch(/Treasurer 555 0142.*written offline/s);
-    const tree = person.space.tree.get();
+    const tree = person.space.catalog.tree.get();
     const { id } = tree.childrenOf(tree.notes.find(({ kind }) => kind === "folder")!.id)[0]!;
     expect(tree.childrenOf(id)).toMatchObject([{ title: "Phones" }]);
     const found = await new NoteFiles(person.space.core, id).find(nameOfObject(file));
     expect(found).toMatchObject({ object: file });
   }
-  expect(dan.space.notes.get().filter((row) => row.trashed)).toMatchObject([{ title: "Old" }]);
+  expect(dan.space.catalog.notes.get().filter((row) => row.trashed)).toMatchObject([
+    { title: "Old" },
+  ]);
   await idle(ana, cleo, dan);
   const { devices } = await compared(ana.space);
   const others = devices.filter(({ replica }) => replica !== ben.space.core.replica);
@@ -717,7 +724,7 @@ it("keeps notes and messages that an owner deleted after being removed, if the r
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const note = await noteOf(ana, "Contacts", secret);
   const trashed = await noteOf(ana, "Old", "discarded");
-  await ana.space.trashNote(trashed, true);
+  await ana.space.catalog.trashNote(trashed, true);
   await ana.channel.post("Hello");
   await cutOff(ana, ben, "removed");
   const dropBodies = vi.spyOn(relay.store, "dropBodies").mockResolvedValue();
@@ -727,18 +734,18 @@ it("keeps notes and messages that an owner deleted after being removed, if the r
   expect(dropBodies).toHaveBeenCalled();
   await ana.tab.app.setOffline(false);
   await new Promise((done) => setTimeout(done, 30_000));
-  expect(ana.space.deletedNotes.get().size).toBe(0);
+  expect(ana.space.catalog.deleted.get().size).toBe(0);
   expect(ana.channel.messages.get()).toMatchObject([{ text: "Hello" }]);
   await expectListed([ana], ["Contacts", "Old"]);
 });
 
 it("does not delete a note that entered the folder after the confirmation opened", async () => {
   const [ana] = await talking(world, "Ana");
-  const folder = await ana.space.createFolder("Committee");
+  const folder = await ana.space.catalog.createFolder("Committee");
   const shown = [folder, await noteOf(ana, "Contacts", secret, folder)];
   await noteOf(ana, "Minutes", "sow beans", folder);
-  await ana.space.trashNote(folder, true);
-  await ana.space.deleteNotes(shown, { recursive: false });
+  await ana.space.catalog.trashNote(folder, true);
+  await ana.space.deletion.request(shown, { recursive: false });
   await idle(ana);
   await expectListed([ana], ["Minutes"]);
   await expectReadable([ana], [secret, "sow beans"], ["sow beans"]);
@@ -747,11 +754,11 @@ it("does not delete a note that entered the folder after the confirmation opened
 it("an owner's offline deletion of a note is cancelled if someone restored the note meanwhile, even if the note list fails to reload", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const note = await noteOf(ana, "Contacts", secret);
-  await ana.space.trashNote(note, true);
+  await ana.space.catalog.trashNote(note, true);
   await idle(ana, ben);
   await goOffline(ana);
-  await ana.space.deleteNotes([note]);
-  await ben.space.trashNote(note, false);
+  await ana.space.deletion.request([note]);
+  await ben.space.catalog.trashNote(note, false);
   await idle(ben);
   vi.spyOn(CatalogEngine.prototype, "pull").mockRejectedValue(new Error("unreadable"));
   vi.spyOn(ana.space.core.device.troubles, "storage").mockReturnValue();
@@ -763,9 +770,12 @@ it("an owner's offline deletion of a note is cancelled if someone restored the n
 
 it("deleting a folder does not erase channels or comments that a member disguised as notes in it", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
-  const comments = commentsOn(ana.space.core.device.suite, await ana.space.createNote("Plan"));
-  const ids = [comments, await ana.space.createChannel("seeds")];
-  const parent = await ben.space.createFolder("Scraps");
+  const comments = commentsOn(
+    ana.space.core.device.suite,
+    await ana.space.catalog.createNote("Plan"),
+  );
+  const ids = [comments, await ana.space.catalog.createChannel("seeds")];
+  const parent = await ben.space.catalog.createFolder("Scraps");
   await ben.space.catalog.createNotes(ids.map((id) => ({ id, title: "Scrap", parent })));
   await expectListed([ana], ["Plan", "Scrap", "Scrap", "Scraps"]);
   await destroy(ana, parent);
@@ -778,11 +788,11 @@ it("deleting a folder does not erase channels or comments that a member disguise
 it("a demoted owner can finish erasing their own trashed note, but cannot erase another's note, a channel or a note in use", async () => {
   const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
   const note = await noteOf(ana, "Contacts", secret);
-  const channel = await ana.space.createChannel("seeds");
-  const own = await ben.space.createNote("Draft");
-  const inUse = await ben.space.createNote("Plan");
-  await ana.space.trashNote(note, true);
-  await ben.space.trashNote(own, true);
+  const channel = await ana.space.catalog.createChannel("seeds");
+  const own = await ben.space.catalog.createNote("Draft");
+  const inUse = await ben.space.catalog.createNote("Plan");
+  await ana.space.catalog.trashNote(note, true);
+  await ben.space.catalog.trashNote(own, true);
   for (const role of ["owner", "editor"] as const) {
     await ana.space.setRole(ben.space.core.me, role);
     await vi.waitFor(() => expect(ben.space.core.record.get().seeds.role).toBe(role), eventually);
@@ -826,7 +836,10 @@ it("any participant in a private conversation can permanently delete one of its 
 
 it("erases a note that only its author can see", async () => {
   const [ana] = await talking(world, "Ana");
-  const own = { ...ana, space: spaceOf(ana.tab, await ana.tab.app.onlyMe(ana.space.tag)) };
+  const own = {
+    ...ana,
+    space: spaceOf(ana.tab, await ana.tab.app.conversations.onlyMe(ana.space.tag)),
+  };
   const note = await noteOf(own, "Contacts", secret);
   await expectReadable([own], [secret], [secret]);
   await destroy(own, note);
@@ -849,7 +862,7 @@ async function withSnapshot() {
   const note = await noteOf(ana, "Contacts", secret);
   world.aheadMs += 600_000;
   await write(ana, note, "second version");
-  await (await ana.space.openComments(note)).add(secret, undefined);
+  await (await ana.space.comments.open(note)).add(secret, undefined);
   for (let count = 0; count < 12; count++) await ana.channel.post("filler");
   const { board, replica } = ana.space.core;
   await vi.waitFor(() => expect(board.pasts.get(replica)?.index).toBeDefined(), eventually);

@@ -15,7 +15,8 @@ beforeEach(() => {
 });
 afterEach(() => world.end());
 
-const onlyMe = async ({ tab, space }: Person) => spaceOf(tab, await tab.app.onlyMe(space.tag));
+const onlyMe = async ({ tab, space }: Person) =>
+  spaceOf(tab, await tab.app.conversations.onlyMe(space.tag));
 
 it("a note shared by guest link is labelled '+ guests' until the link is revoked, and deleting it still reports past guests", async () => {
   const [ana] = await together(world, "Ana");
@@ -36,11 +37,11 @@ it("a note shared by guest link is labelled '+ guests' until the link is revoked
   await expect.poll(() => mine.guestLinks.get(), eventually).toMatchObject([{ state: "ended" }]);
   expect(await offered()).toContainEqual(["Secret plan · Only me", false]);
   const moved = await sharing.move(ana.space.tag);
-  await ana.space.trashNote(moved, true);
-  await mine.trashNote(diary.note, true);
-  expect((await app.planDeletion(mine.tag, [plan.note])).hadGuests).toBe(true);
-  expect((await app.planDeletion(ana.space.tag, [moved])).hadGuests).toBe(true);
-  expect((await app.planDeletion(mine.tag, [diary.note])).hadGuests).toBe(false);
+  await ana.space.catalog.trashNote(moved, true);
+  await mine.catalog.trashNote(diary.note, true);
+  expect((await app.sharing.planDeletion(mine.tag, [plan.note])).hadGuests).toBe(true);
+  expect((await app.sharing.planDeletion(ana.space.tag, [moved])).hadGuests).toBe(true);
+  expect((await app.sharing.planDeletion(mine.tag, [diary.note])).hadGuests).toBe(false);
 });
 
 it("creating a guest link fails with “still syncing” for an unknown note, and mentions deletion for a trashed one", async () => {
@@ -49,7 +50,7 @@ it("creating a guest link fails with “still syncing” for an unknown note, an
   const unknown = await sharingOf(ana, { space: ana.space.tag, note: guestNoteId(tag) });
   await expect(unknown.createLink("editor")).rejects.toThrow("still syncing");
   const old = await written(ana, ana.space, "Old", "Dig");
-  await ana.space.trashNote(old.note, true);
+  await ana.space.catalog.trashNote(old.note, true);
   await expect((await sharingOf(ana, old)).createLink("editor")).rejects.toThrow("or deleted");
 });
 
@@ -86,8 +87,8 @@ it("backup and restore progress names each workspace, conversation, guest link a
     "the guest link to “Diary”",
     "your private notes",
   ];
-  const { file } = await ana.tab.app.backUp(options);
+  const { file } = await ana.tab.app.backups.backUp(options);
   expect(names.splice(0).sort()).toEqual(expected);
-  await (await world.browser("new").tab()).app.restore(file, options);
+  await (await world.browser("new").tab()).app.backups.restore(file, options);
   expect(names.sort()).toEqual(expected);
 });

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import * as Y from "yjs";
 import { hideLocationKey } from "@skein/client/engine/api/blocking.ts";
-import type { EngineCore } from "@skein/client/engine/core/engine-core.ts";
+import type { SpaceCore } from "@skein/client/engine/core/space-core.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import { together } from "../../support/app-people.ts";
 import { AppWorld } from "../../support/app-world.ts";
@@ -12,7 +12,7 @@ import { DocumentPages, settle } from "../../support/document-pages.ts";
 const keys = 20;
 
 /** Types ten keys a second, and returns the number of entries that this wrote. */
-async function entriesOfTyping({ head }: EngineCore, text: Y.Text): Promise<number> {
+async function entriesOfTyping({ head }: SpaceCore, text: Y.Text): Promise<number> {
   const before = head.get();
   for (let key = 0; key < keys; key++) {
     text.insert(0, "a");
@@ -32,15 +32,15 @@ describe("a note", () => {
 
   async function anaWrites() {
     const [ana, ben] = await together(world, "Ana", "Ben");
-    const id = await ana.space.createNote("Seeds");
-    const note = await ana.space.openNote(id);
+    const id = await ana.space.catalog.createNote("Seeds");
+    const note = await ana.space.notes.open(id);
     const [line, text] = [new Y.XmlElement("paragraph"), new Y.XmlText()];
     line.push([text]);
     note.doc.getXmlFragment(note.fragment).push([line]);
     note.awareness.setLocalStateField("user", { name: "Ana" });
     await settle();
     const benOpens = async () => {
-      const copy = await ben.space.openNote(id);
+      const copy = await ben.space.notes.open(id);
       copy.awareness.setLocalStateField("user", { name: "Ben" });
       await settle();
       const shownLine = copy.doc.getXmlFragment(copy.fragment).get(0) as Y.XmlElement;

@@ -41,9 +41,9 @@ it("a link in a note's properties follows its target through a rename, and throu
     { signal: new AbortController().signal, onProgress: () => {}, fileBytesMax: 1e6 },
   );
   await untilIdle(ana.browser, ben.browser);
-  const mill = space.notes.get().find(({ title }) => title === "Mill")!.id;
-  await space.renameNote(mill, "Valley");
-  const mine = spaceOf(ana.tab, await app.onlyMe(space.tag));
+  const mill = space.catalog.notes.get().find(({ title }) => title === "Mill")!.id;
+  await space.notes.rename(mill, "Valley");
+  const mine = spaceOf(ana.tab, await app.conversations.onlyMe(space.tag));
   await untilIdle(ana.browser, ben.browser);
   let orders: unknown;
   await exportSpace(space, {
@@ -55,11 +55,11 @@ it("a link in a note's properties follows its target through a rename, and throu
   for (const name of ["Mill", "Valley"])
     expect(await noteNamed(mine, name, undefined, space)).toBe(mill);
 
-  const sharing = await app.openSharing(space.tag, mill);
+  const sharing = await app.sharing.open(space.tag, mill);
   const moved = await sharing.move(mine.tag);
   sharing.close();
   await expect.poll(() => noteNamed(space, "Mill", mill), eventually).toBe(moved);
   expect(await noteNamed(space, "Mill")).toBe(moved);
-  await expect.poll(() => ben.space.tree.get().get(mill)?.trashed, eventually).toBe(true);
+  await expect.poll(() => ben.space.catalog.tree.get().get(mill)?.trashed, eventually).toBe(true);
   expect(await noteNamed(ben.space, "Mill", mill)).toBe(mill);
 });

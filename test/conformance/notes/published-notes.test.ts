@@ -261,10 +261,10 @@ describe("note publishing in the app", () => {
   async function published() {
     const [ana, ben] = await together(world, "Ana", "Ben");
     const [here, there] = [ana.space, ben.space];
-    const id = await here.createNote("Bees");
-    await until(() => there.notes.get().some((note) => note.id === id));
+    const id = await here.catalog.createNote("Bees");
+    await until(() => there.catalog.notes.get().some((note) => note.id === id));
     await here.publishing.publish(id, "open sesame");
-    room = here.notes.get()[0]?.published?.address.room ?? "";
+    room = here.catalog.notes.get()[0]?.published?.address.room ?? "";
     return { ana, ben, tag: here.tag, here, there, id };
   }
 
@@ -274,7 +274,7 @@ describe("note publishing in the app", () => {
     const beside = spaceOf(second, tag);
     const isCarried = () => beside.publishing.carriers.get().get(id)?.kind === "carrying";
     await until(isCarried);
-    const bens = await there.openNote(id);
+    const bens = await there.notes.open(id);
     write(bens.doc.getXmlFragment(bens.fragment), "from Ben");
     const fred = await stranger();
     await until(() => textOf(contentOf(fred)) === "from Ben");
@@ -288,14 +288,14 @@ describe("note publishing in the app", () => {
     "permanently deleting a note empties its %s published copy",
     async (which) => {
       const { here, id } = await published();
-      const note = await here.openNote(id);
+      const note = await here.notes.open(id);
       write(note.doc.getXmlFragment(note.fragment), "from Ana");
       const fred = await stranger();
       await until(() => textOf(contentOf(fred)) === "from Ana");
       // As in release 0.5.0, which left the copy.
       if (which === "former") await here.catalog.unpublishNote(id);
-      await here.trashNote(id, true);
-      await here.deleteNotes([id]);
+      await here.catalog.trashNote(id, true);
+      await here.deletion.request([id]);
       await until(() => contentOf(fred).length === 0);
       expect(textOf(contentOf(await stranger()))).toBe("");
     },
@@ -305,7 +305,7 @@ describe("note publishing in the app", () => {
     const [ana] = await together(world, "Ana");
     const { note } = await written(ana, ana.space, "Bees", "from Ana");
     await ana.space.publishing.publish(note, "open sesame");
-    room = ana.space.notes.get()[0]?.published?.address.room ?? "";
+    room = ana.space.catalog.notes.get()[0]?.published?.address.room ?? "";
     const fred = await stranger();
     await until(() => textOf(contentOf(fred)) === "from Ana");
     await ana.tab.app.leave(ana.space.tag);
@@ -316,7 +316,7 @@ describe("note publishing in the app", () => {
     const [ana] = await together(world, "Ana");
     const { note } = await written(ana, ana.space, "Bees", "from Ana");
     await ana.space.publishing.publish(note, "open sesame");
-    room = ana.space.notes.get()[0]?.published?.address.room ?? "";
+    room = ana.space.catalog.notes.get()[0]?.published?.address.room ?? "";
     const fred = await stranger();
     await until(() => textOf(contentOf(fred)) === "from Ana");
     await ana.tab.app.setOffline(true);
@@ -344,7 +344,7 @@ describe("note publishing in the app", () => {
     await append(ana, plan, "from Ana");
     const fred = await stranger();
     await until(() => textOf(contentOf(fred)) === "from Ana");
-    await until(() => there.notes.get()[0]?.published !== undefined);
+    await until(() => there.catalog.notes.get()[0]?.published !== undefined);
     ana.tab.close();
     write(contentOf(fred), "from Fred");
     const witness = await stranger();
@@ -352,7 +352,7 @@ describe("note publishing in the app", () => {
     await there.publishing.stop(id);
     await until(() => contentOf(fred).length === 0);
     const { space } = there.audiences.get()[1]!;
-    const [{ id: note, title } = { id, title: "" }] = space.notes.get();
+    const [{ id: note, title } = { id, title: "" }] = space.catalog.notes.get();
     expect(title).toBe("Bees (guest edits)");
     expect(await linesOf(ben, { space: space.tag, note })).toEqual(["from Ana", "from Fred"]);
     expect(await linesOf(ben, plan)).toEqual(["from Ana"]);
@@ -360,7 +360,7 @@ describe("note publishing in the app", () => {
 
   it("a device that publishes a note in the background does not mark edits as seen, and another device can take over publishing", async () => {
     const { here, there, id } = await published();
-    const bens = await there.openNote(id);
+    const bens = await there.notes.open(id);
     const fragment = bens.doc.getXmlFragment(bens.fragment);
     const fred = await stranger();
     write(fragment, "from Ben");
@@ -381,11 +381,11 @@ describe("note publishing in the app", () => {
   it("does not resume publishing a note if another device took over while this one was offline", async () => {
     const { ana, here, there, id } = await published();
     await until(() => here.publishing.carriers.get().get(id)?.kind === "carrying");
-    await until(() => there.notes.get()[0]?.published !== undefined);
+    await until(() => there.catalog.notes.get()[0]?.published !== undefined);
     ana.browser.online.set(false);
     await there.publishing.takeOver(id);
     await until(() => there.publishing.carriers.get().get(id)?.kind === "carrying");
-    const bens = await there.openNote(id);
+    const bens = await there.notes.open(id);
     for (let line = 0; line < 100; line++) {
       write(bens.doc.getXmlFragment(bens.fragment), `line ${line}`);
     }

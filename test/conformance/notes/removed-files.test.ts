@@ -46,7 +46,7 @@ async function stored({ space }: Talker, name: string): Promise<AttachedFile> {
 
 /** Replaces the note's text. */
 async function show({ space }: Talker, note: DocumentId, ...files: AttachedFile[]) {
-  const open = await space.openNote(note);
+  const open = await space.notes.open(note);
   const text = open.doc.getXmlFragment(open.fragment);
   const elements = files.map(({ object }) => {
     const element = new Y.XmlElement("file");
@@ -61,7 +61,7 @@ async function show({ space }: Talker, note: DocumentId, ...files: AttachedFile[
 }
 
 async function noteWith(person: Talker, ...files: AttachedFile[]): Promise<DocumentId> {
-  const note = await person.space.createNote("Papers");
+  const note = await person.space.catalog.createNote("Papers");
   await new NoteFiles(person.space.core, note).attach(files);
   await show(person, note, ...files);
   return note;
@@ -70,7 +70,7 @@ async function noteWith(person: Talker, ...files: AttachedFile[]): Promise<Docum
 async function passDays(days: number, ...people: Talker[]) {
   for (let day = 0; day < days; day++) {
     world.aheadMs += dayMs + hourMs;
-    for (const { space } of people) space.syncNow();
+    for (const { space } of people) space.network.syncNow();
     await sleep(12_000);
     await idle(...people);
   }
@@ -95,7 +95,7 @@ it("erases a removed file from members, the relay, snapshots and newcomers, and 
   const [passport, shown, pasted, named, earlier] = all;
   const note = await noteWith(ben, named);
   await idle(ana, ben);
-  const history = await ben.space.openHistory(note);
+  const history = await ben.space.history.open(note);
   await history.name(history.versions.get()[0].key, "Signed");
   history.close();
   await new NoteFiles(ben.space.core, note).attach([passport, shown, pasted]);
@@ -165,14 +165,14 @@ it("erases one of an import's files, also if an earlier version wrote them into 
   await idle(ana);
   const entries = await core.device.queries.files(
     core.tag,
-    ana.space.notes.get().find(({ title }) => title === "A")!.id,
+    ana.space.catalog.notes.get().find(({ title }) => title === "A")!.id,
     0,
     1e9,
   );
   expect(entries.map(({ id }) => id.index)).toEqual([0, 0]);
 
   const [first, second] = [await stored(ana, "first.pdf"), await stored(ana, "second.pdf")];
-  const note = await ana.space.createNote("Old");
+  const note = await ana.space.catalog.createNote("Old");
   await core.append(note, () =>
     [first, second].map((file) => encodeFile({ ...file, back: 1, standsIn: false })),
   );

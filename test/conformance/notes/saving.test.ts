@@ -23,7 +23,7 @@ it("the saving state ends when a message edit is refused", async () => {
 
 it("the saving state ends when a note is closed with edits in progress", async () => {
   const [{ tab, space }] = await talking(world, "Ana");
-  const note = await space.openNote(await space.createNote("Seeds"));
+  const note = await space.notes.open(await space.catalog.createNote("Seeds"));
   for (let count = 0; count < 3; count++) {
     note.doc.getXmlFragment(note.fragment).push([new Y.XmlElement("paragraph")]);
   }
@@ -34,7 +34,7 @@ it("the saving state ends when a note is closed with edits in progress", async (
 
 it("the saving state lasts until a reaction or a change to the note tree is committed", async () => {
   const [{ tab, space, channel }] = await talking(world, "Ana");
-  const note = await space.createNote("Seeds");
+  const note = await space.catalog.createNote("Seeds");
   const posted = await channel.post("Plums");
   if (posted.kind !== "posted") throw new Error(posted.kind);
   await expect.poll(() => tab.app.saving.get(), eventually).toBe(false);
@@ -42,8 +42,8 @@ it("the saving state lasts until a reaction or a change to the note tree is comm
   space.core.onWritten.on(() => atCommit.push(tab.app.saving.get()));
 
   await channel.react(posted.message, "👍", true);
-  await space.trashNote(note, true);
-  await space.createChannel("Harvest");
+  await space.catalog.trashNote(note, true);
+  await space.catalog.createChannel("Harvest");
 
   expect(atCommit).toEqual([true, true, true]);
   expect(tab.app.saving.get()).toBe(false);

@@ -22,7 +22,7 @@ import { chosenVault } from "@skein/client/model/import/vault-file.ts";
 import { taskText } from "@skein/client/model/tasks/task.ts";
 import { writeWelcome } from "@skein/client/features/spaces/welcome-note.ts";
 import { rosterOf } from "@skein/client/runtime/api/roster.ts";
-import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import { exportSpace } from "@skein/client/runtime/export/export-space.ts";
 import { loadTasks, saveTasks } from "@skein/client/runtime/tasks/stored-tasks.ts";
 import { runtimeOf } from "@skein/client/sdk/space.ts";
@@ -40,23 +40,23 @@ beforeEach(() => {
 afterEach(() => world.end());
 
 /** As an older app writes: mentions are unbound, and nothing is indexed. */
-async function write(space: LiveSpace, markdown: string, existing?: DocumentId) {
-  const id = existing ?? (await space.createNote("Plan"));
-  const note = await space.openNote(id);
+async function write(space: Space, markdown: string, existing?: DocumentId) {
+  const id = existing ?? (await space.catalog.createNote("Plan"));
+  const note = await space.notes.open(id);
   const { content = [] } = readMarkdown(markdown).toJSON() as SavedNode;
   new LiveContent(note.doc.getXmlFragment(note.fragment)).put(contentOf(content), undefined);
   await note.close();
   return id;
 }
 
-const importTexts = (space: LiveSpace, texts: readonly string[]) =>
+const importTexts = (space: Space, texts: readonly string[]) =>
   space.importNotes(chosenVault(texts.map((text, at) => new File([text], `Note ${at}.md`))), {
     signal: new AbortController().signal,
     onProgress: () => {},
     fileBytesMax: 1e6,
   });
 
-async function exported(space: LiveSpace): Promise<string> {
+async function exported(space: Space): Promise<string> {
   let markdown = "";
   await exportSpace(space, {
     write: async (path, text) => {
@@ -66,7 +66,7 @@ async function exported(space: LiveSpace): Promise<string> {
   return markdown;
 }
 
-async function view(space: LiveSpace) {
+async function view(space: Space) {
   const list = await taskRows(space.audiences.get());
   onTestFinished(list.subscribe(() => {}));
   const rows = () => list.get().rows.toSorted(byDate);
@@ -149,9 +149,9 @@ it("the task list rereads only the notes that changed since its index was stored
   await untilIdle(ana.browser);
   const reads = vi.spyOn(space.core.device.models, "document");
   await (await view(space)).shows(["Bed 7", "Rake"]);
-  expect(reads.mock.calls.map(([, id]) => id).filter((id) => space.tree.get().get(id))).toEqual([
-    note,
-  ]);
+  expect(
+    reads.mock.calls.map(([, id]) => id).filter((id) => space.catalog.tree.get().get(id)),
+  ).toEqual([note]);
 });
 
 it("the task list omits tasks in templates and in archived, trashed or deleted notes", async () => {
@@ -159,17 +159,17 @@ it("the task list omits tasks in templates and in archived, trashed or deleted n
   const note = await write(space, "- [ ] Call 555 0142");
   const { shows } = await view(space);
   for (const hide of ["makeTemplate", "archiveNote", "trashNote"] as const) {
-    await space[hide](note, true);
+    await space.catalog[hide](note, true);
     await shows([]);
-    await space[hide](note, false);
+    await space.catalog[hide](note, false);
     await shows(["Call 555 0142"]);
   }
   await untilIdle(browser);
   const stored = async () => JSON.stringify([...(await loadTasks(space.core))]);
   const outdated = await loadTasks(space.core);
   expect(await stored()).toContain("555 0142");
-  await space.trashNote(note, true);
-  await space.deleteNotes([note]);
+  await space.catalog.trashNote(note, true);
+  await space.deletion.request([note]);
   await expect.poll(stored, eventually).not.toContain("555 0142");
   await saveTasks(space.core, outdated);
   expect(await stored()).not.toContain("555 0142");
@@ -195,7 +195,7 @@ it("tasks keep their due date and assignee through Markdown export and import, d
   expect(markdown).toContain(
     "- [x] Dig\n- [ ] Sow @Ben (2) ([message](https://skein.example/)) 📅 2027-03-05",
   );
-  await first.space.trashNote(note, true);
+  await first.space.catalog.trashNote(note, true);
   await importTexts(first.space, [markdown]);
   await called("Benno");
   const { rows, shows } = await view(second.space);
@@ -243,11 +243,11 @@ it("lists private tasks only for their readers, and warns if a task made from a 
   const { app } = ana.tab;
   const board = spaceOf(
     ana.tab,
-    await app.converse(ana.space.tag, { kind: "private", name: "board", others: [] }),
+    await app.conversations.start(ana.space.tag, { kind: "private", name: "board", others: [] }),
   );
   await write(ana.space, "- [ ] Dig 📅 2027-03-01");
   const audit = await write(board, "- [ ] Audit 📅 2027-03-02");
-  await write(spaceOf(ana.tab, await app.onlyMe(ana.space.tag)), "- [ ] Resign @Ben");
+  await write(spaceOf(ana.tab, await app.conversations.onlyMe(ana.space.tag)), "- [ ] Resign @Ben");
   await expect.poll(() => ana.space.audiences.get().length, eventually).toBe(3);
   const { shows } = await view(ana.space);
   await shows(["Dig", "Audit", "Resign @Ben"]);
@@ -277,7 +277,7 @@ it("lists private tasks only for their readers, and warns if a task made from a 
   const target = (await taskTargets(app, board)).find(({ note }) => note === audit)!;
   expect(await hasOutsideReaders(target)).toBe(false);
   await untilIdle(ana.browser);
-  const sharing = await app.openSharing(board.tag, audit);
+  const sharing = await app.sharing.open(board.tag, audit);
   await sharing.createLink("reader");
   sharing.close();
   await expect.poll(() => hasOutsideReaders(target), eventually).toBe(true);
@@ -285,7 +285,7 @@ it("lists private tasks only for their readers, and warns if a task made from a 
 
 it("lists a Welcome note's real tasks, open or finished, without its tutorial items", async () => {
   const [{ space }] = await together(world, "Ana");
-  const note = await space.openNote(await space.createNote("Welcome"));
+  const note = await space.notes.open(await space.catalog.createNote("Welcome"));
   writeWelcome(note.doc, note.fragment);
   await note.close();
   await write(
@@ -301,6 +301,6 @@ it("lists a Welcome note's real tasks, open or finished, without its tutorial it
   expect(finished().map(({ task }) => [taskText(task), task.due])).toEqual([
     ["Pay dues", "2027-01-01"],
   ]);
-  await space.trashNote(note.id, true);
+  await space.catalog.trashNote(note.id, true);
   await expect.poll(finished, eventually).toEqual([]);
 });

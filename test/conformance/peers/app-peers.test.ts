@@ -10,7 +10,7 @@ import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
 import { encodeFrame } from "@skein/shared/protocol/codec.ts";
 import { FrameCutter } from "@skein/shared/protocol/stream.ts";
 import { sealWhisper } from "@skein/shared/sync/sealed-whisper.ts";
-import type { Space } from "@skein/client/runtime/api/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import { encodeWhisperContent } from "@skein/shared/gossip/whisper-content.ts";
 import { inviteFrom, type Person, spaceOf, together } from "../../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../../support/app-world.ts";
@@ -50,9 +50,9 @@ const allDirect = (people: readonly Person[]) =>
   );
 
 const general = (space: Space) => {
-  const [first] = space.channels.get();
+  const [first] = space.chat.channels.get();
   if (first === undefined) throw new Error("no channel");
-  return space.openChannel(first.id);
+  return space.chat.open(first.id);
 };
 
 /** How far behind each member's device is shown to be. */
@@ -77,23 +77,23 @@ describe("the connection map", () => {
     await allDirect(people);
     const [ana, ben, eva] = people.map(({ space }) => space);
     if (ana === undefined || ben === undefined || eva === undefined) throw new Error("three");
-    expect(ana.connections.get()).toEqual([]);
-    const stop = ana.watchConnections();
+    expect(ana.network.connections.get()).toEqual([]);
+    const stop = ana.network.watchConnections();
     /** For each device, whether it has a relay, and its number of direct connections. */
     const lines = () =>
-      ana.connections
+      ana.network.connections
         .get()
         .map(({ connections: said }) => said && [said.relay !== undefined, said.peers.length]);
     const whole = [true, 2];
     await vi.waitFor(() => expect(lines()).toEqual([whole, whole, whole]), eventually);
     // Nobody else is watching.
-    expect(ben.connections.get()).toEqual([]);
+    expect(ben.network.connections.get()).toEqual([]);
 
     relay.stop();
     const alone = [false, 2];
     await vi.waitFor(() => expect(lines()).toEqual([alone, alone, alone]), eventually);
     const passed = () =>
-      ana.connections
+      ana.network.connections
         .get()
         .flatMap(({ connections: said }) => said?.peers ?? [])
         .reduce((sum, each) => sum + each.passed, 0);
@@ -293,21 +293,30 @@ describe("two people without any relay", () => {
     if (ana === undefined || ben === undefined) throw new Error("two");
     relay.stop();
     hub.isUp = true;
-    const offer = codeOf(await ana.space.makeHandCode());
-    expect(await ana.space.takeHandCode(offer)).toEqual({ kind: "refused", reason: "own code" });
+    const offer = codeOf(await ana.space.invites.makeHandCode());
+    expect(await ana.space.invites.takeHandCode(offer)).toEqual({
+      kind: "refused",
+      reason: "own code",
+    });
     // A messaging app has split the code, and there is text around it.
     const answer = codeOf(
-      await ben.space.takeHandCode(`Here: ${offer.slice(0, 90)}\n${offer.slice(90)}`),
+      await ben.space.invites.takeHandCode(`Here: ${offer.slice(0, 90)}\n${offer.slice(90)}`),
     );
-    const cut = await ana.space.takeHandCode(answer.slice(0, -9));
+    const cut = await ana.space.invites.takeHandCode(answer.slice(0, -9));
     expect(cut).toEqual({ kind: "refused", reason: "damaged" });
-    expect(await ana.space.takeHandCode(answer)).toEqual({ kind: "connecting", name: "Ben" });
+    expect(await ana.space.invites.takeHandCode(answer)).toEqual({
+      kind: "connecting",
+      name: "Ben",
+    });
     await allDirect([ana, ben]);
     const [anas, bens] = [await general(ana.space), await general(ben.space)];
     await anas.post("We have no relay");
     await vi.waitFor(() => expect(bens.messages.get()).toHaveLength(1), eventually);
     // A used code does not work again.
-    expect(await ana.space.takeHandCode(answer)).toEqual({ kind: "refused", reason: "outdated" });
+    expect(await ana.space.invites.takeHandCode(answer)).toEqual({
+      kind: "refused",
+      reason: "outdated",
+    });
   });
 
   it("keep a space's original relay address when one joins by connection code from an app hosted elsewhere", async () => {
@@ -318,7 +327,7 @@ describe("two people without any relay", () => {
     await ben.app.introduce("Ben");
     const here = spaceOf(ana, await ana.app.createSpace("Garden"));
     await (await general(here)).post("Before you came");
-    await ben.app.join(codeOf(await here.inviteByHand()));
+    await ben.app.join(codeOf(await here.invites.inviteByHand()));
     expect(spaceOf(ben, here.tag).core.record.get().relays).toEqual([relay.origin]);
   });
 
@@ -329,7 +338,7 @@ describe("two people without any relay", () => {
     await ben.app.introduce("Ben");
     const here = spaceOf(ana, await ana.app.createSpace("Garden"));
     await (await general(here)).post("Before you came");
-    const invite = codeOf(await here.inviteByHand());
+    const invite = codeOf(await here.invites.inviteByHand());
     expect(await ben.app.readInvite(invite)).toMatchObject({
       ...{ kind: "invite", space: "Garden", inviter: "Ana", mine: undefined, relay: undefined },
     });
@@ -339,7 +348,7 @@ describe("two people without any relay", () => {
     const tag = await ben.app.join(invite);
     if (typeof tag !== "string") throw new Error(`${tag.reason}: ${tag.detail}`);
     const there = spaceOf(ben, tag);
-    await here.takeHandCode(codeOf(await there.takeHandCode(invite)));
+    await here.invites.takeHandCode(codeOf(await there.invites.takeHandCode(invite)));
     for (const space of [here, there]) {
       await vi.waitFor(() => expect(space.members.get()).toHaveLength(2), eventually);
     }
@@ -365,8 +374,8 @@ describe("two people without any relay", () => {
     eva.tab.die();
     const evas = spaceOf(await eva.browser.tab(), eva.space.tag);
     await (await general(ben.space)).post("Where is Eva?");
-    await ana.space.takeHandCode(
-      codeOf(await evas.takeHandCode(codeOf(await ana.space.makeHandCode()))),
+    await ana.space.invites.takeHandCode(
+      codeOf(await evas.invites.takeHandCode(codeOf(await ana.space.invites.makeHandCode()))),
     );
     await vi.waitFor(() => expect(evas.sync.get().devicesDirect).toBe(2), eventually);
     const { messages } = await general(evas);
@@ -378,29 +387,29 @@ describe("two people without any relay", () => {
     const [eva] = await company("Eva");
     if (ana === undefined || ben === undefined || eva === undefined) throw new Error("three");
     const reasonOf = async (code: string) => {
-      const answer = await ana.space.takeHandCode(code);
+      const answer = await ana.space.invites.takeHandCode(code);
       return answer.kind === "refused" ? answer.reason : answer.kind;
     };
-    expect(await reasonOf(codeOf(await eva.space.makeHandCode()))).toBe("other space");
+    expect(await reasonOf(codeOf(await eva.space.invites.makeHandCode()))).toBe("other space");
     expect(await reasonOf("Hello")).toBe("not a code");
     await ana.tab.app.setRelayOnly(true);
-    expect(await reasonOf(codeOf(await ben.space.makeHandCode()))).toBe("switched off");
+    expect(await reasonOf(codeOf(await ben.space.invites.makeHandCode()))).toBe("switched off");
   });
 });
 
 it("cursors are forwarded by a common peer when there is no relay or direct connection", async () => {
   const people = await company("Ana", "Ben", "Eva");
-  const id = await people[0]?.space.createNote("Plan");
+  const id = await people[0]?.space.catalog.createNote("Plan");
   if (id === undefined) throw new Error("nobody");
   await allDirect(people);
   await vi.waitFor(
-    () => expect(people.map(({ space }) => space.notes.get().length)).toEqual([1, 1, 1]),
+    () => expect(people.map(({ space }) => space.catalog.notes.get().length)).toEqual([1, 1, 1]),
     eventually,
   );
   relay.stop();
   hub.isUp = false;
   hub.cutOne();
-  const notes = await Promise.all(people.map(({ space }) => space.openNote(id)));
+  const notes = await Promise.all(people.map(({ space }) => space.notes.open(id)));
   for (const [at, { awareness }] of notes.entries()) awareness.setLocalStateField("at", at);
   await vi.waitFor(
     () => expect(notes.map(({ awareness }) => awareness.getStates().size)).toEqual([3, 3, 3]),
@@ -490,7 +499,7 @@ describe("direct connections", () => {
       await new Promise((done) => setTimeout(done, 300));
     };
     const ofNoMember = async () =>
-      Number(/(\d+) of no member/.exec(await ana.tab.app.diagnostics())?.[1] ?? 0);
+      Number(/(\d+) of no member/.exec(await ana.tab.app.devices.diagnostics())?.[1] ?? 0);
     const before = await ofNoMember();
     const made = hub.made;
     await call(outsider);
@@ -503,7 +512,10 @@ describe("direct connections", () => {
     forged[forged.length - 1] = (forged.at(-1) ?? 0) ^ 1;
     for (const whisper of [forged, unheardOf, unheardOf]) pass(core.sealer.publicKey, whisper);
     const told = async (words: RegExp) =>
-      vi.waitFor(async () => expect(await ana.tab.app.diagnostics()).toMatch(words), eventually);
+      vi.waitFor(
+        async () => expect(await ana.tab.app.devices.diagnostics()).toMatch(words),
+        eventually,
+      );
     for (const reason of ["1 forged", "1 malformed", "\\d+ heard before"]) {
       await told(new RegExp(`whispers ignored: .*\\b${reason}`));
     }

@@ -14,7 +14,7 @@ afterEach(() => {
 it("a command-line client prints its note count once the note list loads, even if that is long after syncing", async () => {
   world.relay();
   const [ana] = await together(world, "Ana");
-  await ana.space.createNote("Plums");
+  await ana.space.catalog.createNote("Plums");
   await ana.space.core.untilSent(ana.space.core.head.get());
   const link = await inviteFrom(ana.space);
   const load = CatalogEngine.load.bind(CatalogEngine);

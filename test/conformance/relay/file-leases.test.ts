@@ -22,7 +22,7 @@ async function visit({ space }: Talker): Promise<void> {
   const untilMs = world.aheadMs + 30_000;
   await vi.waitFor(() => {
     world.aheadMs = Math.min(untilMs, world.aheadMs + 1_000);
-    space.syncNow();
+    space.network.syncNow();
     expect(asked).toHaveResolved();
   }, eventually);
   asked.mockRestore();
@@ -85,7 +85,7 @@ it("a device extends the expiry of files that sync late in a connection", async 
   await vi.waitFor(() => expect(back.space.sync.get().network.kind).toBe("connected"), eventually);
   for (let second = 0; second < 12; second++) {
     world.aheadMs += 1_000;
-    back.space.syncNow();
+    back.space.network.syncNow();
     await sleep(50);
   }
   slow.resolve();

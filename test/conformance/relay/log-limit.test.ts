@@ -30,7 +30,7 @@ it("warns as a space nears its limit on device logs, tells a device over the lim
   const attached = [{ name: "plan.txt", object, preview: undefined }];
   await files.say(attached);
   await ben.channel.post("The plan", undefined, attached);
-  await ana.space.createNote("Beds");
+  await ana.space.catalog.createNote("Beds");
   await untilKept(ana.space, ben.space);
   expect(ana.space.sync.get().logsUsed).toBeUndefined();
 
@@ -58,7 +58,7 @@ it("warns as a space nears its limit on device logs, tells a device over the lim
   const copy = await joined(late.tab, await inviteFrom(spaceOf(ana.tab, tag)));
   const channel = await openGeneral(copy);
   await expect.poll(() => textsIn(channel), eventually).toEqual(["Ben: The plan"]);
-  await expect.poll(() => copy.notes.get(), eventually).toMatchObject([{ title: "Beds" }]);
+  await expect.poll(() => copy.catalog.notes.get(), eventually).toMatchObject([{ title: "Beds" }]);
   const [copied, theirs] = [
     channel.messages.get()[0]?.files[0]?.object ?? object,
     await copy.files(),
@@ -73,9 +73,9 @@ it("a copy of a space keeps its posting and invite restrictions, and is flagged 
   onTestFinished(() => world.end());
   world.relay();
   const [ana] = await talking(world, "Ana", "Ben");
-  const news = await ana.space.createChannel("news");
+  const news = await ana.space.catalog.createChannel("news");
   await (await ana.space.moderation()).setAnnouncementOnly(news, true);
-  await ana.space.restrictInvites(true);
+  await ana.space.people.restrictInvites(true);
   await untilIdle(ana.browser);
   await expect.poll(() => ana.space.sync.get().equal, eventually).toBe(true);
 
@@ -83,7 +83,7 @@ it("a copy of a space keeps its posting and invite restrictions, and is flagged 
   await untilIdle(ana.browser);
   const copy = spaceOf(ana.tab, tag);
   expect
-    .soft(copy.channels.get().filter((row) => row.isAnnouncementOnly))
+    .soft(copy.chat.channels.get().filter((row) => row.isAnnouncementOnly))
     .toMatchObject([{ name: "news" }]);
   expect.soft(copy.ownership.get().onlyOwnersInvite).toBe(true);
   expect(isBehind).toBe(false);

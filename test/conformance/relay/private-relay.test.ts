@@ -68,10 +68,13 @@ it("invited members can send direct messages, link a device and recover their ac
   const direct = await directMessage(ben, cem, "Hello");
   await untilSays(await untilHas(cem.tab, direct), ["Hello"]);
   const plans = { kind: "private", name: "plans", others: [] } as const;
-  await untilAt(spaceOf(ben.tab, await ben.tab.app.converse(ben.space.tag, plans)), relay);
+  await untilAt(
+    spaceOf(ben.tab, await ben.tab.app.conversations.start(ben.space.tag, plans)),
+    relay,
+  );
   const phone = await linked(cem.tab, world.browser("phone"));
   await untilSays(await untilHas(phone, direct), ["Hello"]);
-  expect([troubles, ben.tab.app.isRecoveryRefused()]).toEqual([[], false]);
+  expect([troubles, ben.tab.app.account.isRecoveryRefused()]).toEqual([[], false]);
   await untilSays(await untilHas(await recoverAt(world, ben.tab, relay), direct), ["Hello"]);
 });
 
@@ -79,8 +82,8 @@ it("an uninvited user's space is refused, and the user is told that device linki
   const { tab } = await arrive(world, "Eve");
   const space = spaceOf(tab, await tab.app.createSpace("Mine"));
   expect(await sponsor(space)).toBe(codes.forbidden);
-  await expect.poll(() => tab.app.isRecoveryRefused(), eventually).toBe(true);
-  const linking = await tab.app.link();
+  await expect.poll(() => tab.app.account.isRecoveryRefused(), eventually).toBe(true);
+  const linking = await tab.app.account.link();
   if (linking === "restored" || linking.kind !== "linking") throw new Error("no linking");
   await expect.poll(() => linking.state.get(), eventually).toMatchObject({ needsToken: true });
   linking.close();

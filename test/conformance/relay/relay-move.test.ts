@@ -48,7 +48,7 @@ beforeEach(() => {
 });
 afterEach(() => world.end());
 
-const linkOf = ({ space }: Person) => space.invites.get()[0]?.url ?? "";
+const linkOf = ({ space }: Person) => space.invites.rows.get()[0]?.url ?? "";
 
 async function newcomer(link: string) {
   const tab = await world.browser("Dora", next.origin).tab();
@@ -129,7 +129,7 @@ it("confirming a space's move to a new relay on one device also moves the user's
   const space = await untilHas(await recoverAt(world, ana.tab, next), ana.space);
   await untilAsked(space, old);
   const other = await world.browser("Ana's tablet", next.origin).tab();
-  await other.app.link(await ana.tab.app.recoveryWords());
+  await other.app.account.link(await ana.tab.app.account.recoveryWords());
   await confirmMove(await untilHas(other, ana.space), old);
   await untilSays(space, ["Before"]);
   expect(space.core.record.get().relays).toEqual([next.origin]);

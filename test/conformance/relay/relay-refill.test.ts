@@ -73,7 +73,7 @@ it("another member re-uploads a file that the relay lost while its author is off
   await vi.waitUntil(
     () => {
       world.aheadMs += 1_000;
-      ben.space.syncNow();
+      ben.space.network.syncNow();
       return device.kv.read(["meta"], (tx) => tx.get("meta", `files/${tag}`));
     },
     { ...eventually, interval: 100 },
@@ -97,8 +97,10 @@ it("invites that the relay lost show as missing until their creator restores the
   await joined((await arrive(world, "Cem")).tab, twice.url);
   const { app } = (await arrive(world, "Dora")).tab;
   expect(await app.join(twice.url)).toMatchObject({ reason: "expired or used up" });
-  expect(await app.ask(asks.url)).toBe("asked");
-  await expect.poll(() => ana.space.askers.get(), eventually).toMatchObject([{ name: "Dora" }]);
+  expect(await app.joining.ask(asks.url)).toBe("asked");
+  await expect
+    .poll(() => ana.space.invites.askers.get(), eventually)
+    .toMatchObject([{ name: "Dora" }]);
 });
 
 it("after a relay is restored from an old backup, revoked and used invites are closed again, and valid invites get current keys", async () => {
@@ -109,7 +111,7 @@ it("after a relay is restored from an old backup, revoked and used invites are c
   const backup = new MemoryRelayStore();
   for (const call of puts.mock.calls) await backup.putInvite(...call);
 
-  await ana.space.revokeInvite(revoked.id);
+  await ana.space.invites.revoke(revoked.id);
   await joined((await arrive(world, "Ben")).tab, used.url);
   const eves = await joined((await arrive(world, "Eve")).tab, leaked);
   await untilMembers(ana.space, 3);

@@ -15,7 +15,7 @@ import {
   taskRemindersKey,
 } from "@skein/client/model/reminders/reminder-settings.ts";
 import { deviceKey, deviceValue } from "@skein/client/model/settings/notify-settings.ts";
-import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import { rosterOf } from "@skein/client/runtime/messages/member-roster.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import {
@@ -71,7 +71,7 @@ async function goingTo(schedule: Schedule) {
 }
 
 /** Ana posts, and Ben asks to be reminded of it. */
-async function remindOf(text: string, inMs = dayMs, space: LiveSpace = ana.space) {
+async function remindOf(text: string, inMs = dayMs, space: Space = ana.space) {
   const channel = await openGeneral(space);
   await channel.post(text);
   const { key } = await vi.waitUntil(() =>
@@ -82,9 +82,13 @@ async function remindOf(text: string, inMs = dayMs, space: LiveSpace = ana.space
   return { place, remove: () => channel.remove(key) };
 }
 
-async function privateChannel(): Promise<LiveSpace> {
+async function privateChannel(): Promise<Space> {
   const others = [ben.space.core.me];
-  const tag = await ana.tab.app.converse(ana.space.tag, { kind: "private", name: "board", others });
+  const tag = await ana.tab.app.conversations.start(ana.space.tag, {
+    kind: "private",
+    name: "board",
+    others,
+  });
   await settle();
   return spaceOf(ana.tab, tag);
 }
@@ -100,10 +104,10 @@ it("follows an event that is declined, moved, cancelled, given another audience 
   await expectTimes().toEqual(dates("2025-06-25T17:00Z"));
 
   const board = await privateChannel();
-  const moved = await (await ana.tab.app.openSharing(ana.space.tag, note)).move(board.tag);
+  const moved = await (await ana.tab.app.sharing.open(ana.space.tag, note)).move(board.tag);
   await settle();
   expect(await relay.rows(phone)).toMatchObject([{ space: board.tag, note: moved }]);
-  await board.trashNote(moved, true);
+  await board.catalog.trashNote(moved, true);
   await expectBodies().toEqual([]);
 });
 
@@ -121,7 +125,7 @@ it("reminds of all-day events in the morning, 60 days ahead, and keeps the user'
 });
 
 it("reminds of the user's own due tasks, unless they are ticked or that is turned off", async () => {
-  const note = await ana.space.createNote("Garden");
+  const note = await ana.space.catalog.createNote("Garden");
   const tasks = await ana.space.tasks();
   for (const text of ["Sow @Ben", "Dig @Ana", "Water"])
     await tasks.add(note, taskLine(text, "", "2025-06-05", rosterOf(ana.space.core)));
@@ -137,7 +141,7 @@ it("reminds of the user's own due tasks, unless they are ticked or that is turne
 
 it("cancels a message's reminder on request, on deletion, on expiry and on blocking", async () => {
   const [first, second] = [await remindOf("One"), await remindOf("Two", 2 * dayMs)];
-  await ana.space.setStays(ana.channel.id, 7);
+  await ana.space.catalog.setStays(ana.channel.id, 7);
   await settle();
   await remindOf("Disappears afterwards", 3 * dayMs);
   await remindOf("Disappears before", 9 * dayMs);
@@ -250,7 +254,7 @@ it("reads an idle conversation without opening it, and sends nothing while nothi
   await ben.channel.post("Hello");
   await sleep(70_000);
   expect(relay.requests).toBe(before);
-  expect(ben.space.inner.all.get()).toHaveLength(0);
+  expect(ben.space.conversations.all.get()).toHaveLength(0);
   await expectBodies().toEqual(["Ana: Private"]);
 });
 
@@ -292,7 +296,7 @@ it("notifies once while open and offline, and never of a reminder that was set t
 });
 
 it("reminds a removed member of private events while the app is open, but not of shared ones", async () => {
-  const own = spaceOf(ben.tab, await ben.tab.app.onlyMe(ben.space.tag));
+  const own = spaceOf(ben.tab, await ben.tab.app.conversations.onlyMe(ben.space.tag));
   const start = new Date(world.env.clock.now() + 120_000).toJSON().slice(0, 16);
   const when = { start, minutes: 60, zone: "UTC" };
   for (const [title, space] of Object.entries({ Run: own, Choir: ben.space })) {

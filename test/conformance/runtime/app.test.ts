@@ -2,9 +2,8 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import * as Y from "yjs";
 import type { OpenNote } from "@skein/client/runtime/notes/api.ts";
-import type { Space } from "@skein/client/runtime/api/space.ts";
+import { Space } from "@skein/client/engine/space.ts";
 import { PersonalSettings } from "@skein/client/engine/core/settings.ts";
-import { LiveSpace } from "@skein/client/runtime/compose/space.ts";
 import { SpaceRecords } from "@skein/client/engine/core/space-records.ts";
 import {
   another,
@@ -55,12 +54,12 @@ describe("two devices and a relay", () => {
     );
     const receipt = anas.receipt(posted.message);
     await vi.waitFor(() => expect(receipt.get().level).toBe("delivered"), eventually);
-    expect(there.channels.get()[0]?.unread).toBe(1);
+    expect(there.chat.channels.get()[0]?.unread).toBe(1);
     bens.markRead(bens.messages.get()[0]?.key ?? "");
     await vi.waitFor(() => expect(receipt.get().level).toBe("read"), eventually);
-    await vi.waitFor(() => expect(there.channels.get()[0]?.unread).toBe(0), eventually);
+    await vi.waitFor(() => expect(there.chat.channels.get()[0]?.unread).toBe(0), eventually);
     expect(anas.messages.get()).toHaveLength(1);
-    await vi.waitFor(() => expect(here.outbox.get()).toEqual([]), eventually);
+    await vi.waitFor(() => expect(here.outbox.items.get()).toEqual([]), eventually);
     expect(relay.connectionCount).toBe(2);
   });
 
@@ -96,10 +95,10 @@ describe("two devices and a relay", () => {
     const here = spaceOf(anas, tag);
     await vi.waitFor(() => expect(here.sync.get().waiting).toBe(2), eventually);
     await vi.waitFor(
-      () => expect(here.outbox.get().map(({ label }) => label)).toEqual(["one", "two"]),
+      () => expect(here.outbox.items.get().map(({ label }) => label)).toEqual(["one", "two"]),
       eventually,
     );
-    expect(here.outbox.get().every(({ kind }) => kind === "message")).toBe(true);
+    expect(here.outbox.items.get().every(({ kind }) => kind === "message")).toBe(true);
     const channel = await openGeneral(here);
     await vi.waitFor(() => expect(channel.messages.get()).toHaveLength(2), eventually);
     const [first] = channel.messages.get();
@@ -116,7 +115,7 @@ describe("two devices and a relay", () => {
     const [onAnas, onBens] = [await texts(anas), await texts(bens)];
     expect(onAnas).toEqual(onBens);
     expect(onAnas.filter((text) => text !== "three")).toEqual(["one", "two", "four"]);
-    await vi.waitFor(() => expect(here.outbox.get()).toEqual([]), eventually);
+    await vi.waitFor(() => expect(here.outbox.items.get()).toEqual([]), eventually);
     await vi.waitFor(
       () => expect(channel.receipt(first?.key ?? "").get().level).toBe("delivered"),
       eventually,
@@ -192,16 +191,19 @@ describe("tabs of one device", () => {
 
     ana.browser.muted.add(ana.tab.number);
     await bens.post("untold");
-    await bensSpace.createChannel("orchard");
+    await bensSpace.catalog.createChannel("orchard");
     await vi.waitFor(() => expect(hidden.messages.get()).toHaveLength(2), eventually);
     await vi.waitFor(
-      () => expect(spaceOf(ana.tab, tag).channels.get()).toHaveLength(2),
+      () => expect(spaceOf(ana.tab, tag).chat.channels.get()).toHaveLength(2),
       eventually,
     );
     expect(shown.messages.get()).toHaveLength(1);
     ana.tab.close();
     await vi.waitFor(() => expect(shown.messages.get()).toHaveLength(2), eventually);
-    await vi.waitFor(() => expect(spaceOf(second, tag).channels.get()).toHaveLength(2), eventually);
+    await vi.waitFor(
+      () => expect(spaceOf(second, tag).chat.channels.get()).toHaveLength(2),
+      eventually,
+    );
   });
 
   it("discover a space created between listing the spaces and subscribing to changes", async () => {
@@ -353,7 +355,9 @@ describe("invites", () => {
     if (once.kind !== "link") throw new Error(once.detail);
     await vi.waitFor(
       () =>
-        expect(space.invites.get().map(({ role, usesAllowed }) => [role, usesAllowed])).toEqual([
+        expect(
+          space.invites.rows.get().map(({ role, usesAllowed }) => [role, usesAllowed]),
+        ).toEqual([
           ["editor", undefined],
           ["owner", 1],
         ]),
@@ -371,14 +375,14 @@ describe("invites", () => {
     const there = await joined(ben.tab, once.url);
     expect(await ben.tab.app.join(once.url)).toMatchObject({ reason: "expired or used up" });
     await vi.waitFor(() => expect(there.myRole.get()).toBe("owner"), eventually);
-    await vi.waitFor(() => expect(space.invites.get()[1]?.usesMade).toBe(1), eventually);
+    await vi.waitFor(() => expect(space.invites.rows.get()[1]?.usesMade).toBe(1), eventually);
     await vi.waitFor(() => expect(there.waitingForFirst.get()).toBe(false), eventually);
 
-    const [first] = space.invites.get();
+    const [first] = space.invites.rows.get();
     if (first?.url === undefined) throw new Error("an invite without its link");
     expect(await ana.tab.app.readInvite(first.url)).toMatchObject({ mine: tag });
-    expect(await space.revokeInvite(first.id)).toEqual({ kind: "done" });
-    await vi.waitFor(() => expect(space.invites.get()[0]?.revoked).toBe(true), eventually);
+    expect(await space.invites.revoke(first.id)).toEqual({ kind: "done" });
+    await vi.waitFor(() => expect(space.invites.rows.get()[0]?.revoked).toBe(true), eventually);
     const cy = await member("Cy");
     expect(await cy.tab.app.join(first.url)).toMatchObject({ reason: "unknown or revoked" });
   });
@@ -443,18 +447,18 @@ describe("notes", () => {
   it("converge when two devices and two tabs edit them at once", async () => {
     const ana = await member("Ana");
     const tag = await ana.tab.app.createSpace("Garden");
-    const id = await spaceOf(ana.tab, tag).createNote("Plan");
+    const id = await spaceOf(ana.tab, tag).catalog.createNote("Plan");
     const second = await ana.browser.tab();
     const ben = await member("Ben");
     const there = await joined(ben.tab, await inviteFrom(spaceOf(ana.tab, tag)));
     await vi.waitFor(
-      () => expect(there.notes.get().map(({ title }) => title)).toEqual(["Plan"]),
+      () => expect(there.catalog.notes.get().map(({ title }) => title)).toEqual(["Plan"]),
       eventually,
     );
     const notes = await Promise.all([
-      spaceOf(ana.tab, tag).openNote(id),
-      spaceOf(second, tag).openNote(id),
-      there.openNote(id),
+      spaceOf(ana.tab, tag).notes.open(id),
+      spaceOf(second, tag).notes.open(id),
+      there.notes.open(id),
     ]);
     for (const [at, { doc, fragment }] of notes.entries()) {
       for (let n = 0; n < 5; n++) paragraph(doc, fragment, 0, `${at}.${n}`);
@@ -470,7 +474,7 @@ describe("notes", () => {
     await vi.waitFor(() => expect(notes[0]?.level.get().level).toBe("read"), eventually);
     expect(notes[0]?.level.get().seenBy).toHaveLength(1);
     for (const note of notes) await note.close();
-    const again = await there.openNote(id);
+    const again = await there.notes.open(id);
     expect(textOf(again.doc, again.fragment)).toBe(texts()[0]);
   });
 
@@ -478,10 +482,10 @@ describe("notes", () => {
     const ana = await member("Ana");
     const tag = await ana.tab.app.createSpace("Garden");
     const space = spaceOf(ana.tab, tag);
-    const id = await space.createNote("Plan");
+    const id = await space.catalog.createNote("Plan");
     const clients: number[] = [];
     for (const words of ["one", "two", "three"]) {
-      const note = await space.openNote(id);
+      const note = await space.notes.open(id);
       paragraph(note.doc, note.fragment, 0, words);
       clients.push(note.doc.clientID);
       await note.close();
@@ -489,7 +493,7 @@ describe("notes", () => {
     expect(new Set(clients).size).toBe(1);
     ana.tab.die();
     const after = await ana.browser.tab();
-    const note = await spaceOf(after, tag).openNote(id);
+    const note = await spaceOf(after, tag).notes.open(id);
     await vi.waitFor(
       () =>
         expect(textOf(note.doc, note.fragment)).toBe(
@@ -504,7 +508,7 @@ describe("notes", () => {
     const ana = await member("Ana");
     const tag = await ana.tab.app.createSpace("Garden");
     const space = spaceOf(ana.tab, tag);
-    const note = await space.openNote(await space.createNote("Plan"));
+    const note = await space.notes.open(await space.catalog.createNote("Plan"));
     expect(note.level.get().level).toBe("none");
     ana.browser.full = true;
     paragraph(note.doc, note.fragment, 0, "precious");
@@ -519,37 +523,40 @@ describe("notes", () => {
     const ana = await member("Ana");
     const tag = await ana.tab.app.createSpace("Garden");
     const space = spaceOf(ana.tab, tag);
-    const note = await space.openNote(await space.createNote("Plan"));
+    const note = await space.notes.open(await space.catalog.createNote("Plan"));
     for (let at = 0; at < 12; at++) paragraph(note.doc, note.fragment, at, `${at}`.repeat(20_000));
     await vi.waitFor(() => expect(note.level.get().level).toBe("sent"), eventually);
-    await space.tagNote(note.id, { add: ["garden"] });
-    const copy = await space.duplicateNote(note.id, "Plan B");
+    await space.catalog.tagNote(note.id, { add: ["garden"] });
+    const copy = await space.notes.duplicate(note.id, "Plan B");
     if (copy === undefined) throw new Error("no copy");
-    expect(space.tree.get().get(copy)?.tags).toEqual(["garden"]);
-    await space.setFavourite(copy, true);
+    expect(space.catalog.tree.get().get(copy)?.tags).toEqual(["garden"]);
+    await space.notes.setFavourite(copy, true);
     const ben = await member("Ben");
     const there = await joined(ben.tab, await inviteFrom(space));
     await vi.waitFor(
-      () => expect(there.notes.get().map(({ title }) => title)).toEqual(["Plan", "Plan B"]),
+      () => expect(there.catalog.notes.get().map(({ title }) => title)).toEqual(["Plan", "Plan B"]),
       eventually,
     );
-    const read = await there.openNote(copy);
+    const read = await there.notes.open(copy);
     const textOf = (each: OpenNote) => each.doc.getXmlFragment(each.fragment).toJSON();
     await vi.waitFor(() => expect(textOf(read) === textOf(note)).toBe(true), eventually);
-    expect([space, there].map(({ favourites }) => favourites.get())).toEqual([[copy], []]);
+    expect([space, there].map(({ notes: { favourites } }) => favourites.get())).toEqual([
+      [copy],
+      [],
+    ]);
   });
 
   it("show the cursors of other devices and tabs under their own ids", async () => {
     const ana = await member("Ana");
     const tag = await ana.tab.app.createSpace("Garden");
-    const id = await spaceOf(ana.tab, tag).createNote("Plan");
+    const id = await spaceOf(ana.tab, tag).catalog.createNote("Plan");
     const second = await ana.browser.tab();
     const ben = await member("Ben");
     const there = await joined(ben.tab, await inviteFrom(spaceOf(ana.tab, tag)));
     const notes = await Promise.all([
-      spaceOf(ana.tab, tag).openNote(id),
-      spaceOf(second, tag).openNote(id),
-      there.openNote(id),
+      spaceOf(ana.tab, tag).notes.open(id),
+      spaceOf(second, tag).notes.open(id),
+      there.notes.open(id),
     ]);
     const names = ["first", "second", "Ben"];
     for (const [at, { awareness }] of notes.entries()) {
@@ -581,65 +588,65 @@ describe("the list of channels and notes", () => {
     const ana = await member("Ana");
     const tag = await ana.tab.app.createSpace("Garden");
     const here = spaceOf(ana.tab, tag);
-    expect(here.channels.get()).toMatchObject([{ name: "general", general: true }]);
-    const plans = await here.createNote("Plans");
-    await here.createChannel("harvest");
+    expect(here.chat.channels.get()).toMatchObject([{ name: "general", general: true }]);
+    const plans = await here.catalog.createNote("Plans");
+    await here.catalog.createChannel("harvest");
     const ben = await member("Ben");
     const there = await joined(ben.tab, await inviteFrom(here));
-    await vi.waitFor(() => expect(there.channels.get()).toHaveLength(2), eventually);
-    await there.renameNote(plans, "Great plans");
-    const [first, harvest] = there.channels.get().map(({ id }) => id);
+    await vi.waitFor(() => expect(there.chat.channels.get()).toHaveLength(2), eventually);
+    await there.notes.rename(plans, "Great plans");
+    const [first, harvest] = there.chat.channels.get().map(({ id }) => id);
     if (first === undefined || harvest === undefined) throw new Error("no channels");
-    await there.describeChannel(harvest, { topic: "What we brought in" });
-    await there.pinChannel(harvest, true);
+    await there.chat.describe(harvest, { topic: "What we brought in" });
+    await there.chat.pin(harvest, true);
     await vi.waitFor(
       () =>
-        expect(here.channels.get()).toMatchObject([
+        expect(here.chat.channels.get()).toMatchObject([
           { name: "harvest", topic: "What we brought in", pinned: true },
           { name: "general", pinned: false },
         ]),
       eventually,
     );
-    await here.pinChannel(harvest, false);
-    await here.archiveChannel(harvest, true);
-    await here.archiveChannel(first, true);
+    await here.chat.pin(harvest, false);
+    await here.chat.archive(harvest, true);
+    await here.chat.archive(first, true);
     await vi.waitFor(
       () =>
-        expect(there.channels.get()).toMatchObject([
+        expect(there.chat.channels.get()).toMatchObject([
           { name: "general", archived: false },
           { name: "harvest", archived: true, pinned: false },
         ]),
       eventually,
     );
-    await there.createNote("Another");
-    const titles = (space: Space) => space.notes.get().map(({ title }) => title);
+    await there.catalog.createNote("Another");
+    const titles = (space: Space) => space.catalog.notes.get().map(({ title }) => title);
     await vi.waitFor(() => expect(titles(here)).toEqual(["Great plans", "Another"]), eventually);
-    await here.trashNote(plans, true);
+    await here.catalog.trashNote(plans, true);
     await vi.waitFor(
-      () => expect(there.notes.get().map(({ trashed }) => trashed)).toEqual([true, false]),
+      () => expect(there.catalog.notes.get().map(({ trashed }) => trashed)).toEqual([true, false]),
       eventually,
     );
-    expect(here.notes.get()[1]?.createdBy).toBe(ben.tab.app.me.get()?.member);
-    await there.trashNote(plans, false);
-    const folder = await there.createFolder("This year");
-    const inner = await there.createFolder("Spring", folder);
-    await there.moveNote(plans, inner, "first");
+    expect(here.catalog.notes.get()[1]?.createdBy).toBe(ben.tab.app.me.get()?.member);
+    await there.catalog.trashNote(plans, false);
+    const folder = await there.catalog.createFolder("This year");
+    const inner = await there.catalog.createFolder("Spring", folder);
+    await there.catalog.moveNote(plans, inner, "first");
     const pathTo = (space: Space, id = plans): (string | undefined)[] => {
-      const tree = space.tree.get();
+      const tree = space.catalog.tree.get();
       const above = tree.parentOf(id);
       return [...(above === undefined ? [] : pathTo(space, above)), tree.get(id)?.title];
     };
     const inSpring = ["This year", "Spring", "Great plans"];
     await vi.waitFor(() => expect(pathTo(here)).toEqual(inSpring), eventually);
-    await here.archiveNote(inner, true);
-    const isListed = () => there.tree.get().isListed(plans);
+    await here.catalog.archiveNote(inner, true);
+    const isListed = () => there.catalog.tree.get().isListed(plans);
     await vi.waitFor(() => expect(isListed()).toBe(false), eventually);
-    await there.archiveNote(inner, false);
+    await there.catalog.archiveNote(inner, false);
     expect(isListed()).toBe(true);
-    await here.trashNote(folder, true);
-    expect(here.notes.get().map(({ trashed }) => trashed)).toEqual([true, false]);
-    await here.trashNote(folder, false);
-    expect(here.notes.get().map(({ trashed }) => trashed)).toEqual([false, false]);
+    await here.catalog.trashNote(folder, true);
+    expect(here.catalog.notes.get().map(({ trashed }) => trashed)).toEqual([true, false]);
+    await here.catalog.trashNote(folder, false);
+    expect(here.catalog.notes.get().map(({ trashed }) => trashed)).toEqual([false, false]);
     ana.tab.close();
     relay.stop();
     const back = await ana.browser.tab();
@@ -647,7 +654,7 @@ describe("the list of channels and notes", () => {
     expect(pathTo(spaceOf(back, tag))).toEqual(inSpring);
     expect(
       spaceOf(back, tag)
-        .channels.get()
+        .chat.channels.get()
         .map(({ name }) => name),
     ).toEqual(["general", "harvest"]);
   });
@@ -821,9 +828,9 @@ describe("a device's local data", () => {
     const tag = await ana.tab.app.createSpace("Gardeners");
     const space = spaceOf(ana.tab, tag);
     const url = await inviteFrom(space);
-    const note = await space.createNote("Secretplan");
+    const note = await space.catalog.createNote("Secretplan");
     await (await openGeneral(space)).post("hushhush");
-    const report = await ana.tab.app.diagnostics();
+    const report = await ana.tab.app.devices.diagnostics();
     expect(report).toContain("own log:");
     for (const word of ["Anastasia", "Gardeners", "Secretplan", "hushhush", note, tag]) {
       expect(report).not.toContain(word);
@@ -863,7 +870,7 @@ describe("a leader tab", () => {
     await bens.post("one");
     await vi.waitFor(() => expect(anas.messages.get()).toHaveLength(1), eventually);
     // As if another tab had led while this one was frozen.
-    if (!(here instanceof LiveSpace)) throw new Error("not a space of ours");
+    if (!(here instanceof Space)) throw new Error("not a space of ours");
     await here.core.device.store.takeLeadership();
     await bens.post("two");
     await anas.post("three");

@@ -87,7 +87,7 @@ it("in a space with many devices, a new tab's unread count leaves out messages r
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const phone = await alsoOn(world, ana);
   const hasUnread = ({ space }: Talker, count: number) =>
-    vi.waitFor(() => expect(space.channels.get()[0]?.unread).toBe(count), eventually);
+    vi.waitFor(() => expect(space.chat.channels.get()[0]?.unread).toBe(count), eventually);
   for (const text of ["Plums", "Pears"]) {
     await ben.channel.post(text);
     for (const each of [ana, phone]) await hasUnread(each, 1);

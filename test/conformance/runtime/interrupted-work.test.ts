@@ -1,7 +1,7 @@
 /** Background work that a storage failure interrupts is repeated, and its warning then ends. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { LeaderSpace } from "@skein/client/runtime/compose/leader-space.ts";
+import { LedSpace } from "@skein/client/engine/leader/led-space.ts";
 import { PersonalSettings } from "@skein/client/engine/core/settings.ts";
 import { SpaceRecords, spaceRecords } from "@skein/client/engine/core/space-records.ts";
 import { KvFailure } from "@skein/shared/device/kv.ts";
@@ -94,11 +94,9 @@ it("a space syncs if it is removed from the device during startup and then resto
   const { tab } = await another(ben);
   const slowDisk = Promise.withResolvers<void>();
   // oxlint-disable-next-line typescript/unbound-method -- called with its instance
-  const { peerSpace } = LeaderSpace.prototype;
+  const { peerSpace } = LedSpace.prototype;
   let isStarting = false;
-  vi.spyOn(LeaderSpace.prototype, "peerSpace").mockImplementation(async function (
-    this: LeaderSpace,
-  ) {
+  vi.spyOn(LedSpace.prototype, "peerSpace").mockImplementation(async function (this: LedSpace) {
     const prepared = await peerSpace.call(this);
     if (this.core.tag !== tag) return prepared;
     isStarting = true;
@@ -110,7 +108,7 @@ it("a space syncs if it is removed from the device during startup and then resto
   await vi.waitUntil(() => tab.app.space(tag) === undefined, eventually);
   slowDisk.resolve();
   await untilIdle(ben.browser);
-  await tab.app.bringBack(tag);
+  await tab.app.joining.bringBack(tag);
   await ana.channel.post("Welcome back");
   const space = await untilHas(tab, ana.space);
   await expect.poll(() => space.sync.get().equal, eventually).toBe(true);
@@ -130,7 +128,7 @@ it("retries applying postponed changes after a storage failure, and clears the w
 
 it("if leaving a space fails with a storage error, neither the space nor the user's private notes are marked as left", async () => {
   const { app } = ben.tab;
-  await app.onlyMe(ben.space.tag);
+  await app.conversations.onlyMe(ben.space.tag);
   await untilIdle(ben.browser);
   const records = new SpaceRecords(ben.space.core.device.kv);
   const { kv } = ben.space.core.device;

@@ -1,6 +1,6 @@
 /** A large space opens without repeating its signature checks, and never shows what the cache alone says. */
 import { afterEach, expect, it, vi } from "vitest";
-import { SpaceCore } from "@skein/client/runtime/app-core/space-core.ts";
+import { SpaceCore } from "@skein/client/engine/core/space-core.ts";
 import { eventually, together } from "../../support/app-people.ts";
 import { AppWorld } from "../../support/app-world.ts";
 

@@ -51,7 +51,7 @@ async function written(writing: Promise<unknown>): Promise<number> {
 }
 
 async function takeBack(seq: number): Promise<void> {
-  const { kind } = await ana.space.takeBack(`${ana.space.core.log}:${seq}`);
+  const { kind } = await ana.space.outbox.takeBack(`${ana.space.core.log}:${seq}`);
   expect(kind).toBe("taken back");
 }
 
@@ -80,7 +80,7 @@ async function overtaken<T>(
 
 const open = () => openGeneral(ana.space);
 const openThread = async (): Promise<readonly Message[] | undefined> =>
-  (await ana.space.openThread(ana.channel.id, question))?.messages.get();
+  (await ana.space.chat.openThread(ana.channel.id, question))?.messages.get();
 const anew = async () => ana.space.core.onAnew.emit();
 const aPage = Array.from({ length: firstPage }, (_, at) => `plum ${at}`);
 
@@ -134,7 +134,7 @@ it("a message cancelled during the reload after a leader tab's crash is not show
 it("a thread does not open if its first message is cancelled while it loads", async () => {
   const seq = await written(ana.channel.post("regretted"));
   const name = ana.channel.nameOf(keyOf("regretted")) ?? "";
-  const opening = () => ana.space.openThread(ana.channel.id, name);
+  const opening = () => ana.space.chat.openThread(ana.channel.id, name);
   expect(await overtaken("message", opening, () => takeBack(seq))).toBeUndefined();
 });
 
@@ -169,7 +169,7 @@ it("editing a message fails if the message is cancelled while it is being loaded
 
 it("a message deletion left pending by another tab is kept while the device rebuilds its data from the logs", async () => {
   const { core } = ana.space;
-  const channel = await ana.space.openChannel(ana.channel.id);
+  const channel = await ana.space.chat.open(ana.channel.id);
   noteRemoval(core, { channel: channel.id, message: question });
   await overtaken("message", () => channel.removeLeft(question), anew);
   expect(namesBeside(core, "deleted ")).toHaveLength(1);
@@ -190,7 +190,7 @@ it("a thread opened while the device rebuilds its data from the logs finds its f
   const name = ana.channel.nameOf(keyOf("answer")) ?? "";
   const thread = await overtaken(
     "besideMessages",
-    () => ana.space.openThread(ana.channel.id, name),
+    () => ana.space.chat.openThread(ana.channel.id, name),
     anew,
   );
   ana.space.core.onApplied.emit([...applied]);

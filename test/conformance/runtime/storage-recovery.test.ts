@@ -55,7 +55,7 @@ it("after the browser erases its storage, an open tab restores the device with a
 
   ana.browser.disks.clear();
   for (const { tab } of [ana, other]) tab.app.databaseEnded("erased");
-  for (const { tab } of [ana, other]) await tab.app.restoreErased();
+  for (const { tab } of [ana, other]) await tab.app.backups.restoreErased();
   ana.browser.closeAll();
   const opened: boolean[] = [];
   const tab = await ana.browser.tab({

@@ -1,6 +1,6 @@
 /** A relay on SQLite stores what was sent for years, and reclaims only what nobody needs. */
 import { expect, it, onTestFinished, vi } from "vitest";
-import { HeldSpaces } from "@skein/client/runtime/compose/held-spaces.ts";
+import { OpenSpaces } from "@skein/client/engine/open-spaces.ts";
 import { readBacklog } from "@skein/client/runtime/conversations/idle-rows.ts";
 import { SpaceRecords } from "@skein/client/engine/core/space-records.ts";
 import { reclaim } from "@skein/client/runtime/files/reclaim.ts";
@@ -34,7 +34,7 @@ archiveSuite(newStore);
 it("the recovery words restore all files after 400 days, for a member who was offline during a key rotation", async () => {
   const world = await ArchiveWorld.start(newStore());
   const [ana, ben, cem] = await talking(world, "Ana", "Ben", "Cem");
-  const words = await ben.tab.app.recoveryWords();
+  const words = await ben.tab.app.account.recoveryWords();
   await sendFile(ben, "before.txt");
   await world.settle(ana.space, ben.space, cem.space);
   ben.tab.close();
@@ -52,20 +52,23 @@ it("account recovery restores conversations that the member was added to while o
   const world = await ArchiveWorld.start(newStore());
   const [ana, ben, cem] = await talking(world, "Ana", "Ben", "Cem");
   const [words, otherWords] = await Promise.all(
-    [ben, cem].map(({ tab }) => tab.app.recoveryWords()),
+    [ben, cem].map(({ tab }) => tab.app.account.recoveryWords()),
   );
   await world.settle(ana.space, ben.space, cem.space);
   ben.tab.close();
   const { tag, core } = ana.space;
   const others = [ben.space.core.me];
-  const direct = spaceOf(ana.tab, await ana.tab.app.converse(tag, { kind: "direct", others }));
+  const direct = spaceOf(
+    ana.tab,
+    await ana.tab.app.conversations.start(tag, { kind: "direct", others }),
+  );
   const plans = spaceOf(
     ana.tab,
-    await ana.tab.app.converse(tag, { kind: "private", name: "plans", others: [] }),
+    await ana.tab.app.conversations.start(tag, { kind: "private", name: "plans", others: [] }),
   );
   for (const space of [direct, plans])
     await sendFile({ space, channel: await openGeneral(space) }, `${space.tag}.txt`);
-  await plans.admit(others);
+  await plans.people.admit(others);
   await world.settle(direct, plans);
   await expect
     .poll(() => cem.space.core.board.handovers.get(core.replica)?.handovers, patiently)
@@ -82,13 +85,13 @@ it("account recovery restores conversations that the member was added to while o
     expect(await allTexts(space)).toEqual([`${each.tag}.txt`]);
     expect(await intactFiles(space)).toEqual([`${each.tag}.txt`]);
   }
-  expect(spaceOf(outsider, tag).inner.all.get()).toHaveLength(0);
+  expect(spaceOf(outsider, tag).conversations.all.get()).toHaveLength(0);
 
   // Ana's register still offers both.
   await tab.app.leave(plans.tag);
-  await expect.poll(() => spaceOf(tab, tag).inner.all.get().length, patiently).toBe(1);
+  await expect.poll(() => spaceOf(tab, tag).conversations.all.get().length, patiently).toBe(1);
   await untilIdle({ apps: [tab.app] });
-  const offers = vi.spyOn(HeldSpaces.prototype, "takeOffer");
+  const offers = vi.spyOn(OpenSpaces.prototype, "takeOffer");
   onTestFinished(() => offers.mockRestore());
   const again = await world.recover(words);
   await vi.waitFor(() => expect(offers).toHaveResolvedTimes(2), patiently);
@@ -100,7 +103,7 @@ it("account recovery still gets old messages whose only copy is a snapshot made 
   const world = await ArchiveWorld.start(newStore());
   world.snapshots = onlyConfirming;
   const [ana] = await talking(world, "Ana");
-  const words = await ana.tab.app.recoveryWords();
+  const words = await ana.tab.app.account.recoveryWords();
   world.snapshots = eagerSnapshots;
   const ben = await world.join("Ben", ana.space, "owner");
   world.snapshots = onlyConfirming;
@@ -125,9 +128,9 @@ it.each([1, 0])(
     const [ana] = await talking(world, "Ana");
     world.snapshots = onlyConfirming;
     await world.join("Ben", ana.space);
-    await ana.space.setStays(ana.channel.id, 90);
+    await ana.space.catalog.setStays(ana.channel.id, 90);
     const { chunks } = (await sendFile(ana, "brief.txt")).object;
-    await ana.space.setStays(ana.channel.id, laterDays);
+    await ana.space.catalog.setStays(ana.channel.id, laterDays);
     await chatUntilPruneOrder(world, ana, "Ana");
     const cem = await world.join("Cem", ana.space);
     expect(await allTexts(cem.space)).toContain("brief.txt");

@@ -31,8 +31,8 @@ it("a permanently deleted note leaves the data folder of a running folder sync",
   const { home, live, id, sync } = await withFiles({ "Plan.md": text, "Other.md": "Stays" });
   const [data, plan] = [join(home, "peer"), id("Plan")];
   expect(filesContaining(data, secret)).toContain("sync.db-wal");
-  await live.trashNote(plan, true);
-  await live.deleteNotes([plan]);
+  await live.catalog.trashNote(plan, true);
+  await live.deletion.request([plan]);
   await sync();
   await expect.poll(() => filesContaining(data, secret), patience).toEqual([]);
 });

@@ -17,8 +17,8 @@ import * as Y from "yjs";
 import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { OpenNote } from "@skein/client/runtime/notes/api.ts";
-import type { LiveApp } from "@skein/client/runtime/compose/app.ts";
-import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import type { Engine } from "@skein/client/engine/engine.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import { writeWelcome } from "@skein/client/features/spaces/welcome-note.ts";
 import { PeerProcess } from "../../support/peer-process.ts";
 import { openPerson } from "../../support/person.ts";
@@ -62,8 +62,8 @@ async function startRelay(environment: Record<string, string> = {}) {
 }
 
 interface Founded {
-  readonly app: LiveApp;
-  readonly space: LiveSpace;
+  readonly app: Engine;
+  readonly space: Space;
   readonly link: string;
 }
 
@@ -80,23 +80,23 @@ async function found(origin: string, uses?: number): Promise<Founded> {
   return { app, space, link: invite.url };
 }
 
-async function say(space: LiveSpace, ...texts: readonly string[]): Promise<void> {
-  const [general] = space.channels.get();
+async function say(space: Space, ...texts: readonly string[]): Promise<void> {
+  const [general] = space.chat.channels.get();
   if (general === undefined) throw new Error("no channel");
-  const channel = await space.openChannel(general.id);
+  const channel = await space.chat.open(general.id);
   for (const text of texts) await channel.post(text);
   channel.close();
 }
 
 /** Sends a message with no text and two files of the same name, one shown as an image. */
 async function sendFiles(
-  space: LiveSpace,
+  space: Space,
   name: string,
   ...contents: readonly Uint8Array<ArrayBuffer>[]
 ) {
-  const [general] = space.channels.get();
+  const [general] = space.chat.channels.get();
   if (general === undefined) throw new Error("no channel");
-  const channel = await space.openChannel(general.id);
+  const channel = await space.chat.open(general.id);
   const files = await space.files();
   const { signal } = new AbortController();
   const keep = (bytes: BlobPart) => files.keep(new Blob([bytes]), () => {}, signal);
@@ -112,7 +112,7 @@ async function sendFiles(
 }
 
 /** Adds an image and a link to another note to a note. */
-async function illustrate(space: LiveSpace, note: OpenNote, other: DocumentId): Promise<void> {
+async function illustrate(space: Space, note: OpenNote, other: DocumentId): Promise<void> {
   const files = await space.files();
   const object = await files.keep(new Blob(["bees"]), () => {}, new AbortController().signal);
   const picture = { name: "bees.png", object, preview: undefined };
@@ -132,10 +132,10 @@ async function illustrate(space: LiveSpace, note: OpenNote, other: DocumentId): 
 }
 
 /** Edits the first message and deletes the second. */
-async function correct(space: LiveSpace): Promise<void> {
-  const [general] = space.channels.get();
+async function correct(space: Space): Promise<void> {
+  const [general] = space.chat.channels.get();
   if (general === undefined) throw new Error("no channel");
-  const channel = await space.openChannel(general.id);
+  const channel = await space.chat.open(general.id);
   const keys = () => channel.messages.get().flatMap(({ key, pending }) => (pending ? [] : key));
   await vi.waitFor(() => expect(keys()).toHaveLength(3), eventually);
   const [first = "", second = ""] = keys();
@@ -155,18 +155,18 @@ const savedSpace = (folder: string): Record<string, unknown> =>
 test("a headless peer joins by link, survives kill -9, catches up, and round-trips its export", async () => {
   const { origin } = await startRelay();
   const { space, link } = await found(origin, 1);
-  const note = await space.createNote("What we / plant?");
-  const open = await space.openNote(note);
+  const note = await space.catalog.createNote("What we / plant?");
+  const open = await space.notes.open(note);
   writeWelcome(open.doc, open.fragment);
-  const old = await space.createNote("Old");
-  await space.trashNote(old, true);
+  const old = await space.catalog.createNote("Old");
+  await space.catalog.trashNote(old, true);
   await illustrate(space, open, old);
   await open.close();
   await say(space, "Tomatos", "Never mind", "And beans\nin rows");
   await correct(space);
-  const harvest = await space.createChannel("harvest", "All of it");
-  await space.setStays(harvest, 30);
-  await space.archiveChannel(harvest, true);
+  const harvest = await space.catalog.createChannel("harvest", "All of it");
+  await space.catalog.setStays(harvest, 30);
+  await space.chat.archive(harvest, true);
 
   const data = join(newFolder(), "peer");
   const first = startPeer("--link", link, "--data", data, "--name", "Shed");
@@ -258,8 +258,10 @@ test("exports private conversations only on request, and does not import them", 
     eventually,
   );
   for (const kind of ["private", "direct"] as const) {
-    const inner = app.space(await app.converse(space.tag, { kind, name: "board", others: [id] }));
-    const channel = await inner?.openChannel(inner.core.documents.general);
+    const inner = app.space(
+      await app.conversations.start(space.tag, { kind, name: "board", others: [id] }),
+    );
+    const channel = await inner?.chat.open(inner.core.documents.general);
     await channel?.post(`A ${kind} secret`);
     await expect
       .poll(() => channel?.receipt(channel.messages.get()[0]?.key ?? "").get().level, eventually)
@@ -349,9 +351,9 @@ test("imports to a private relay with its token, and names the original authors"
   await app.introduce("Ana");
   const tag = await app.join(link);
   if (typeof tag !== "string") throw new Error(tag.reason);
-  const [general] = app.space(tag)?.channels.get() ?? [];
+  const [general] = app.space(tag)?.chat.channels.get() ?? [];
   if (general === undefined) throw new Error("no channel");
-  const channel = await app.space(tag)?.openChannel(general.id);
+  const channel = await app.space(tag)?.chat.open(general.id);
   await vi.waitFor(
     () =>
       expect(channel?.messages.get()).toMatchObject([

@@ -132,7 +132,7 @@ it("rejects bad arguments and members who may not write, and changes nothing", a
 
   const readOnly = { code: "read-only" };
   const [owner, member] = [runtimeOf(ana).space, runtimeOf(bot).space];
-  const { id: channel } = owner.channels.get()[0]!;
+  const { id: channel } = owner.chat.channels.get()[0]!;
   await (await owner.moderation()).setAnnouncementOnly(channel, true);
   await vi.waitUntil(() => member.core.rules.isAnnouncementOnly(channel), patience);
   await expect(bot.createEvent({ ...choir, channel })).rejects.toMatchObject(readOnly);

@@ -94,7 +94,7 @@ it("jobs that use one bot credential write to one log in a private channel creat
   await job("unrelated");
   for (const name of "ab") await job(name, "builds");
   await expect.poll(() => sortedTexts(ana, "builds"), patience).toEqual(["a", "b"]);
-  const logs = await Promise.all(space.inner.all.get().map(({ tag }) => store.heads(tag)));
+  const logs = await Promise.all(space.conversations.all.get().map(({ tag }) => store.heads(tag)));
   expect(logs.flat()).toHaveLength(2);
 });
 
@@ -118,7 +118,7 @@ it("if a job crashes while joining a private channel, the next job with the same
     .mockImplementation((tag, runs) => (tag === personal ? death.promise : append(tag, runs)));
   const first = await open("first", { name: undefined, credential });
   const dying = runtimeOf(first.space());
-  const { core } = await vi.waitUntil(() => dying.space.inner.all.get()[0], patience);
+  const { core } = await vi.waitUntil(() => dying.space.conversations.all.get()[0], patience);
   await core.ready;
   await vi.waitUntil(
     () => core.catchUp.isInSync.get() && core.sent.get().storedTo >= core.head.get(),

@@ -115,7 +115,7 @@ it("conversations reach a member after the program that started them has exited"
 it("keeps the private notes that the member wrote in the app when a program leaves", async () => {
   const { bot, botDevice } = await sdkPair();
   const { app, space } = runtimeOf(bot);
-  await app.space(await app.onlyMe(space.tag))?.createNote("Diary");
+  await app.space(await app.conversations.onlyMe(space.tag))?.catalog.createNote("Diary");
   await bot.leave();
   expect(await botDevice.space("Workshop (private notes)").notes()).toMatchObject([
     { title: "Diary" },
@@ -148,11 +148,11 @@ it("the SDK does not list the internal spaces that hold private notes and guest 
   const { ana, anaDevice } = await sdkPair();
   const { app, space } = runtimeOf(ana);
   const note = await ana.createNote("Plan", "Dig");
-  const sharing = await app.openSharing(space.tag, note.id as DocumentId);
+  const sharing = await app.sharing.open(space.tag, note.id as DocumentId);
   await sharing.createLink("reader");
   sharing.close();
-  await app.space(await app.onlyMe(space.tag))?.createNote("Dig alone");
-  expect(space.inner.all.get()).toHaveLength(2);
+  await app.space(await app.conversations.onlyMe(space.tag))?.catalog.createNote("Dig alone");
+  expect(space.conversations.all.get()).toHaveLength(2);
   expect(anaDevice.spaces()).toHaveLength(1);
   expect(await ana.channels()).toMatchObject([{ name: "general" }]);
   expect(await ana.notes()).toEqual([note]);

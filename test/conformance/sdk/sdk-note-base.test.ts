@@ -131,6 +131,6 @@ it("stores the base without its text, and deletes it with the note", async () =>
   ]);
   await ana.trashNote("Plan");
   const { app, space } = runtimeOf(ana);
-  await (await app.planDeletion(space.tag, [id])).run();
+  await (await app.sharing.planDeletion(space.tag, [id])).run();
   await expect.poll(rows, patience).toEqual([]);
 });

@@ -136,7 +136,7 @@ describe.each(runtimes)("%s", (runtime) => {
     const ben = await sdk.open();
     const watching = (await ben.join(await space.invite())).connect("plan", new Y.Doc());
     const key = blockKey(ben.app.me.get()!.member);
-    await ana.app.engine.account.setSetting(key, blockValue([]));
+    await ana.app.account.setSetting(key, blockValue([]));
     await space.sync();
     const [recovered] = await (await sdk.open()).recover(words);
     const { awareness } = recovered!.connect("plan", new Y.Doc());
@@ -147,20 +147,25 @@ describe.each(runtimes)("%s", (runtime) => {
       return watching.awareness.getStates().get(awareness.clientID);
     };
     expect(await seenAfter(1)).toBeUndefined();
-    await ana.app.engine.account.setSetting(key, "");
+    await ana.app.account.setSetting(key, "");
     expect(await seenAfter(2)).toEqual({ cursor: 2 });
   });
 
   it("revoking an app's device from the SDK also locks it out of guest links, private notes and conversations", async () => {
     const [ana, ben] = await talking(world, "Ana", "Ben");
     const { app } = ana.tab;
-    await written(ana, spaceOf(ana.tab, await app.onlyMe(ana.space.tag)), "Diary", "Plums");
+    await written(
+      ana,
+      spaceOf(ana.tab, await app.conversations.onlyMe(ana.space.tag)),
+      "Diary",
+      "Plums",
+    );
     await conversationOf("direct", ana, ben);
     const sharing = await sharingOf(ana, await written(ana, ana.space, "Plan", "Dig"));
     const link = await sharing.createLink("editor");
     await joined((await arrive(world, "Gus")).tab, link);
     await sleep(5_000);
-    const [words, { device }] = [await app.recoveryWords(), app.me.get()!];
+    const [words, { device }] = [await app.account.recoveryWords(), app.me.get()!];
     ben.tab.app.close();
     await app.setOffline(true);
 
@@ -172,9 +177,7 @@ describe.each(runtimes)("%s", (runtime) => {
     await expect((await sdk.open()).join(link)).rejects.toMatchObject({ code: "invite-refused" });
     await app.setOffline(false);
     await sleep(20_000);
-    const networks = [...app.engine.link.status.get().spaces.values()].map(
-      ({ network }) => network.kind,
-    );
+    const networks = [...app.link.status.get().spaces.values()].map(({ network }) => network.kind);
     expect(networks).toEqual(Array(5).fill("refused"));
   });
 
@@ -224,7 +227,7 @@ describe.each(runtimes)("%s", (runtime) => {
     const { ana, space, words } = await person();
     const phone = await sdk.open();
     await phone.recover(words);
-    expect(phone.app.engine.account.current.seed).toBeUndefined();
+    expect(phone.app.account.current.seed).toBeUndefined();
     await ana.forgetRecoveryWords(words);
     await expect(phone.recoveryWords()).rejects.toMatchObject({ code: "not-found" });
     await sleep(2_000);

@@ -109,7 +109,7 @@ describe.each(runtimes)("%s", (runtime) => {
     await ben.deleteFile(deleted.id);
     await sleep(2_000);
     await expect(ana.getFile(deleted.id)).rejects.toMatchObject({ code: "not-found" });
-    expect(await new DeviceFileStore(anaDevice.app.engine.device.kv, tag).all()).toHaveLength(1);
+    expect(await new DeviceFileStore(anaDevice.app.device.kv, tag).all()).toHaveLength(1);
     for (const device of [anaDevice, benDevice]) await device.close();
     world.aheadMs += 40 * 86_400_000;
     const later = await sdk.open({}, benDevice.browser);
@@ -140,7 +140,7 @@ describe.each(runtimes)("%s", (runtime) => {
     const device = await sdk.open();
     const ben = await device.join(await ana.invite());
     expect(
-      device.app.engine.link.status.get().spaces.get(ana.id as SpaceTag)?.snapshots.arrived,
+      device.app.link.status.get().spaces.get(ana.id as SpaceTag)?.snapshots.arrived,
     ).toBeDefined();
     expect(await ben.files()).toEqual([file]);
   });

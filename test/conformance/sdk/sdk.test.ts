@@ -254,7 +254,7 @@ it("closing at any moment after opening leaves no unhandled rejection", async ()
   const [space] = spacesOf(await runtime.start(relayOrigin(relay.address)!));
   await Promise.allSettled([
     space!.catalog.snapshot(),
-    space!.openNote(id as DocumentId),
+    space!.notes.open(id as DocumentId),
     runtime.close(),
   ]);
   for (const delayMs of [0, 1, 2, 4, 8, 16, 32, 64]) {

@@ -4,7 +4,7 @@ import * as Y from "yjs";
 import { stores } from "@skein/shared/device/stores.ts";
 import { compactTails } from "@skein/client/engine/core/tail-compaction.ts";
 import { withSnapshots } from "@skein/client/runtime/notes/compaction.ts";
-import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import { spaceOf } from "../../support/app-people.ts";
 import { AppWorld } from "../../support/app-world.ts";
 
@@ -18,7 +18,7 @@ beforeEach(() => {
 });
 afterEach(() => world.end());
 
-async function compact({ core, catalog, crossings }: LiveSpace) {
+async function compact({ core, catalog, notes: { crossings } }: Space) {
   const leaderEpoch = await core.device.kv.read([stores.leadership], (tx) =>
     tx.get(stores.leadership, "epoch"),
   );
@@ -38,8 +38,8 @@ it("hundreds of stored edits to a note and to the note list are merged into snap
   const space = spaceOf(tab, tag);
   const { models } = space.core.device;
 
-  const id = await space.createNote("Long");
-  const note = await space.openNote(id);
+  const id = await space.catalog.createNote("Long");
+  const note = await space.notes.open(id);
   const text = new Y.XmlText();
   note.doc.getXmlFragment(note.fragment).push([text]);
   for (let at = 0; at < many; at++) {
@@ -50,7 +50,9 @@ it("hundreds of stored edits to a note and to the note list are merged into snap
       interval: 1,
     });
   }
-  await Promise.all(Array.from({ length: many }, (_, at) => space.createNote(`note ${at}`)));
+  await Promise.all(
+    Array.from({ length: many }, (_, at) => space.catalog.createNote(`note ${at}`)),
+  );
   const { catalog } = space.core.documents;
   // The leader tab does this automatically when nobody has typed for a while.
   world.aheadMs += 10_000;
@@ -66,9 +68,9 @@ it("hundreds of stored edits to a note and to the note list are merged into snap
 
   // Editing continues in the tab that has both open, and in a new tab.
   text.insert(0, "after ");
-  await space.renameNote(id, "Longer");
+  await space.notes.rename(id, "Longer");
   const second = spaceOf(await browser.tab(), tag);
-  const again = await second.openNote(id);
+  const again = await second.notes.open(id);
   await vi.waitFor(
     () =>
       expect(again.doc.getXmlFragment("content").toJSON()).toBe(
@@ -77,6 +79,6 @@ it("hundreds of stored edits to a note and to the note list are merged into snap
     eventually,
   );
   expect(text.toJSON().startsWith("after 509 508 ")).toBe(true);
-  await vi.waitFor(() => expect(second.notes.get()[0]?.title).toBe("Longer"), eventually);
-  expect(second.notes.get()).toHaveLength(many + 1);
+  await vi.waitFor(() => expect(second.catalog.notes.get()[0]?.title).toBe("Longer"), eventually);
+  expect(second.catalog.notes.get()).toHaveLength(many + 1);
 }, 180_000);

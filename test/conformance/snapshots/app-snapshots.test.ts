@@ -16,8 +16,7 @@ import { Session } from "@skein/shared/sync/session.ts";
 import { plainText } from "@skein/client/model/content/content.ts";
 import type { OpenChannel } from "@skein/client/runtime/chat/api.ts";
 import type { OpenNote } from "@skein/client/runtime/notes/api.ts";
-import type { Space } from "@skein/client/runtime/api/space.ts";
-import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import { SpaceSearch } from "@skein/client/runtime/search/space-search.ts";
 import { compared, spaceOf, untilKept, wordsAlone } from "../../support/app-people.ts";
 import { AppWorld } from "../../support/app-world.ts";
@@ -67,13 +66,9 @@ async function joined(name: string, url: string) {
 
 const textOf = (note: OpenNote): string => note.doc.getXmlFragment(note.fragment).toJSON();
 
-async function write(
-  space: LiveSpace,
-  title: string,
-  words: readonly string[],
-): Promise<DocumentId> {
-  const id = await space.createNote(title);
-  const note = await space.openNote(id);
+async function write(space: Space, title: string, words: readonly string[]): Promise<DocumentId> {
+  const id = await space.catalog.createNote(title);
+  const note = await space.notes.open(id);
   const text = new Y.XmlText();
   note.doc.getXmlFragment(note.fragment).push([text]);
   for (const word of words) text.insert(text.length, `${word} `);
@@ -81,10 +76,10 @@ async function write(
   return id;
 }
 
-const published = (space: LiveSpace) =>
+const published = (space: Space) =>
   [...space.core.board.notices.values()].flatMap((notice) => notice.published ?? []);
 
-async function manifestOf({ core, tag }: LiveSpace) {
+async function manifestOf({ core, tag }: Space) {
   const { kv, suite } = core.device;
   const plain = await new SnapshotStore(kv, tag).checkpoint();
   const manifest = plain && decodeManifest(suite, tag, plain);
@@ -100,14 +95,14 @@ it("a snapshot gives a new member all notes, messages and members, and syncing c
   const ben = await joined("Ben", url);
 
   const roses = await write(space, "Roses", ["red", "white", "climbing"]);
-  await vi.waitFor(() => expect(ben.space.notes.get()).toHaveLength(1), eventually);
-  const his = await ben.space.openNote(roses);
+  await vi.waitFor(() => expect(ben.space.catalog.notes.get()).toHaveLength(1), eventually);
+  const his = await ben.space.notes.open(roses);
   await vi.waitFor(() => expect(textOf(his)).toContain("climbing"), eventually);
   world.aheadMs += 10 * minuteMs;
   his.doc.getXmlFragment(his.fragment).push([new Y.XmlText("thorns")]);
   await his.close();
   const beans = await write(space, "Beans", ["runner", "broad"]);
-  const general = await space.openChannel(space.core.documents.general);
+  const general = await space.chat.open(space.core.documents.general);
   for (let at = 0; at < 80; at++) await general.post(`message ${at}`);
   const [reacted, pinned] = await vi.waitFor(() => {
     const [one, other] = general.messages.get();
@@ -116,8 +111,8 @@ it("a snapshot gives a new member all notes, messages and members, and syncing c
   }, eventually);
   await general.react(reacted.key, "🌱", true);
   await general.pin(pinned.key, true);
-  const talk = await space.createChannel("talk");
-  await (await ben.space.openChannel(talk)).post("here, too");
+  const talk = await space.catalog.createChannel("talk");
+  await (await ben.space.chat.open(talk)).post("here, too");
   // Both may decide at once that a snapshot is due. Each confirms the other's.
   await vi.waitFor(() => expect(published(ben.space).length).toBeGreaterThan(0), eventually);
   const verdicts = () =>
@@ -135,7 +130,7 @@ it("a snapshot gives a new member all notes, messages and members, and syncing c
   await vi.waitFor(
     () =>
       expect(
-        cleo.space.notes
+        cleo.space.catalog.notes
           .get()
           .map(({ title }) => title)
           .toSorted(),
@@ -155,16 +150,16 @@ it("a snapshot gives a new member all notes, messages and members, and syncing c
   );
   // The snapshot may predate that entry.
   await vi.waitFor(
-    () => expect(cleo.space.channels.get().map(({ name }) => name)).toContain("talk"),
+    () => expect(cleo.space.chat.channels.get().map(({ name }) => name)).toContain("talk"),
     eventually,
   );
-  const read = await cleo.space.openChannel(space.core.documents.general);
+  const read = await cleo.space.chat.open(space.core.documents.general);
   while (read.hasOlder.get()) await read.loadOlder();
   expect(read.messages.get().map(({ text }) => text)).toEqual(
     Array.from({ length: 80 }, (_, at) => `message ${at}`),
   );
-  const opened = await cleo.space.openNote(roses);
-  const original = await space.openNote(roses);
+  const opened = await cleo.space.notes.open(roses);
+  const original = await space.notes.open(roses);
   expect(textOf(opened)).toBe(textOf(original));
   expect(textOf(opened)).toContain("red white climbing");
 
@@ -186,7 +181,7 @@ it("a snapshot gives a new member all notes, messages and members, and syncing c
   expect(devices.map(({ verdict }) => verdict)).toEqual(["same", "same"]);
 
   // The note's history comes from other members, and names its source.
-  const history = await cleo.space.openHistory(roses);
+  const history = await cleo.space.history.open(roses);
   await vi.waitFor(() => expect(history.versions.get()).toHaveLength(2), eventually);
   const [now, before] = history.versions.get();
   expect([now, before].map((each) => each?.people.map(({ name }) => name))).toEqual([
@@ -205,12 +200,12 @@ it("a snapshot gives a new member all notes, messages and members, and syncing c
   if (!(paragraph instanceof Y.XmlText)) throw new Error("no text");
   paragraph.insert(0, "Cleo's ");
   await vi.waitFor(() => expect(textOf(original)).toContain("Cleo's red"), eventually);
-  await cleo.space.renameNote(beans, "Beans and peas");
+  await cleo.space.notes.rename(beans, "Beans and peas");
   await vi.waitFor(
-    () => expect(space.notes.get().map(({ title }) => title)).toContain("Beans and peas"),
+    () => expect(space.catalog.notes.get().map(({ title }) => title)).toContain("Beans and peas"),
     eventually,
   );
-  expect(await cleo.tab.app.diagnostics()).toMatch(
+  expect(await cleo.tab.app.devices.diagnostics()).toMatch(
     /came in by one of [0-9a-f]{8}, confirmed by 1/u,
   );
   for (const each of [ana, ben.tab, cleo.tab]) expect(each.app.troubles.get()).toEqual([]);
@@ -223,10 +218,10 @@ it("loads a note's history after a reload interrupted its download", async () =>
   const url = await link(space);
   const roses = await write(space, "Roses", ["red"]);
   world.aheadMs += 10 * minuteMs;
-  const hers = await space.openNote(roses);
+  const hers = await space.notes.open(roses);
   hers.doc.getXmlFragment(hers.fragment).push([new Y.XmlText("thorns")]);
   await hers.close();
-  const general = await space.openChannel(space.core.documents.general);
+  const general = await space.chat.open(space.core.documents.general);
   for (let at = 0; at < 60; at++) await general.post(`message ${at}`);
   const index = await vi.waitFor(() => {
     const [handed] = space.core.board.pasts.values();
@@ -249,7 +244,7 @@ it("loads a note's history after a reload interrupted its download", async () =>
   await asked.promise;
   ben.tab.die();
   reloaded.resolve();
-  const history = await spaceOf(await ben.browser.tab(), space.tag).openHistory(roses);
+  const history = await spaceOf(await ben.browser.tab(), space.tag).history.open(roses);
   await vi.waitFor(() => expect(history.versions.get()).toHaveLength(2), eventually);
   history.close();
 }, 270_000);
@@ -262,7 +257,7 @@ it("shows a note as pending until it is downloaded, and then opens it", async ()
   const ids: DocumentId[] = [];
   for (let at = 0; at < 12; at++)
     ids.push(await write(space, `note ${at}`, ["of", "some", "words"]));
-  const general = await space.openChannel(space.core.documents.general);
+  const general = await space.chat.open(space.core.documents.general);
   for (let at = 0; at < 40; at++) await general.post(`message ${at}`);
   await vi.waitFor(() => expect(published(space)).toHaveLength(1), eventually);
   await vi.waitFor(() => expect(space.sync.get().equal).toBe(true), eventually);
@@ -275,11 +270,11 @@ it("shows a note as pending until it is downloaded, and then opens it", async ()
   store.blob = async (tag, id) => (left-- > 0 ? blob(tag, id) : undefined);
   const ben = await joined("Ben", url);
   await vi.waitFor(() => expect(ben.space.sync.get().coming).toBeGreaterThan(5), eventually);
-  await vi.waitFor(() => expect(ben.space.notes.get()).toHaveLength(12), eventually);
+  await vi.waitFor(() => expect(ben.space.catalog.notes.get()).toHaveLength(12), eventually);
   const last = ids.at(-1);
   if (last === undefined) throw new Error("no note");
   let isOpen = false;
-  const opening = ben.space.openNote(last).then((note) => {
+  const opening = ben.space.notes.open(last).then((note) => {
     isOpen = true;
     return note;
   });
@@ -343,7 +338,7 @@ it("search finds the edited text of messages that download after the search bega
   await ana.app.introduce("Ana");
   const space = spaceOf(ana, await ana.app.createSpace("Garden"));
   const url = await link(space);
-  const general = await space.openChannel(space.core.documents.general);
+  const general = await space.chat.open(space.core.documents.general);
   await general.post("plums");
   await untilKept(space, space);
   await general.edit(general.messages.get()[0]?.key ?? "", "pears");
@@ -365,12 +360,12 @@ it("search finds the edited text of messages that download after the search bega
     eventually,
   );
   // Replaced and deleted text is never shown, and nothing here is unread for a later member.
-  const his = await ben.space.openChannel(general.id);
+  const his = await ben.space.chat.open(general.id);
   expect([await found("plums"), his.messages.get(), his.olderComing.get()]).toEqual([[], [], true]);
   // New messages do not depend on those parts.
   await general.post("quinces");
   await untilKept(ben.space, space);
-  const anew = await ben.space.openChannel(general.id);
+  const anew = await ben.space.chat.open(general.id);
   await expect
     .poll(() => anew.messages.get().map(({ text }) => text), eventually)
     .toEqual(["quinces"]);
@@ -389,9 +384,9 @@ it("leaves no gap in an open channel when its space reloads from a snapshot", as
   await ana.app.introduce("Ana");
   const space = spaceOf(ana, await ana.app.createSpace("Garden"));
   const ben = await joined("Ben", await link(space));
-  const general = await space.openChannel(space.core.documents.general);
+  const general = await space.chat.open(space.core.documents.general);
   await general.post("first");
-  const his = await ben.space.openChannel(general.id);
+  const his = await ben.space.chat.open(general.id);
   const texts = () => his.messages.get().map(({ text }) => text);
   await expect.poll(texts, eventually).toEqual(["first"]);
   await untilKept(space, ben.space);
@@ -426,14 +421,14 @@ it("a device that catches up from a snapshot deletes the attachment of a disappe
   await ana.app.introduce("Ana");
   const space = spaceOf(ana, await ana.app.createSpace("Garden"));
   const ben = await joined("Ben", await link(space));
-  const general = await space.openChannel(space.core.documents.general);
+  const general = await space.chat.open(space.core.documents.general);
   const files = await ben.space.files();
-  await ben.space.setStays(general.id, 7);
-  await expect.poll(() => ben.space.channels.get()[0]?.stays?.days, eventually).toBe(7);
+  await ben.space.catalog.setStays(general.id, 7);
+  await expect.poll(() => ben.space.chat.channels.get()[0]?.stays?.days, eventually).toBe(7);
   const object = await files.keep(new Blob(["1234"]), () => {}, new AbortController().signal);
   const file = { name: "code.txt", object, preview: undefined };
   await files.say([file]);
-  await (await ben.space.openChannel(general.id)).post("", undefined, [file]);
+  await (await ben.space.chat.open(general.id)).post("", undefined, [file]);
   await untilKept(space, ben.space);
   await expect.poll(() => ben.space.sync.get().waiting, eventually).toBe(0);
   ben.browser.online.set(false);
@@ -457,7 +452,7 @@ it("sends no delivery receipt for content that is still downloading, even after 
   const space = spaceOf(ana, await ana.app.createSpace("Garden"));
   const url = await link(space);
   for (let at = 0; at < 6; at++) await write(space, `note ${at}`, ["of", "some", "words"]);
-  const general = await space.openChannel(space.core.documents.general);
+  const general = await space.chat.open(space.core.documents.general);
   for (let at = 0; at < 40; at++) await general.post(`message ${at}`);
   await vi.waitFor(() => expect(published(space)).toHaveLength(1), eventually);
   await vi.waitFor(() => expect(space.sync.get().equal).toBe(true), eventually);
@@ -476,7 +471,7 @@ it("sends no delivery receipt for content that is still downloading, even after 
   await vi.waitFor(() => expect(anew.sync.get().equal).toBe(true), eventually);
   expect(anew.sync.get().coming).toBeGreaterThan(0);
   // The device's own message arrives, so a delivery clock would have arrived too.
-  await (await anew.openChannel(anew.core.documents.general)).post("here");
+  await (await anew.chat.open(anew.core.documents.general)).post("here");
   // Whether it sorts last depends on which entries had been applied by then.
   const texts = () => general.messages.get().map(({ text }) => text);
   await vi.waitFor(() => expect(texts()).toContain("here"), eventually);
@@ -495,20 +490,20 @@ it("updates an open note when its space reloads from a snapshot", async () => {
   const { tag } = space;
   const roses = await write(space, "Roses", ["red"]);
   const ben = await joined("Ben", await link(space));
-  await vi.waitFor(() => expect(ben.space.notes.get()).toHaveLength(1), eventually);
-  const open = await ben.space.openNote(roses);
+  await vi.waitFor(() => expect(ben.space.catalog.notes.get()).toHaveLength(1), eventually);
+  const open = await ben.space.notes.open(roses);
   await vi.waitFor(() => expect(textOf(open)).toContain("red"), eventually);
   const [his] = open.doc.getXmlFragment(open.fragment).toArray();
   if (his instanceof Y.XmlText) his.insert(0, "pink, ");
   await vi.waitFor(() => expect(open.level.get().otherDevices).toBe(1), eventually);
   ben.browser.online.set(false);
 
-  const note = await space.openNote(roses);
+  const note = await space.notes.open(roses);
   const [words] = note.doc.getXmlFragment(note.fragment).toArray();
   if (!(words instanceof Y.XmlText)) throw new Error("no text");
   words.insert(words.length, "and white");
   await note.close();
-  const general = await space.openChannel(space.core.documents.general);
+  const general = await space.chat.open(space.core.documents.general);
   for (let at = 0; at < 60; at++) await general.post(`message ${at}`);
   await vi.waitFor(() => expect(published(space)).toHaveLength(1), eventually);
   await vi.waitFor(() => expect(space.sync.get().equal).toBe(true), eventually);
@@ -535,7 +530,7 @@ it("updates an open note when its space reloads from a snapshot", async () => {
   await vi.waitFor(() => expect(textOf(open)).toContain("red and white"), eventually);
 
   // The note's history survives the pruning of its updates.
-  const history = await ben.space.openHistory(roses);
+  const history = await ben.space.history.open(roses);
   const said = history.versions.get().map(async ({ key }) => (await history.read(key))?.content);
   const texts = (await Promise.all(said)).map((content) => content && plainText(content));
   expect(texts).toEqual(["pink, red and white", "pink, red ", "red "]);
@@ -548,7 +543,7 @@ async function withBen() {
   await ana.app.introduce("Ana");
   const space = spaceOf(ana, await ana.app.createSpace("Garden"));
   const ben = await joined("Ben", await link(space));
-  const general = await space.openChannel(space.core.documents.general);
+  const general = await space.chat.open(space.core.documents.general);
   const sayMany = async (count: number) => {
     for (let said = 0; said < count; said += 250) {
       const posts = Array.from({ length: 250 }, () => draftPost("plum", Date.now()));
@@ -582,10 +577,7 @@ function nameOf(channel: OpenChannel, words: string): Promise<string> {
   return vi.waitUntil(() => channel.nameOf(key()), eventually);
 }
 
-async function remove(
-  { space, general }: { space: LiveSpace; general: OpenChannel },
-  name: string,
-) {
+async function remove({ space, general }: { space: Space; general: OpenChannel }, name: string) {
   general.remove((await general.reach(name)) ?? "");
   space.removals.finish();
   await vi.waitUntil(() => space.removals.hidden.get().size === 0, eventually);
@@ -602,10 +594,10 @@ it("updates old pinned and quoted messages in an open channel from a snapshot", 
   await sayMany(2_500);
   await general.post("Good", code);
   await untilKept(ben.space, space);
-  const before = await ben.space.openChannel(general.id);
+  const before = await ben.space.chat.open(general.id);
   await before.markAllRead();
   before.close();
-  const his = await ben.space.openChannel(general.id);
+  const his = await ben.space.chat.open(general.id);
   const shown = () => [his.pinned.get()[0]?.text, his.messages.get().at(-1)?.answers?.text];
   await expect.poll(shown, eventually).toEqual(["At five", "The code is 1234"]);
   ben.browser.online.set(false);
@@ -620,14 +612,14 @@ it("a disappearing message deleted while a device was offline leaves its open ch
   const { space, ben, general, publish, comeBack } = await withBen();
   await general.post("The code?");
   const question = await nameOf(general, "The code?");
-  await space.setStays(general.id, 7);
-  await vi.waitUntil(() => space.channels.get()[0]?.stays?.days === 7, eventually);
+  await space.catalog.setStays(general.id, 7);
+  await vi.waitUntil(() => space.chat.channels.get()[0]?.stays?.days === 7, eventually);
   await general.post("1234", question);
   const answer = await nameOf(general, "1234");
   await untilKept(ben.space, space);
   const lists = [
-    await ben.space.openChannel(general.id),
-    await ben.space.openThread(general.id, question),
+    await ben.space.chat.open(general.id),
+    await ben.space.chat.openThread(general.id, question),
   ];
   const shown = () =>
     lists.map((list) =>
@@ -646,7 +638,7 @@ it("a disappearing message deleted while a device was offline leaves its open ch
 
 it("keeps a draft edit while its message is still downloading", async () => {
   const { space, ben, general, sayMany, publish, comeBack } = await withBen();
-  const his = await ben.space.openChannel(general.id);
+  const his = await ben.space.chat.open(general.id);
   await his.post("Plums");
   const edit = {
     message: await nameOf(his, "Plums"),
@@ -666,7 +658,7 @@ it("keeps a draft edit while its message is still downloading", async () => {
       oldest?.object.chunks.includes(id) ? undefined : blob(tag, id),
     );
   await comeBack();
-  const again = await ben.space.openChannel(general.id);
+  const again = await ben.space.chat.open(general.id);
   expect(again.draft.get().edit).toEqual(edit);
   expect(again.draftAbout.get()).toBeUndefined();
   withheld.mockRestore();
@@ -689,18 +681,18 @@ it("a member who confirmed a snapshot keeps it stored at the relay while its aut
   const his = spaceOf(await ben.browser.tab(), space.tag);
   await vi.waitFor(() => {
     world.aheadMs += 1_000;
-    his.syncNow();
+    his.network.syncNow();
     expect(asked).toHaveResolved();
   }, eventually);
   expect(await relay.store.sweepBlobs(world.env.clock.now() + 29 * 86_400_000, 100)).toBe(0);
 }, 270_000);
 
 /** Ana's space, with enough messages for a snapshot. */
-async function busySpace(): Promise<{ space: LiveSpace; general: OpenChannel }> {
+async function busySpace(): Promise<{ space: Space; general: OpenChannel }> {
   const ana = await world.browser("Ana").tab();
   await ana.app.introduce("Ana");
   const space = spaceOf(ana, await ana.app.createSpace("Garden"));
-  const general = await space.openChannel(space.core.documents.general);
+  const general = await space.chat.open(space.core.documents.general);
   for (let at = 0; at < eager.publishEntries; at++) await general.post(`message ${at}`);
   return { space, general };
 }
@@ -719,7 +711,7 @@ async function joinedWithoutAutomerge(isVisible = true) {
   const { space, general } = await busySpace();
   await write(space, "Roses", ["red"]);
   await general.edit(general.messages.get().at(-1)?.key ?? "", "corrected");
-  await space.setStays(general.id, 7);
+  await space.catalog.setStays(general.id, 7);
   const url = await link(space);
   await vi.waitFor(() => expect(published(space)).toHaveLength(1), eventually);
 
@@ -755,7 +747,7 @@ it("creating an invite publishes a pending snapshot without waiting for the devi
 
 it("a newcomer sees the newest messages before the Automerge library loads, and their changes are sent once it has", async () => {
   const { space, general, hers, automerge } = await joinedWithoutAutomerge();
-  const channel = await hers.openChannel(general.id);
+  const channel = await hers.chat.open(general.id);
   await vi.waitFor(() => expect(channel.messages.get().at(-1)?.text).toBe("corrected"), eventually);
   const pending = await hers.core.device.models.pending(space.tag);
   expect(pending.map(({ document }) => document)).toContain(hers.core.documents.catalog);
@@ -763,13 +755,15 @@ it("a newcomer sees the newest messages before the Automerge library loads, and 
 
   const writing = Promise.all([
     channel.post("hello"),
-    hers.createNote("Beans"),
-    hers.createChannel("seeds"),
+    hers.catalog.createNote("Beans"),
+    hers.catalog.createChannel("seeds"),
   ]);
   automerge.resolve();
   await writing;
   await vi.waitFor(() => {
-    for (const { notes } of [space, hers])
+    for (const {
+      catalog: { notes },
+    } of [space, hers])
       expect(
         notes
           .get()
@@ -777,7 +771,7 @@ it("a newcomer sees the newest messages before the Automerge library loads, and 
           .toSorted(),
       ).toEqual(["Beans", "Roses"]);
     expect(general.messages.get().at(-1)?.text).toBe("hello");
-    expect(space.channels.get().map(({ name }) => name)).toContain("seeds");
+    expect(space.chat.channels.get().map(({ name }) => name)).toContain("seeds");
   }, eventually);
   expect(general.messages.get().at(-1)?.expiresMs).toBeDefined();
 });
@@ -786,7 +780,9 @@ it("a newcomer who reloads offline before the snapshot's note list was verified 
   const { space, browser, cleo } = await joinedWithoutAutomerge();
   browser.online.set(false);
   cleo.close();
-  const { notes } = spaceOf(await browser.tab(), space.tag);
+  const {
+    catalog: { notes },
+  } = spaceOf(await browser.tab(), space.tag);
   await vi.waitFor(() => expect(notes.get()).toMatchObject([{ title: "Roses" }]), eventually);
 });
 
@@ -802,5 +798,5 @@ it("a headless device loads nothing from a snapshot until it can verify the list
   const { hers, automerge } = await joinedWithoutAutomerge(false);
   expect(await hers.core.device.models.tails(hers.tag)).toEqual([]);
   automerge.resolve();
-  await vi.waitFor(() => expect(hers.notes.get()).toHaveLength(1), eventually);
+  await vi.waitFor(() => expect(hers.catalog.notes.get()).toHaveLength(1), eventually);
 });

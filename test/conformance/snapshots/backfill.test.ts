@@ -7,7 +7,7 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import { readBackfillState } from "@skein/client/runtime/backfill/backfill-state.ts";
 import { LogScan } from "@skein/client/runtime/backfill/log-scan.ts";
 import { limitPruning } from "@skein/client/runtime/backfill/prune-limit.ts";
-import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import { readBacklog } from "@skein/client/runtime/conversations/idle-rows.ts";
 import { Lifetime } from "@skein/client/sdk/lifetime.ts";
 import { subscribe } from "@skein/client/sdk/subscribe.ts";
@@ -47,10 +47,10 @@ interface Position {
 }
 
 const isBrief = (text: string): boolean => text.startsWith("brief");
-const briefTexts = async (space: LiveSpace): Promise<string[]> =>
+const briefTexts = async (space: Space): Promise<string[]> =>
   (await allTexts(space)).filter(isBrief);
 
-const coveredRows = ({ core: { device, tag } }: LiveSpace) =>
+const coveredRows = ({ core: { device, tag } }: Space) =>
   device.kv.read([stores.expiries], (tx) =>
     tx.range(stores.expiries, beginningWith(tag, "covered")),
   );
@@ -62,29 +62,29 @@ async function post({ space, channel }: Talker, text: string): Promise<Position>
 }
 
 async function setLifetime({ space, channel }: Talker, days: number): Promise<void> {
-  await space.setStays(channel.id, days);
-  await vi.waitUntil(() => space.channels.get()[0]?.stays?.days === days, patiently);
+  await space.catalog.setStays(channel.id, days);
+  await vi.waitUntil(() => space.chat.channels.get()[0]?.stays?.days === days, patiently);
 }
 
 /** Ana owns a space whose messages last 90 days. Nobody publishes a snapshot until `publish`. */
 async function setUp(world = ArchiveWorld.inMemory()) {
   world.snapshots = onlyConfirming;
   const [ana, ben] = await talking(world, "Ana", "Ben");
-  const words = await ana.tab.app.recoveryWords();
+  const words = await ana.tab.app.account.recoveryWords();
   const { tag } = ana.space;
   await setLifetime(ana, 90);
   await untilIdle(ana.browser, ben.browser);
   const spare = world.browser("Ana's new device");
-  const recover = async (): Promise<LiveSpace> => {
+  const recover = async (): Promise<Space> => {
     const tab = await spare.tab();
-    await tab.app.link(words);
+    await tab.app.account.link(words);
     const space = await untilSpace(tab, tag);
     await vi.waitUntil(() => readBackfillState(space.core), patiently);
     return space;
   };
   return {
     ...{ world, ana, ben, tag, spare, recover },
-    reopen: async (): Promise<LiveSpace> => untilSpace(await spare.tab(), tag),
+    reopen: async (): Promise<Space> => untilSpace(await spare.tab(), tag),
     publish: async (): Promise<Talker> => {
       await setLifetime(ana, 0);
       await world.settle(ana.space, ben.space);
@@ -99,10 +99,10 @@ async function setUp(world = ArchiveWorld.inMemory()) {
     atRelay: async ({ log, seq }: Position): Promise<string> =>
       (await world.store.read(tag, log, seq, 1))?.entries[0]?.body.kind ?? "pruned",
     /** Skips retry delays. */
-    hurry: (space: LiveSpace, check: () => Promise<void>): Promise<void> =>
+    hurry: (space: Space, check: () => Promise<void>): Promise<void> =>
       vi.waitFor(() => {
         world.aheadMs += 1_000;
-        space.syncNow();
+        space.network.syncNow();
         return check();
       }, patiently),
   };
@@ -238,7 +238,7 @@ it("a recovered device resumes downloading disappearing messages after a restart
   const rows = (await world.store.heads(tag))
     .filter(({ replica }) => replica === log)
     .map(({ publicKey, to, hash }) => ({ publicKey, seq: to, hash }));
-  const limit = ({ core }: LiveSpace, relayHolds: number) =>
+  const limit = ({ core }: Space, relayHolds: number) =>
     limitPruning(core, [{ holdsFrom: () => seq, holdsTo: () => relayHolds }], { number: 99, rows });
   // An empty relay must be told where the log begins, even during a backfill.
   await expect.poll(() => limit(interrupted, 0), patiently).toEqual({ number: 99, rows });
@@ -361,7 +361,7 @@ it("a recovered device downloads missing disappearing messages once a relay has 
   const rows = (await world.store.heads(tag))
     .filter(({ replica }) => replica === log)
     .map(({ publicKey, to, hash }) => ({ publicKey, seq: to, hash }));
-  const limit = ({ core }: LiveSpace, from: number) =>
+  const limit = ({ core }: Space, from: number) =>
     limitPruning(core, [{ holdsFrom: () => from, holdsTo: () => Infinity }], { number: 99, rows });
   expect(await limit(first, seq + 1)).toMatchObject({ rows });
   expect(await limit(first, 1)).toBeUndefined();
@@ -385,7 +385,7 @@ it.each([
   async ({ result }) => {
     const { world, ana, ben, tag, publish, recover, hurry } = await setUp();
     const phone = await world.browser("Ben's phone").tab();
-    await phone.app.link(await ben.tab.app.recoveryWords());
+    await phone.app.account.link(await ben.tab.app.account.recoveryWords());
     const other = await untilSpace(phone, tag);
     await post(ana, "brief from Ana");
     await world.settle(ana.space, ben.space, other);

@@ -128,7 +128,7 @@ it("deleting a message on the author's other device erases it everywhere, includ
 
 it("deleting a disappearing message erases its text without waiting for it to expire", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
-  await ana.space.setStays(ana.channel.id, 7);
+  await ana.space.catalog.setStays(ana.channel.id, 7);
   await ana.channel.post("swordfish");
   await recovers([ana, ben], ["swordfish"], ["swordfish"]);
   await remove(ana, "swordfish");

@@ -11,7 +11,7 @@ import { idle } from "../../support/chatting.ts";
 import { append, linesOf, sharingOf, written } from "../../support/note-places.ts";
 import { planText } from "../../support/program-documents.ts";
 
-const documentsOf = ({ space: { core, link, notePeers } }: Talker) =>
+const documentsOf = ({ space: { core, link, peers: notePeers } }: Talker) =>
   documentsFacade({ core, link, peers: notePeers }, new Lifetime());
 
 it("late edits of a deleted document, a moved note and a deleted note survive a snapshot without them", async () => {
@@ -26,14 +26,14 @@ it("late edits of a deleted document, a moved note and a deleted note survive a 
   await planText(ben.space, "way");
   for (const place of [moved, deleted]) {
     await append(ben, place, "Quinces");
-    const comments = await ben.space.openComments(place.note);
+    const comments = await ben.space.comments.open(place.note);
     await comments.add("Medlars", undefined);
     comments.close();
   }
   await idle(ben);
-  await (await sharingOf(first, moved)).move(await first.tab.app.onlyMe(moved.space));
-  await first.space.trashNote(deleted.note, true);
-  await first.space.deleteNotes([deleted.note]);
+  await (await sharingOf(first, moved)).move(await first.tab.app.conversations.onlyMe(moved.space));
+  await first.space.catalog.trashNote(deleted.note, true);
+  await first.space.deletion.request([deleted.note]);
   await documentsOf(first).deleteDocument("plan");
   await idle(first, cleo);
   first.tab.close();
@@ -48,7 +48,11 @@ it("late edits of a deleted document, a moved note and a deleted note survive a 
   const heads = await back.space.core.device.store.heads(back.space.tag);
   expect(heads.some(({ from }) => from > 25)).toBe(true);
   const kept: string[][] = [];
-  const { tag: space, notes, core } = spaceOf(back.tab, await back.tab.app.onlyMe(moved.space));
+  const {
+    tag: space,
+    core,
+    catalog: { notes },
+  } = spaceOf(back.tab, await back.tab.app.conversations.onlyMe(moved.space));
   for (const { id: note } of notes.get()) {
     const comments = [...(await readThreads(core, note)).values()].flat().map(({ text }) => text);
     kept.push([...(await linesOf(back, { space, note })), ...comments]);

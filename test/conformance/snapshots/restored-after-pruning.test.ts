@@ -218,11 +218,11 @@ async function expectRecovery(
   );
   for (const text of unsent) expect(exported).toContain(text);
 
-  space.giveUpUnsent();
+  space.outbox.giveUp();
   await app.putAway(space.tag);
   await vi.waitUntil(() => app.space(space.tag) !== space, patiently);
   // A conversation returns by itself.
-  if (space.within === undefined) await app.bringBack(space.tag);
+  if (space.within === undefined) await app.joining.bringBack(space.tag);
   const reopened = await untilSpace(tab, space.tag);
   await expect.poll(() => allTexts(reopened), patiently).toEqual(before);
   const general = await openGeneral(reopened);
@@ -310,18 +310,18 @@ it("a restored device sends its unsent message although the code for rebasing fa
 
 it("a restored device sends the notes, files, replies and edits made in a second tab, whose open note keeps syncing", async () => {
   const { world, ana, ben } = await start();
-  const old = await ana.space.createNote("Old");
+  const old = await ana.space.catalog.createNote("Old");
   await append(ana.space, old, "Ana. ");
   const before = await restoreAfterPruning(world, ana, ben);
   const [leader, restored] = [await another(ben), await another(ben)];
   const { space, channel } = restored;
-  const note = await space.openNote(old);
+  const note = await space.notes.open(old);
   const type = (text: string): void =>
     note.doc.getXmlFragment(note.fragment).push([new Y.XmlText(text)]);
   await commit(restored, "typo");
   const key = channel.messages.get().at(-1)?.key ?? "";
   type("Offline. ");
-  await append(leader.space, await leader.space.createNote("New"), "Text");
+  await append(leader.space, await leader.space.catalog.createNote("New"), "Text");
   await channel.edit(key, "parent");
   await channel.react(key, "👍", true);
   await channel.react(key, "👍", false);
@@ -332,9 +332,9 @@ it("a restored device sends the notes, files, replies and edits made in a second
   const hers = await expectRebase(world, ana, restored, before, ["parent", "reply", "file.txt"]);
   type("Online.");
   await expect.poll(() => noteText(hers.space, old), patiently).toBe("Ana. Offline. Online.");
-  await space.createNote("Later");
+  await space.catalog.createNote("Later");
   const titles = (): string[] =>
-    hers.space.notes
+    hers.space.catalog.notes
       .get()
       .map(({ title }) => title)
       .sort();
@@ -406,7 +406,7 @@ it("sends a restored device's settings without overwriting newer values", async 
   const [ana] = await talking(world, "Ana");
   world.snapshots = onlyConfirming;
   // Only a confirmed snapshot leads to pruning.
-  await untilSpace(await world.recover(await ana.tab.app.recoveryWords()), ana.space.tag);
+  await untilSpace(await world.recover(await ana.tab.app.account.recoveryWords()), ana.space.tag);
   const records = await new SpaceRecords(ana.space.core.device.kv).all();
   const personal = records.find(({ value }) => value.kind === "personal")?.key ?? ana.space.tag;
   const restore = await backUp(ana);
@@ -451,7 +451,7 @@ it("a restored device that cannot merge its changes to a direct conversation war
   const others = [ben.space.core.me];
   const space = spaceOf(
     ana.tab,
-    await ana.tab.app.converse(ana.space.tag, { kind: "direct", others }),
+    await ana.tab.app.conversations.start(ana.space.tag, { kind: "direct", others }),
   );
   const hers = { ...ana, space, channel: await openGeneral(space) };
   await hers.channel.post("hello");
@@ -495,7 +495,7 @@ it("a restored device sends its unsent message even if an earlier restore had al
     // Healing takes several comparisons, which are seconds apart.
     const hurry = setInterval(() => {
       world.aheadMs += 2_000;
-      for (const space of spaces) space.syncNow();
+      for (const space of spaces) space.network.syncNow();
     }, 200);
     await world.settle(...spaces).finally(() => clearInterval(hurry));
     return device;

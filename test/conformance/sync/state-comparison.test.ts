@@ -56,8 +56,8 @@ it("comparing content between devices identifies the device and the document tha
   const [ana, ben, eva] = await talking(world, "Ana", "Ben", "Eva");
   await ana.channel.post("Nine o’clock");
   await ben.channel.post("See you there");
-  const note = await ben.space.createNote("Beans");
-  const open = await ben.space.openNote(note);
+  const note = await ben.space.catalog.createNote("Beans");
+  const open = await ben.space.notes.open(note);
   const paragraph = new Y.XmlElement("paragraph");
   paragraph.insert(0, [new Y.XmlText("Sow them in May")]);
   open.doc.getXmlFragment(open.fragment).push([paragraph]);
@@ -65,7 +65,7 @@ it("comparing content between devices identifies the device and the document tha
   await vi.waitFor(() => {
     for (const { channel, space } of [ana, ben, eva]) {
       expect(textsIn(channel)).toHaveLength(2);
-      expect(space.notes.get().map(({ id }) => id)).toEqual([note]);
+      expect(space.catalog.notes.get().map(({ id }) => id)).toEqual([note]);
     }
   }, eventually);
 
@@ -86,5 +86,5 @@ it("comparing content between devices identifies the device and the document tha
     return [verdict, ...different.map(({ document }) => document)];
   };
   expect(differsIn(ben)).toEqual(["different", note]);
-  expect(differsIn(eva)).toEqual(["different", ana.space.channels.get()[0]?.id]);
+  expect(differsIn(eva)).toEqual(["different", ana.space.chat.channels.get()[0]?.id]);
 });

@@ -50,7 +50,7 @@ async function restored(file: Blob) {
   const browser = world.browser("a new one");
   browser.online.set(false);
   const tab = await browser.tab();
-  await tab.app.restore(file, cheap);
+  await tab.app.backups.restore(file, cheap);
   return spaceOf(tab, ana.space.tag);
 }
 
@@ -58,7 +58,7 @@ it("a backup recovers corrupted entries from the relay, even in a follower tab",
   const other = await another(ana);
   const { log } = ben.space.core;
   await spoil(log);
-  const { file, damaged } = await other.tab.app.backUp(cheap);
+  const { file, damaged } = await other.tab.app.backups.backUp(cheap);
   expect(damaged).toEqual([]);
   const { device, tag } = (await restored(file)).core;
   const run = await device.store.read(tag, log, 1, 1_000_000);
@@ -68,12 +68,12 @@ it("a backup recovers corrupted entries from the relay, even in a follower tab",
 it("a backup succeeds with unrecoverable entries, and reports what is incomplete", async () => {
   await goOffline();
   await spoil(ben.space.core.log);
-  const { file, damaged } = await ana.tab.app.backUp(cheap);
+  const { file, damaged } = await ana.tab.app.backups.backUp(cheap);
   expect(damaged).toEqual([{ kind: "shared", name: "Garden" }]);
-  const channel = await (await restored(file)).openChannel(ana.channel.id);
+  const channel = await (await restored(file)).chat.open(ana.channel.id);
   expect(textsIn(channel)).toEqual(["Plums?"]);
 
   await ana.tab.app.setOffline(false);
   await expect.poll(() => ana.space.sync.get().equal, eventually).toBe(true);
-  expect((await ana.tab.app.backUp(cheap)).damaged).toEqual([]);
+  expect((await ana.tab.app.backups.backUp(cheap)).damaged).toEqual([]);
 });

@@ -35,16 +35,16 @@ it("imports upcoming events as plain text, once for all members, and again after
   const elsewhere = { ...options, zone: "Asia/Tokyo", name: "Copy" };
   expect(await his.importCalendar(text, elsewhere)).toMatchObject({ added: 0, known: 1 });
 
-  const tree = ben.space.tree.get();
+  const tree = ben.space.catalog.tree.get();
   expect(tree.notes.map(({ title }) => title).sort()).toEqual(["Choir", "Club"]);
   const folder = tree.notes.find(({ kind }) => kind === "folder")!.id;
-  const note = await ben.space.openNote(tree.childrenOf(folder)[0]!.id);
+  const note = await ben.space.notes.open(tree.childrenOf(folder)[0]!.id);
   expect(note.doc.getXmlFragment(note.fragment).toJSON()).toContain(
     `<paragraph>${description}</paragraph>`,
   );
   await note.close();
 
-  await ben.space.trashNote(folder, true);
+  await ben.space.catalog.trashNote(folder, true);
   expect(await his.importCalendar(text, options)).toMatchObject(report);
   expect((await his.read()).eventsByNote.size).toBe(1);
 });
@@ -57,10 +57,10 @@ it("adds nothing from the space's own export", async () => {
   const later = { when: { start: "2027-03-17", days: 1 }, repeat: "FREQ=WEEKLY", place: "Yard" };
   await events.change(note, { kind: "move", key: "2027-03-16", scope: "following", ...later });
   const event = (await events.readAll()).get(note)!;
-  const { notes } = space.tree.get();
+  const { notes } = space.catalog.tree.get();
   const text = writeCalendar([{ note, title: "Bins", event }], 0);
   expect(await events.importCalendar(text, options)).toMatchObject({ added: 0, known: 2 });
-  expect(space.tree.get().notes).toEqual(notes);
+  expect(space.catalog.tree.get().notes).toEqual(notes);
 });
 
 it("applies a lone override to its series, or else adds it once", async () => {
@@ -94,5 +94,5 @@ it("completes an interrupted import in the same folder", async () => {
   });
   await expect(interrupted).rejects.toThrow("Interrupted");
   expect(await events.importCalendar(text, options)).toMatchObject({ added: 2, known: 128 });
-  expect(space.tree.get().notes).toHaveLength(131);
+  expect(space.catalog.tree.get().notes).toHaveLength(131);
 });

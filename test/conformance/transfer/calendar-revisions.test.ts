@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, it } from "vitest";
 import { writeCalendar } from "@skein/client/model/events/ics/write-calendar.ts";
 import { occurrencesIn } from "@skein/client/model/events/occurrences.ts";
 import type { CalendarImportOptions } from "@skein/client/runtime/events/api.ts";
-import type { Space } from "@skein/client/runtime/api/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import {
   eventually,
   openGeneral,
@@ -39,7 +39,7 @@ async function agenda(space: Space): Promise<string[]> {
     .flatMap(([note, event]) =>
       occurrencesIn(event, range)
         .filter(({ isCancelled }) => !isCancelled)
-        .map(({ time, title = space.tree.get().get(note)?.title, place = "" }) =>
+        .map(({ time, title = space.catalog.tree.get().get(note)?.title, place = "" }) =>
           `${time.start.slice(5)} ${title} ${place}`.trim(),
         ),
     )
@@ -145,7 +145,7 @@ it("keeps a member's changes, offers the file's rival value, and tells the chat"
   const key = "2090-03-06";
   await events.change(note, { kind: "move", scope: "all", key, when, place: "Barn" });
   await events.invite(note, key, chat.id);
-  await space.renameNote(note, "Singing");
+  await space.notes.rename(note, "Singing");
 
   const second = file("", `${moved}|LOCATION:Hall|DESCRIPTION:Bring hats`);
   expect(await load(space, second)).toMatchObject({ added: 0, updated: 1, known: 0 });
@@ -175,7 +175,7 @@ it("shares private events only on request, and adds nothing that the agenda show
     title: "",
     event,
   }));
-  const own = spaceOf(tab, await tab.app.onlyMe(space.tag));
+  const own = spaceOf(tab, await tab.app.conversations.onlyMe(space.tag));
   const privately = (source: string) => load(own, source, { agenda: space });
   expect(await privately(writeCalendar(entries, 0))).toMatchObject({ added: 0, known: 2 });
   expect(await privately(text)).toMatchObject({ added: 1, known: 1, private: 0 });
@@ -190,7 +190,7 @@ it("adds nothing twice when two devices import one file while apart", async () =
   await both(file("NAME:Club", `${choir}|DESCRIPTION:Bring scores`, fair));
   for (const { space } of people) {
     expect(await agenda(space)).toEqual(["03-06T09:00 Choir", "03-20 Fair"]);
-    const tree = space.tree.get();
+    const tree = space.catalog.tree.get();
     const listed = tree.notes.filter(({ id }) => tree.isListed(id));
     expect(listed.map(({ title }) => title).sort()).toEqual(["Choir", "Club", "Fair"]);
   }

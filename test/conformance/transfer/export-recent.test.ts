@@ -1,7 +1,7 @@
 /** Exports that start between the commit of a change and its arrival in the read models. */
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { draftPost } from "@skein/shared/chat/post.ts";
-import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import { exportSpace } from "@skein/client/runtime/export/export-space.ts";
 import { eventually, spaceOf, together } from "../../support/app-people.ts";
 import { AppWorld } from "../../support/app-world.ts";
@@ -13,7 +13,7 @@ beforeEach(() => {
 });
 afterEach(() => world.end());
 
-async function postAndExport(space: LiveSpace, afterCommit = () => {}) {
+async function postAndExport(space: Space, afterCommit = () => {}) {
   const draft = draftPost("Sow the beans", Date.now());
   if (draft.kind !== "ready") throw new Error(draft.kind);
   await space.core.append(space.core.documents.general, () => [draft.operation]);
@@ -21,7 +21,7 @@ async function postAndExport(space: LiveSpace, afterCommit = () => {}) {
   return exportOf(space);
 }
 
-async function exportOf(space: LiveSpace) {
+async function exportOf(space: Space) {
   const written = new Map<string, unknown>();
   const { isBehind } = await exportSpace(space, {
     write: async (path, data) => void written.set(path, data),

@@ -10,7 +10,7 @@ import {
 } from "@skein/client/model/export/space-file.ts";
 import { importSpace } from "@skein/client/headless/import-space.ts";
 import { longestLifetimeDays } from "@skein/client/runtime/catalog/longest-lifetime.ts";
-import type { Space } from "@skein/client/runtime/api/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import {
   arrive,
   eventually,
@@ -69,8 +69,8 @@ it("threads, pins and message lifetimes survive export and import", async () => 
   await channel.edit(await say("No", plums), "Yes");
   await channel.pin(plums, true);
   await channel.react(plums, "👍", true);
-  await space.setStays(channel.id, 7);
-  await vi.waitFor(() => expect(space.channels.get()[0]?.stays?.days).toBe(7), eventually);
+  await space.catalog.setStays(channel.id, 7);
+  await vi.waitFor(() => expect(space.chat.channels.get()[0]?.stays?.days).toBe(7), eventually);
   await say("The code is 1234");
   const said = { at: expect.any(String) as string, author: "Ana" };
   const reactions = [{ emoji: "👍", by: ["Ana"] }];
@@ -105,7 +105,7 @@ it("importing a 90-day disappearing message sets the space's longest message lif
   const file = { ...(await exported(space)), channels: [{ name: "general", messages }] };
   const again = await importSpace(tab.app, { file, folder: tmpdir() }, { namesAuthors: false });
   await expect.poll(() => longestLifetimeDays(again.core), eventually).toBe(90);
-  expect(again.channels.get()[0]?.stays?.days).toBe(0);
+  expect(again.chat.channels.get()[0]?.stays?.days).toBe(0);
 });
 
 it("two channels with the default channel's name stay separate after import", async () => {
@@ -121,19 +121,19 @@ it("two channels with the default channel's name stay separate after import", as
   } as const;
   const again = await importSpace(tab.app, { file, folder: tmpdir() }, { namesAuthors: false });
   await vi.waitFor(
-    () => expect(again.channels.get().map(({ topic }) => topic)).toEqual(["one", "two"]),
+    () => expect(again.chat.channels.get().map(({ topic }) => topic)).toEqual(["one", "two"]),
     eventually,
   );
 });
 
 it("a renamed default channel is still the default after import", async () => {
   const [{ tab, space, channel }] = await talking(world, "Ana");
-  await space.describeChannel(channel.id, { name: "lobby" });
-  await vi.waitFor(() => expect(space.channels.get()[0]?.name).toBe("lobby"), eventually);
+  await space.chat.describe(channel.id, { name: "lobby" });
+  await vi.waitFor(() => expect(space.chat.channels.get()[0]?.name).toBe("lobby"), eventually);
   const found = { file: await exported(space), folder: tmpdir() };
   const again = await importSpace(tab.app, found, { namesAuthors: false });
   await vi.waitFor(
-    () => expect(again.channels.get()).toMatchObject([{ name: "lobby", general: true }]),
+    () => expect(again.chat.channels.get()).toMatchObject([{ name: "lobby", general: true }]),
     eventually,
   );
 });

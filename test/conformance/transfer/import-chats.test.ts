@@ -8,7 +8,7 @@ import { findChats, importChats } from "@skein/client/features/import/import-cha
 import type { SpaceFile } from "@skein/client/model/export/space-file.ts";
 import { detectSource } from "@skein/client/model/import/detect-source.ts";
 import { memoryFile } from "@skein/client/model/import/note-source.ts";
-import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import { exportSpace } from "@skein/client/runtime/export/export-space.ts";
 import { newsIn } from "@skein/client/runtime/unread/new-messages.ts";
 import { eventually, spaceOf, together } from "../../support/app-people.ts";
@@ -37,7 +37,7 @@ const found = (files: Record<string, string | Buffer<ArrayBuffer>>) =>
     signal,
   );
 
-async function channelsOf(space: LiveSpace) {
+async function channelsOf(space: Space) {
   const written = new Map<string, unknown>();
   await exportSpace(space, { write: async (path, data) => void written.set(path, data) });
   return (JSON.parse(String(written.get("space.json"))) as SpaceFile).channels;
@@ -96,8 +96,8 @@ it("imports Slack with threads and files, silently, and keeps private conversati
     messages: 3,
     warnings: [],
   });
-  const beds = ana.space.channels.get().find(({ name }) => name === "beds") ?? assert.fail();
-  await (await ana.space.openChannel(beds.id)).post("Done");
+  const beds = ana.space.chat.channels.get().find(({ name }) => name === "beds") ?? assert.fail();
+  await (await ana.space.chat.open(beds.id)).post("Done");
   await vi.waitFor(async () => {
     expect(await channelsOf(ben.space)).toMatchObject([
       { messages: [] },
@@ -223,9 +223,9 @@ it("re-importing adds to a renamed channel and its threads, without repeating ed
     );
   const regret = { ts: "2", thread_ts: "1", text: "Regret" };
   await bring({ ts: "1", text: "Sow" }, regret);
-  const { id } = space.channels.get()[1] ?? assert.fail();
-  await space.describeChannel(id, { name: "b" });
-  const open = await space.openChannel(id);
+  const { id } = space.chat.channels.get()[1] ?? assert.fail();
+  await space.chat.describe(id, { name: "b" });
+  const open = await space.chat.open(id);
   open.remove(await vi.waitFor(() => open.messages.get()[1]?.key ?? assert.fail(), eventually));
   space.removals.finish();
   await vi.waitFor(
@@ -255,7 +255,7 @@ it("re-importing recognizes a WhatsApp chat exported in another time zone, and k
   ])
     await importChats(tab.app, space, await whatsApp(lines), options);
   const all: Record<string, unknown> = {};
-  for (const row of space.conversations.get())
+  for (const row of space.conversations.rows.get())
     all[row.name] = bodies((await channelsOf(spaceOf(tab, row.space)))[0]);
   expect(all).toEqual({ Plot: ["Encrypted", "OK", "OK"], "Plot-2": ["Encrypted", "Private"] });
 });
@@ -267,7 +267,7 @@ it("re-importing a chat adds the media that an earlier export omitted, without d
   for (const chats of [await whatsApp([...start, "10:01 - A: <Media omitted>"]), full, full])
     await importChats(tab.app, space, chats, options);
   const [channel] = await channelsOf(
-    spaceOf(tab, space.conversations.get()[0]?.space ?? assert.fail()),
+    spaceOf(tab, space.conversations.rows.get()[0]?.space ?? assert.fail()),
   );
   expect(channel?.messages.slice(3)).toMatchObject([{ answers: 2, files: [{ name: "a.pdf" }] }]);
 });
@@ -275,8 +275,8 @@ it("re-importing a chat adds the media that an earlier export omitted, without d
 it("importing a private chat adds nothing to the channel that another member imported from the same chat", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   await importChats(ben.tab.app, ben.space, await whatsApp(["10:00 - A: Hello"]), options);
-  const tag = ben.space.conversations.get()[0]?.space ?? assert.fail();
-  await spaceOf(ben.tab, tag).admit([ana.space.core.me]);
+  const tag = ben.space.conversations.rows.get()[0]?.space ?? assert.fail();
+  await spaceOf(ben.tab, tag).people.admit([ana.space.core.me]);
   const shared = async () => bodies((await channelsOf(spaceOf(ana.tab, tag)))[0]);
   await vi.waitFor(async () => expect(await shared()).toEqual(["Hello"]), eventually);
   await importChats(
@@ -327,7 +327,7 @@ it("resumes a stopped import, with every message, reply and file once and in ord
 async function importer() {
   const [{ tab, space }] = await together(world, "Ana");
   const spaces = () =>
-    space.conversations
+    space.conversations.rows
       .get()
       .toSorted((a, b) => a.name.localeCompare(b.name))
       .map((row) => spaceOf(tab, row.space));
@@ -338,9 +338,13 @@ async function importer() {
       importChats(tab.app, space, await whatsApp(lines, media), { ...options, ...more }),
     texts: () => Promise.all(spaces().map(async (each) => bodies((await channelsOf(each))[0]))),
     erase: async (place: number) => {
-      const { core, channels, removals } = first();
+      const {
+        core,
+        removals,
+        chat: { channels },
+      } = first();
       const { id } = channels.get()[0] ?? assert.fail();
-      const open = await first().openChannel(id);
+      const open = await first().chat.open(id);
       open.remove(
         await vi.waitFor(() => open.messages.get()[place]?.key ?? assert.fail(), eventually),
       );
@@ -458,8 +462,8 @@ it("an editor's re-import creates a new channel if the earlier one has become an
     });
     await importChats(ben.tab.app, ben.space, chats, options);
   };
-  const beds = (space: LiveSpace) =>
-    space.channels.get().find(({ name }) => name === "beds") ?? assert.fail();
+  const beds = (space: Space) =>
+    space.chat.channels.get().find(({ name }) => name === "beds") ?? assert.fail();
   await importTexts("Sown");
   const { id } = await vi.waitFor(() => beds(ana.space), eventually);
   await (await ana.space.moderation()).setAnnouncementOnly(id, true);

@@ -11,7 +11,7 @@ import { readSpaceFile } from "@skein/client/model/export/space-file.ts";
 import { importSpace } from "@skein/client/headless/import-space.ts";
 import { NoArchive, readChosen } from "@skein/client/features/import/read-archive.ts";
 import type { Vault } from "@skein/client/model/import/vault-file.ts";
-import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import { eventually, type Person, spaceOf, together } from "../../support/app-people.ts";
 import { AppWorld } from "../../support/app-world.ts";
 import type { ImportReport } from "@skein/client/runtime/api/transfer.ts";
@@ -50,8 +50,8 @@ async function imported(files: Files): Promise<Person & { readonly report: Impor
 }
 
 /** The paths as a file listing would show them. */
-function pathsIn(space: LiveSpace): readonly string[] {
-  const tree = space.tree.get();
+function pathsIn(space: Space): readonly string[] {
+  const tree = space.catalog.tree.get();
   const pathOf = (id: (typeof tree.notes)[number]["id"]): string => {
     const parent = tree.parentOf(id);
     return `${parent === undefined ? "" : `${pathOf(parent)}/`}${tree.get(id)?.title}`;
@@ -59,10 +59,10 @@ function pathsIn(space: LiveSpace): readonly string[] {
   return tree.notes.map(({ id }) => pathOf(id)).toSorted();
 }
 
-async function xmlOf(space: LiveSpace, title: string): Promise<string> {
-  const note = space.notes.get().find((each) => each.title === title);
+async function xmlOf(space: Space, title: string): Promise<string> {
+  const note = space.catalog.notes.get().find((each) => each.title === title);
   if (note === undefined) throw new Error(`no note ${title}`);
-  const open = await space.openNote(note.id);
+  const open = await space.notes.open(note.id);
   const xml = open.doc.getXmlFragment(open.fragment).toJSON();
   await open.close();
   return xml;
@@ -98,7 +98,8 @@ describe("an Obsidian vault", () => {
       ["left out", ".obsidian/app.json", "is in a hidden folder"],
       ["links", "Bees.md", "Nowhere"],
     ]);
-    const idOf = (title: string) => space.notes.get().find((each) => each.title === title)?.id;
+    const idOf = (title: string) =>
+      space.catalog.notes.get().find((each) => each.title === title)?.id;
     const bees = await xmlOf(space, "Bees");
     expect(bees).toContain("author: Ana");
     expect(bees).not.toContain("<heading");
@@ -113,7 +114,7 @@ describe("an Obsidian vault", () => {
     );
     expect(beds).toMatch(/<file [^>]*caption="a list" [^>]*name="list.csv"/u);
     expect(await xmlOf(space, "Wax works")).toContain(`note="${idOf("Bees")}"`);
-    const [note] = space.tree.get().notes.filter(({ title }) => title === "Bees");
+    const [note] = space.catalog.tree.get().notes.filter(({ title }) => title === "Bees");
     expect(note).toMatchObject({
       tags: ["garden", "honey", "hum"],
       createdMs: Date.UTC(2020, 1, 3),
@@ -177,7 +178,9 @@ it("importing a space's export restores the same notes and folders", async () =>
   const expected = pathsIn(space).map((path) => told + path);
   // Characters that file systems forbid in names appear only in the title inside the file.
   expect(paths).toEqual(expected.map((path) => path.replace("a: b", "a b")).toSorted());
-  const beds = again.tree.get().notes.find(({ title, template }) => title === "Beds" && template);
+  const beds = again.catalog.tree
+    .get()
+    .notes.find(({ title, template }) => title === "Beds" && template);
   expect(beds).toMatchObject({ tags: ["bees"], createdMs: Date.UTC(2020, 1, 3) });
   const plain = (xml: string) => xml.replaceAll(/ (?:note|file)="[^"]*"/gu, "");
   const wax = plain(await xmlOf(again, "Wax"));
@@ -189,8 +192,8 @@ it("importing a space's export restores the same notes and folders", async () =>
 
 it("importing an export restores comments in place, authored by the importing user", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
-  const wax = await ana.space.createNote("Wax");
-  const note = await ana.space.openNote(await ana.space.createNote("Plans"));
+  const wax = await ana.space.catalog.createNote("Wax");
+  const note = await ana.space.notes.open(await ana.space.catalog.createNote("Plans"));
   const text = new Y.XmlText("Carrots and beans");
   const line = new Y.XmlElement("paragraph");
   line.insert(0, [text]);
@@ -198,10 +201,10 @@ it("importing an export restores comments in place, authored by the importing us
   const position = (at: number, side: number) =>
     Y.encodeRelativePosition(Y.createRelativePositionFromTypeIndex(text, at, side));
   const place = { from: position(12, 0), to: position(17, -1), quote: "beans" };
-  const hers = await ana.space.openComments(note.id);
+  const hers = await ana.space.comments.open(note.id);
   await hers.add(`Why? See [Wax](note:${wax})`, place);
   await hers.add("Good", undefined);
-  const his = await ben.space.openComments(note.id);
+  const his = await ben.space.comments.open(note.id);
   // Her comments are then on disk too, where the export reads them.
   const quotes = () => his.threads.get().map(({ mark }) => mark.place?.quote);
   await vi.waitFor(() => expect(quotes()).toEqual(["beans", undefined]), eventually);
@@ -217,10 +220,11 @@ it("importing an export restores comments in place, authored by the importing us
   const { archive } = await exportArchive("Garden", (target) => ana.space.exportTo(target, {}));
   const again = spaceOf(ana.tab, await ana.tab.app.createSpace("Again"));
   await again.importNotes(await readChosen([new File([archive], "x.zip")]), options);
-  const idOf = (title: string) => again.notes.get().find((each) => each.title === title)?.id;
+  const idOf = (title: string) =>
+    again.catalog.notes.get().find((each) => each.title === title)?.id;
   const plans = idOf("Plans");
   if (plans === undefined) throw new Error("no note");
-  const comments = await again.openComments(plans);
+  const comments = await again.comments.open(plans);
   await vi.waitFor(() => {
     const said = comments.threads.get().map(({ mark, messages }) => ({
       ...{ about: mark.place?.quote, isResolved: mark.isResolved },
@@ -234,7 +238,7 @@ it("importing an export restores comments in place, authored by the importing us
       { about: undefined, isResolved: false, texts: ["Good"] },
     ]);
   }, eventually);
-  const opened = await again.openNote(plans);
+  const opened = await again.notes.open(plans);
   const [begun] = comments.threads.get();
   const mark = begun?.mark.place;
   const at = (encoded: Uint8Array | undefined) =>
@@ -252,8 +256,8 @@ it("importing an export restores comments in place, authored by the importing us
   if (typeof file === "string") throw new Error(file);
   const found = { file, folder: tmpdir() };
   const whole = await importSpace(ana.tab.app, found, { namesAuthors: false });
-  const theirs = whole.notes.get().find(({ title }) => title === "Plans");
-  const third = await whole.openComments(theirs?.id ?? plans);
+  const theirs = whole.catalog.notes.get().find(({ title }) => title === "Plans");
+  const third = await whole.comments.open(theirs?.id ?? plans);
   await vi.waitFor(() => {
     const [first, second] = third.threads.get();
     expect(first?.mark).toMatchObject({ isResolved: true, place: { quote: "beans" } });
@@ -324,7 +328,7 @@ describe("malicious or corrupted input", () => {
 
 it("stopping an import moves only its own notes to the trash", async () => {
   const [{ space }] = await together(world, "Ana");
-  await space.createNote("Mine");
+  await space.catalog.createNote("Mine");
   const files = Object.fromEntries(Array.from({ length: 200 }, (_, at) => [`${at}.md`, "words"]));
   const quit = new AbortController();
   const onProgress = ({ done }: { readonly done: number }) => {
@@ -337,10 +341,10 @@ it("stopping an import moves only its own notes to the trash", async () => {
   });
   await expect(importing).rejects.toThrow("enough");
   await vi.waitFor(() => {
-    const listed = space.notes.get().filter(({ trashed }) => !trashed);
+    const listed = space.catalog.notes.get().filter(({ trashed }) => !trashed);
     expect(listed.map(({ title }) => title)).toEqual(["Mine"]);
   }, eventually);
-  expect(space.notes.get().length).toBeGreaterThan(60);
+  expect(space.catalog.notes.get().length).toBeGreaterThan(60);
 });
 
 it("an import fails on a full disk instead of hanging", async () => {
@@ -358,8 +362,8 @@ it("imported notes sync unchanged to other members", async () => {
   await vi.waitFor(() => expect(pathsIn(ben.space)).toEqual(pathsIn(ana.space)), eventually);
   expect(await xmlOf(ben.space, "a")).toBe(await xmlOf(ana.space, "a"));
   // The importing device keeps editing under the same peer id.
-  const [note] = ana.space.notes.get();
-  const open = await ana.space.openNote(note?.id ?? ("" as never));
+  const [note] = ana.space.catalog.notes.get();
+  const open = await ana.space.notes.open(note?.id ?? ("" as never));
   open.doc.getXmlFragment(open.fragment).insert(0, [new Y.XmlElement("horizontalRule")]);
   await open.close();
   expect(open.trouble.get()).toBeUndefined();
@@ -405,9 +409,9 @@ it("keeps hidden comments in private notes, and hands those of shared notes to t
   expect(hidden).toEqual([{ path: "Offer.md", comments }]);
   const shared = (await xmlOf(space, "Offer")) + (await xmlOf(space, "Import report"));
   expect(shared).toMatch(/We offer 40.*%%a%%.*%% b\n%% c.*one.*has hidden comments/su);
-  expect(shared + JSON.stringify(space.notes.get())).not.toMatch(/up to|Floor|weak|payer/u);
+  expect(shared + JSON.stringify(space.catalog.notes.get())).not.toMatch(/up to|Floor|weak|payer/u);
 
-  const own = spaceOf(tab, await tab.app.onlyMe(space.tag));
+  const own = spaceOf(tab, await tab.app.conversations.onlyMe(space.tag));
   await own.importNotes(vaultOf({ "Offer.md": text }), options);
   expect(await xmlOf(own, "Offer")).toContain("up to 55");
 });
@@ -423,8 +427,8 @@ describe("importing notes again", () => {
 
   it("adds nothing if nothing changed, even after a note was renamed", async () => {
     const { space } = await imported(first);
-    for (const { id, title } of space.notes.get())
-      if (title === "Wax") await space.renameNote(id, "Candles");
+    for (const { id, title } of space.catalog.notes.get())
+      if (title === "Wax") await space.notes.rename(id, "Candles");
     const before = pathsIn(space);
     expect(await space.importNotes(vaultOf(first), options)).toMatchObject({
       notes: 0,
@@ -447,7 +451,7 @@ describe("importing notes again", () => {
     }
     expect(pathsIn(space)).toEqual(before);
     expect(await xmlOf(space, "Wax")).toMatch(/^<paragraph>newer.*name="loose.pdf"/u);
-    expect(space.notes.get().find(({ title }) => title === "Wax")?.tags).toEqual(["hive"]);
+    expect(space.catalog.notes.get().find(({ title }) => title === "Wax")?.tags).toEqual(["hive"]);
   });
 
   it("updates a single file's note, unless the texts are unrelated", async () => {
@@ -460,7 +464,9 @@ describe("importing notes again", () => {
 
   it("adds new notes and files, and notes that changed on both sides, to the same folders", async () => {
     const { space } = await imported(first);
-    const wax = await space.openNote(space.notes.get().find(({ title }) => title === "Wax")!.id);
+    const wax = await space.notes.open(
+      space.catalog.notes.get().find(({ title }) => title === "Wax")!.id,
+    );
     wax.doc.getXmlFragment(wax.fragment).push([new Y.XmlElement("horizontalRule")]);
     await wax.close();
     const before = pathsIn(space);
@@ -471,13 +477,13 @@ describe("importing notes again", () => {
     const added = ["Beds/South", "Wax", "Files", "Import report"].map((path) => `Vault/${path}`);
     expect(pathsIn(space)).toEqual([...before, ...added].toSorted());
     expect(await xmlOf(space, "South")).toContain(
-      `note="${space.notes.get().find(({ title }) => title === "North")?.id}"`,
+      `note="${space.catalog.notes.get().find(({ title }) => title === "North")?.id}"`,
     );
   });
 
   it("brings back notes that are in the trash", async () => {
     const { space, report } = await imported(first);
-    if (report.top) await space.trashNote(report.top, true);
+    if (report.top) await space.catalog.trashNote(report.top, true);
     expect(await space.importNotes(vaultOf(first), options)).toMatchObject({ notes: 2, files: 2 });
   });
 
@@ -493,7 +499,7 @@ describe("importing notes again", () => {
     await expect(
       space.importNotes({ ...vault, files }, { ...options, signal: quit.signal }),
     ).rejects.toThrow("enough");
-    const tree = space.tree.get();
+    const tree = space.catalog.tree.get();
     expect(tree.notes.filter(({ id }) => tree.is("trashed", id))).toMatchObject([{ title: "New" }]);
   });
 });

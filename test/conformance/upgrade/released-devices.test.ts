@@ -41,7 +41,7 @@ describe.each(releasesSince("0.1.0"))("given data from release %s, the app", (_,
     const old = new UpgradedWorld(release);
     const browser = await old.browser();
     const tab = await browser.tab();
-    await tab.app.restore(new Blob([old.bytes("backup.skein")]), { passphrase });
+    await tab.app.backups.restore(new Blob([old.bytes("backup.skein")]), { passphrase });
     await expectWhole(old, await inFirstSpace({ browser, tab }), "device-export");
   });
 
@@ -62,12 +62,12 @@ describe.each(releasesSince("0.1.0"))("given data from release %s, the app", (_,
     const old = new UpgradedWorld(release);
     await old.serve("sqlite");
     const first = await old.open("device");
-    const words = (await first.tab.app.recoveryWords())!;
+    const words = (await first.tab.app.account.recoveryWords())!;
     const browser = await old.browser();
     const tab = await browser.tab();
-    expect(await tab.app.link(words)).toBe("restored");
+    expect(await tab.app.account.link(words)).toBe("restored");
     await expectWhole(old, await inFirstSpace({ browser, tab }), "device-export");
-    const [manager, devices] = [await tab.app.deviceManager(), await tab.app.ownDevices()];
+    const [manager, devices] = [await tab.app.devices.manager(), await tab.app.devices.own()];
     expect(await manager.protect(words, { here: { kind: "none" }, removesElsewhere: true })).toBe(
       true,
     );
@@ -120,9 +120,9 @@ describe.each(releasesSince("0.3.0"))("given data from release %s, the app", (_,
         reactions: [{ emoji: "2️⃣", names: [expect.anything()] }],
       },
     ]);
-    const { former } = await ana.tab.app.deviceManager();
+    const { former } = await ana.tab.app.devices.manager();
     await expect.poll(() => former.get(), patiently).toMatchObject([{ isRevoked: true }]);
-    const progress = (await ana.tab.app.revocations()).progress(former.get()[0]!.device);
+    const progress = (await ana.tab.app.devices.revocations()).progress(former.get()[0]!.device);
     await expect
       .poll(() => new Set(progress.get().map(({ state }) => state)), patiently)
       .toEqual(new Set(["done"]));
@@ -146,8 +146,8 @@ describe.each(releasesSince("0.3.0"))("given data from release %s, the app", (_,
     await old.serve("audiences-sqlite");
     const ana = await old.open("audiences-device");
     const { note } = await noteNamed(ana.space, "Rota");
-    await ana.space.trashNote(note, true);
-    await ana.space.deleteNotes([note]);
+    await ana.space.catalog.trashNote(note, true);
+    await ana.space.deletion.request([note]);
     await idle(ana);
 
     const { space } = await newcomer(old.world, "Nina", ana);

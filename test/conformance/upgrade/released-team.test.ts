@@ -111,9 +111,9 @@ describe.each(releasesSince("0.5.0"))("given a team's data from release %s,", (_
 
   it("a channel stays pinned, and a reply that was read in its thread stays read", async () => {
     const { space } = await upgraded().open("team-owner");
-    const seeds = () => space.channels.get().find(({ name }) => name === "seeds");
+    const seeds = () => space.chat.channels.get().find(({ name }) => name === "seeds");
     await expect.poll(seeds, patiently).toMatchObject({ isPinnedForMe: true, unread: 1 });
-    expect(textsIn(await space.openChannel(seeds()!.id))).toEqual([
+    expect(textsIn(await space.chat.open(seeds()!.id))).toEqual([
       "Who has beans?",
       "Unrelated",
       "I do",

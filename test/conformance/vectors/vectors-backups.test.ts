@@ -4,7 +4,7 @@
  */
 import { webcrypto } from "node:crypto";
 import { expect, it } from "vitest";
-import { openSealedFile, SealingFile } from "@skein/shared/crypto/sealed-file.ts";
+import { openSealedFile, SealingFile } from "../../../client/src/engine/api/sealed-file.ts";
 import { readValue, writeValue } from "@skein/shared/device/value-bytes.ts";
 import { realEnv } from "@skein/client/engine/core/page-platform.ts";
 import { webSuite } from "@skein/client/engine/crypto/web-suite.ts";

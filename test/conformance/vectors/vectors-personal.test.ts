@@ -19,7 +19,7 @@ it("the first key rotation of a user's synced settings, and a device sign-out, a
   world.relay();
   const [{ tab, space, browser }] = await talking(world, "Ana");
   const { suite, models } = space.core.device;
-  const words = parseCarried((await tab.app.recoveryWords()) ?? "");
+  const words = parseCarried((await tab.app.account.recoveryWords()) ?? "");
   if (words.kind !== "recovery") throw new Error("no words");
   const { seed } = words;
 

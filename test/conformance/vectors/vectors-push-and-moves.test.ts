@@ -1,7 +1,7 @@
 /** Web Push, member proofs, move notices and erasure, against bytes composed from docs/protocol. */
 import { hash } from "node:crypto";
 import { expect, it } from "vitest";
-import type { SpaceCore } from "@skein/client/runtime/app-core/space-core.ts";
+import type { SpaceCore } from "@skein/client/engine/core/space-core.ts";
 import { readMoveNotice, writeMoveNotice } from "@skein/client/engine/relays/move-notice.ts";
 import type { RelayOrigin } from "@skein/client/transport/address.ts";
 import { relaySuite } from "@skein/server/base/suite.ts";

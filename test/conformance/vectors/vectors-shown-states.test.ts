@@ -64,7 +64,9 @@ describe("the hashes that devices exchange to compare their content", () => {
     const { kv, store, suite } = device;
     const engines = snapshotEngines(suite, documents.catalog);
     const models = new ReadModels(kv);
-    const { id: note, doc } = await ana.space.openNote(await ana.space.createNote("Plums"));
+    const { id: note, doc } = await ana.space.notes.open(
+      await ana.space.catalog.createNote("Plums"),
+    );
     doc.getMap("any").set("word", "jam");
     await vi.waitFor(async () => {
       const tails = await models.documents.tails(space);

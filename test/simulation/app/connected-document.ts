@@ -1,18 +1,18 @@
 /** Opens and deletes the Yjs documents that programs have connected to the workspace. */
 import * as Y from "yjs";
-import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import { documentsFacade } from "@skein/client/sdk/documents.ts";
 import { Lifetime } from "@skein/client/sdk/lifetime.ts";
 
-const facadeOf = ({ core, link, notePeers }: LiveSpace): ReturnType<typeof documentsFacade> =>
+const facadeOf = ({ core, link, peers: notePeers }: Space): ReturnType<typeof documentsFacade> =>
   documentsFacade({ core, link, peers: notePeers }, new Lifetime());
 
-export const deleteDocument = (space: LiveSpace, name: string): Promise<void> =>
+export const deleteDocument = (space: Space, name: string): Promise<void> =>
   facadeOf(space).deleteDocument(name);
 
 /** Resolves with its tokens, once `added` is saved among them. */
 export async function visitDocument(
-  space: LiveSpace,
+  space: Space,
   added?: string,
   name = "board",
 ): Promise<string[]> {

@@ -1,5 +1,5 @@
 /** A simulated device: a browser profile, its open tabs, and its connection to the relay. */
-import type { App } from "@skein/client/runtime/api/app.ts";
+import type { Engine } from "@skein/client/engine/engine.ts";
 import type { DeviceId } from "@skein/shared/id/id.ts";
 import type { Browser, Tab } from "../../support/app-world.ts";
 import type { CopiedKeys } from "../../support/copied-keys.ts";
@@ -40,7 +40,7 @@ export class Device {
   }
 
   /** The app in its oldest tab. */
-  get app(): App {
+  get app(): Engine {
     const [tab] = this.tabs;
     if (tab === undefined) throw new Error(`${this.name} has no open tab.`);
     return tab.app;

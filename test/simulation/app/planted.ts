@@ -79,8 +79,8 @@ export const plantedBugs: Readonly<Record<string, readonly Reversal[]>> = {
   ],
   "an allowed action is always refused": [
     {
-      file: "/compose/space.ts",
-      fixed: "this.#services.channelSettings.describeChannel(channel, description)",
+      file: "/space-chat.ts",
+      fixed: "catalog.describeChannel(channel, description)",
       reverted: `Promise.reject(new Error("Only owners can change this channel."))`,
     },
   ],

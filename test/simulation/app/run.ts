@@ -86,7 +86,7 @@ async function setUp(sim: Simulation, people: number): Promise<void> {
   model.audiences.push(workspace);
   model.rule(turn.did("creates the workspace"), workspace, turn.person, "owner");
   const space = turn.space(workspace);
-  model.channels.push(new Channel(workspace, turn.pick(space.channels.get()).id));
+  model.channels.push(new Channel(workspace, turn.pick(space.chat.channels.get()).id));
   await sim.until("a new space does not sync", () => space.sync.get().equal);
   const link = await invite(turn, "editor");
   for (let count = 1; count < people; count++) await join(turn, link, "editor");

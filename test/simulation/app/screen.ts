@@ -5,7 +5,7 @@ import { LiveContent } from "@skein/client/model/content/live-content.ts";
 import { createFileDownloader } from "@skein/client/runtime/api/file-downloader.ts";
 import type { ChannelRow, Message, Receipt } from "@skein/client/runtime/chat/api.ts";
 import type { OpenNote } from "@skein/client/runtime/notes/api.ts";
-import type { Space } from "@skein/client/runtime/api/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import { fileNamesIn } from "@skein/client/runtime/audiences/copy-files.ts";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
@@ -41,18 +41,18 @@ export const isSent = (level: string | undefined): boolean =>
   level === "sent" || level === "delivered" || level === "read";
 
 export async function readScreen(space: Space): Promise<Screen> {
-  const channels = space.channels.get();
+  const channels = space.chat.channels.get();
   const messages: ShownMessage[] = [];
   for (const { id } of channels) messages.push(...(await readChannel(space, id)));
   const notes: ShownNote[] = [];
-  for (const { id, title, trashed } of space.notes.get()) {
+  for (const { id, title, trashed } of space.catalog.notes.get()) {
     notes.push({ id, title, trashed, ...(await readNote(space, id)) });
   }
   return { channels, messages, notes };
 }
 
 async function readChannel(space: Space, id: DocumentId): Promise<ShownMessage[]> {
-  const channel = await space.openChannel(id);
+  const channel = await space.chat.open(id);
   const shown: ShownMessage[] = [];
   for (const message of channel.messages.get().filter(({ isDeleted }) => !isDeleted)) {
     shown.push({
@@ -76,7 +76,7 @@ export async function readNote(
   space: Space,
   id: DocumentId,
 ): Promise<Pick<ShownNote, "text" | "files">> {
-  const note = await space.openNote(id);
+  const note = await space.notes.open(id);
   const content = changeContent(note);
   const found = await Promise.all([...fileNamesIn(content)].map((name) => note.files.find(name)));
   await note.close().catch((error: unknown) => {

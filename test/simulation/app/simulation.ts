@@ -115,7 +115,7 @@ export class Simulation {
     const profile = await this.newProfile();
     const { app } = profile.tab;
     await app.introduce(name);
-    const [me, recoveryWords] = [app.me.get(), await app.recoveryWords()];
+    const [me, recoveryWords] = [app.me.get(), await app.account.recoveryWords()];
     if (me === undefined || recoveryWords === undefined)
       throw new Error(`${name} has no identity.`);
     const person = { name, id: me.member, recoveryWords, isGuest, blocks: new Map() };

@@ -1,7 +1,7 @@
 /** What an action works with: one tab of one device, the step's random numbers, and the model. */
-import type { App } from "@skein/client/runtime/api/app.ts";
+import type { Engine } from "@skein/client/engine/engine.ts";
 import type { Role } from "@skein/client/engine/api/members.ts";
-import type { Space } from "@skein/client/runtime/api/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import type { Prng } from "@skein/shared/simulated/prng.ts";
 import type { Tab } from "../../support/app-world.ts";
 import type { Device } from "./device.ts";
@@ -57,7 +57,7 @@ export class Turn {
   readonly device: Device;
   readonly person: Person;
   readonly tab: Tab;
-  readonly app: App;
+  readonly app: Engine;
   /** False if the step ends without having done what its name says. */
   hasEffect = true;
 

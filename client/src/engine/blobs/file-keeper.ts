@@ -15,11 +15,11 @@ import { blobListMax } from "@skein/shared/log/blob.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { backoffMs } from "../../platform/scheduler.ts";
 import type { LeaderFeature } from "../core/leader-feature.ts";
-import { storageTask } from "../core/engine-device.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import { storageTask } from "../core/device.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import type { SpaceStatus } from "../core/status.ts";
 import { deleteFileKind } from "@skein/shared/space/space-file-kinds.ts";
-import type { LeaderCommand } from "../core/tabs.ts";
+import type { FileCommand } from "./file-command.ts";
 import { fileAddedBy, programFiles } from "./program-files.ts";
 
 const dayMs = 24 * 3_600_000;
@@ -43,12 +43,7 @@ const checkedPieces = 4;
 const abandonedAfterMs = { chosen: dayMs, coming: 30 * dayMs } as const;
 
 /** The key under which the time of the last complete renewal is stored. */
-const renewalKeyOf = ({ tag }: EngineCore): string => `files/${tag}`;
-
-export type FileCommand = Extract<
-  LeaderCommand,
-  { kind: "send files" | "fetch file" | "leave file" }
->;
+const renewalKeyOf = ({ tag }: SpaceCore): string => `files/${tag}`;
 
 /** An operation that refers to files. */
 export interface FileReference {
@@ -68,7 +63,7 @@ interface Attachments {
 }
 
 export interface FileKeeperOptions {
-  readonly core: EngineCore;
+  readonly core: SpaceCore;
   readonly sessions: () => Iterable<Session>;
   /** Whether every stored entry that can be applied has been. */
   readonly isAtRest: () => boolean;

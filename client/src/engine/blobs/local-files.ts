@@ -12,13 +12,13 @@ import { DeviceFileStore, chunksPerPart } from "@skein/shared/device/file-store.
 import type { BlobId } from "@skein/shared/id/id.ts";
 import { fileChunkIdOf } from "@skein/shared/log/blob.ts";
 import type { Readable } from "../api/files.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 export class LocalFiles {
-  readonly #core: EngineCore;
+  readonly #core: SpaceCore;
   readonly #blobStore: DeviceFileStore;
 
-  constructor(core: EngineCore) {
+  constructor(core: SpaceCore) {
     this.#core = core;
     this.#blobStore = new DeviceFileStore(core.device.kv, core.tag);
   }

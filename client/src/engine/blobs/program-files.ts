@@ -9,7 +9,7 @@ import {
   decodeAddedFile,
   decodeDeletedFile,
 } from "@skein/shared/space/space-file.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { fileOperations } from "./file-operations.ts";
 
 export interface ProgramFile extends AddedFile {
@@ -24,7 +24,7 @@ export function fileAddedBy({ kind, payload }: RawOperation): AddedFile | undefi
 }
 
 /** Oldest first, including deleted files. */
-export async function programFiles(core: EngineCore): Promise<ProgramFile[]> {
+export async function programFiles(core: SpaceCore): Promise<ProgramFile[]> {
   const operations = await fileOperations(core);
   const deletions = operations.filter(({ kind }) => kind === deleteFileKind);
   const deleted = new Set(deletions.map(({ payload }) => decodeDeletedFile(payload)));

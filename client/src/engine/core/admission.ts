@@ -13,11 +13,11 @@ import {
   encodeEpoch,
   grantsPerEpochMax,
 } from "@skein/shared/space/epoch-operation.ts";
-import type { EngineCore } from "./engine-core.ts";
+import type { SpaceCore } from "./space-core.ts";
 import { guestCopyName, hostsGuests } from "./space-kind.ts";
 import { omitsDependencies } from "@skein/shared/space/readmitted-invites.ts";
 
-export async function admissionOperations(core: EngineCore): Promise<readonly RawOperation[]> {
+export async function admissionOperations(core: SpaceCore): Promise<readonly RawOperation[]> {
   const { device, tag: space, replica } = core;
   const { suite } = device;
   const { memberId: member, deviceCertificate, name } = core.identity();
@@ -58,7 +58,7 @@ export async function admissionOperations(core: EngineCore): Promise<readonly Ra
 }
 
 /** An empty list if this device's join must have no dependencies, or undefined for the usual ones. */
-export async function joinDependencies(core: EngineCore): Promise<readonly [] | undefined> {
+export async function joinDependencies(core: SpaceCore): Promise<readonly [] | undefined> {
   const { admission } = core.record.get();
   if (admission.kind !== "joiner") return undefined;
   const { publicKey } = await core.device.suite.signingPairFromSeed(admission.inviteSeed);
@@ -69,7 +69,7 @@ export async function joinDependencies(core: EngineCore): Promise<readonly [] | 
  * Records in a new conversation that the devices revoked in its enclosing space never got its keys,
  * so that it needs no key rotation for them.
  */
-function firstDenials(core: EngineCore): readonly RawOperation[] {
+function firstDenials(core: SpaceCore): readonly RawOperation[] {
   const [certificate] = core.record.get().certificates;
   const grants = (core.outer?.()?.membership.get().revoked ?? [])
     .filter(({ member }) => member === core.me || !hostsGuests(core))

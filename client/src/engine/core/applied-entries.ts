@@ -5,18 +5,18 @@
 import { covers, dominates, entriesWithin } from "@skein/shared/clock/version-vector.ts";
 import type { AppliedState, ReadyEntry } from "@skein/shared/device/store.ts";
 import { Arrivals } from "./arrivals.ts";
-import type { EngineCore } from "./engine-core.ts";
+import type { SpaceCore } from "./space-core.ts";
 import type { SpaceMembers } from "./space-members.ts";
 
 export class AppliedEntries {
   readonly arrivals: Arrivals;
-  readonly #core: EngineCore;
+  readonly #core: SpaceCore;
   readonly #members: SpaceMembers;
   readonly #stopHiding: () => void;
   #appliedVersion = 0;
   #closed = false;
 
-  constructor(core: EngineCore, members: SpaceMembers) {
+  constructor(core: SpaceCore, members: SpaceMembers) {
     const { device } = core;
     this.arrivals = new Arrivals(() => this.#checkArrivals(), device.scheduler);
     this.#core = core;
@@ -69,12 +69,12 @@ export class AppliedEntries {
     const operations = missed
       ? await this.#core.device.models.operations(this.#core.tag, membership)
       : ofMembers.flatMap(storedOperations);
-    this.#core.rules?.addMembership(operations);
+    this.#core.follower?.addMembership(operations);
     await this.#members.rules.restore(operations);
     this.#members.publish();
-    if (missed) await this.#core.rules?.readSettings();
+    if (missed) await this.#core.follower?.readSettings();
     else
-      this.#core.rules?.addSettings(
+      this.#core.follower?.addSettings(
         entries.filter(({ document }) => document === settings).flatMap(storedOperations),
         isReapplied,
       );

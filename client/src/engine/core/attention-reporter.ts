@@ -4,7 +4,7 @@
  * report periodically, so that the leader can forget tabs that die.
  */
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
-import type { EngineLink } from "./engine-link.ts";
+import type { LeaderLink } from "./leader-link.ts";
 import { sameValue } from "../../platform/observable.ts";
 import type { Attention } from "./tabs.ts";
 import type { Page } from "../../platform/ports.ts";
@@ -17,7 +17,7 @@ const heartbeatMs = 15_000;
 export const forgottenAfterMs = 35_000;
 
 export class AttentionReporter {
-  readonly #link: EngineLink;
+  readonly #link: LeaderLink;
   readonly #page: Page;
   readonly #cleanups: (() => void)[];
   #focus: { readonly space: SpaceTag; readonly document: DocumentId } | undefined;
@@ -27,7 +27,7 @@ export class AttentionReporter {
   readonly #spaces: () => readonly SpaceTag[];
 
   constructor(
-    link: EngineLink,
+    link: LeaderLink,
     page: Page,
     spaces: () => readonly SpaceTag[],
     scheduler = new Scheduler(),

@@ -3,11 +3,11 @@
  * writes urgent data here synchronously for the next page. The values are deleted with their space.
  */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import type { EngineDevice } from "./engine-device.ts";
+import type { Device } from "./device.ts";
 import type { Marks } from "../../platform/ports.ts";
 
 interface Owner {
-  readonly device: Pick<EngineDevice, "name" | "platform">;
+  readonly device: Pick<Device, "name" | "platform">;
   readonly tag: SpaceTag;
 }
 

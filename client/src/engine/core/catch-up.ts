@@ -5,7 +5,7 @@ import { entriesWithin } from "@skein/shared/clock/version-vector.ts";
 import type { Exchange } from "@skein/shared/sync/exchange.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { Cell, type Observable } from "../../platform/observable.ts";
-import type { EngineCore } from "./engine-core.ts";
+import type { SpaceCore } from "./space-core.ts";
 import type { LeaderStatus } from "./status.ts";
 
 /**
@@ -30,12 +30,12 @@ export class CatchUp {
    */
   #countAtLeader: (() => number) | undefined;
   #equalsRelay: (() => boolean) | undefined;
-  readonly #core: EngineCore;
+  readonly #core: SpaceCore;
   #reported = 0;
   #isOnline = true;
   #wasInSync = false;
 
-  constructor(core: EngineCore) {
+  constructor(core: SpaceCore) {
     this.#core = core;
   }
 

@@ -4,7 +4,7 @@ import type { ChainLink } from "@skein/shared/protocol/certificate-chain.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import { admittedChainMax } from "@skein/shared/protocol/member-proof.ts";
 import { type RelayOrigin, spacesAddress } from "../../transport/address.ts";
-import type { EngineCore } from "./engine-core.ts";
+import type { SpaceCore } from "./space-core.ts";
 import type { RelayAnswer } from "./leader-requests.ts";
 import { postCertificates } from "./relay-admission.ts";
 import { logMissingCertificates, wholeChain } from "./whole-chain.ts";
@@ -13,7 +13,7 @@ const rateLimitMs = 61_000;
 
 /** Whether the relay accepts these consecutive certificates. Undefined if it is unavailable. */
 export async function offerCertificates(
-  { device, tag }: EngineCore,
+  { device, tag }: SpaceCore,
   relay: RelayOrigin,
   certificates: Uint8Array,
 ): Promise<boolean | undefined> {
@@ -32,7 +32,7 @@ export async function offerCertificates(
  * @param register registers the space with the first certificates of its chain.
  */
 export async function advanceRelay(
-  core: EngineCore,
+  core: SpaceCore,
   relay: RelayOrigin,
   register: (certificates: Uint8Array) => Promise<RelayAnswer | undefined>,
 ): Promise<RelayAnswer | undefined> {
@@ -51,7 +51,7 @@ export async function advanceRelay(
  * Makes sure that the log and the relay have the space's earlier certificates, which a returning
  * member needs. False if the relay is unavailable.
  */
-export async function preserveChain(core: EngineCore, relay: RelayOrigin): Promise<boolean> {
+export async function preserveChain(core: SpaceCore, relay: RelayOrigin): Promise<boolean> {
   await logMissingCertificates(core);
   const chain = (await wholeChain(core)).filter(({ n }) => n > 0);
   if (chain[0] === undefined) return true;

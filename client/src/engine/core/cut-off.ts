@@ -3,13 +3,13 @@
  * (docs/protocol.md, What counts of a log).
  */
 import type { ReplicaId } from "@skein/shared/id/id.ts";
-import type { EngineCore } from "./engine-core.ts";
+import type { SpaceCore } from "./space-core.ts";
 
 type Position = { readonly replica: ReplicaId; readonly seq: number };
 
 /** `isBeyondCut` for a user who is now a reader. Also depends on the space's `record`. */
 export const isCutOff = (
-  core: Pick<EngineCore, "mayOnlyRead" | "membership" | "ledger">,
+  core: Pick<SpaceCore, "mayOnlyRead" | "membership" | "ledger">,
   entry: Position,
 ): boolean => core.mayOnlyRead && isBeyondCut(core, entry);
 
@@ -19,7 +19,7 @@ export const isCutOff = (
  * `membership` and `registersVersion`. False on a device that lost access before the cut arrived.
  */
 export function isBeyondCut(
-  core: Pick<EngineCore, "membership" | "ledger">,
+  core: Pick<SpaceCore, "membership" | "ledger">,
   { replica: log, seq }: Position,
 ): boolean {
   const { reach, members } = core.membership.get();

@@ -4,7 +4,7 @@
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { type Kv, KvFailure } from "@skein/shared/device/kv.ts";
-import type { EngineCore } from "./engine-core.ts";
+import type { SpaceCore } from "./space-core.ts";
 import { spaceRecords } from "./space-records.ts";
 import type { Troubles } from "./problems.ts";
 import { Scheduler } from "../../platform/scheduler.ts";
@@ -30,7 +30,7 @@ export async function warnUntilSaved(
  * False if the database is empty or was recreated. This tab would then write its log from position
  * 1 again.
  */
-export async function holdsReplicas(kv: Kv, cores: readonly EngineCore[]): Promise<boolean> {
+export async function holdsReplicas(kv: Kv, cores: readonly SpaceCore[]): Promise<boolean> {
   const personal = cores.find(({ record }) => record.get().kind === "personal");
   if (personal === undefined) return true;
   try {

@@ -5,13 +5,13 @@
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
 import { understandSetting } from "@skein/shared/space/setting.ts";
 import { bytesOfId, documentId, type DocumentId, idBytes } from "@skein/shared/id/id.ts";
-import type { EngineCore } from "./engine-core.ts";
+import type { SpaceCore } from "./space-core.ts";
 import { deletionKeyPrefix } from "./deletion-key.ts";
 
 /** Each deleted document, with the value of its first deletion. */
 export type DeletedDocuments = ReadonlyMap<DocumentId, Uint8Array>;
 
-export const deletedDocuments = async (core: EngineCore): Promise<DeletedDocuments> =>
+export const deletedDocuments = async (core: SpaceCore): Promise<DeletedDocuments> =>
   deletionsIn(await core.device.models.operations(core.tag, core.documents.settings));
 
 export function deletionsIn(settings: readonly RawOperation[]): DeletedDocuments {
@@ -25,12 +25,12 @@ export function deletionsIn(settings: readonly RawOperation[]): DeletedDocuments
   return deleted;
 }
 
-export const nextDocument = ({ device }: EngineCore, id: DocumentId): DocumentId =>
+export const nextDocument = ({ device }: SpaceCore, id: DocumentId): DocumentId =>
   documentId(device.suite.hash("skein/next-document/1", bytesOfId(id)).slice(0, idBytes.document));
 
 /** `id`, or the first of its successors that is not deleted. */
 export function liveDocument(
-  core: EngineCore,
+  core: SpaceCore,
   deleted: DeletedDocuments,
   id: DocumentId,
 ): DocumentId {

@@ -7,7 +7,7 @@
  * sends none, and so has no effect on the pace.
  */
 import type { ReplicaId } from "@skein/shared/id/id.ts";
-import type { EngineCore } from "./engine-core.ts";
+import type { SpaceCore } from "./space-core.ts";
 
 /** A drag then moves 25 times a second, and each key has its own entry. */
 const intervalMsMin = 40;
@@ -18,9 +18,9 @@ const perUnsentEntryMs = 10;
 /** A device counts as a writer for this long after its last edit arrived. */
 const writingMs = 2_000;
 
-type PaceCore = Pick<EngineCore, "head" | "sent" | "replica"> & {
-  readonly catchUp: Pick<EngineCore["catchUp"], "isOnline">;
-  readonly device: Pick<EngineCore["device"], "env">;
+type PaceCore = Pick<SpaceCore, "head" | "sent" | "replica"> & {
+  readonly catchUp: Pick<SpaceCore["catchUp"], "isOnline">;
+  readonly device: Pick<SpaceCore["device"], "env">;
 };
 
 export class EditPace {

@@ -6,7 +6,7 @@ import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import type { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
 import type { MemberId } from "@skein/shared/id/id.ts";
 import type { MemberReplica } from "@skein/shared/space/membership.ts";
-import type { EngineCore } from "./engine-core.ts";
+import type { SpaceCore } from "./space-core.ts";
 
 const utf8 = new TextEncoder();
 
@@ -47,7 +47,7 @@ export function advertiseInbox(registers: OwnRegisterStore, hasInbox: boolean): 
 
 /** The member's replicas that list the trait. A conversation relies on those of its space. */
 export function replicasWithTrait(
-  core: EngineCore,
+  core: SpaceCore,
   member: MemberId,
   trait: Trait,
 ): readonly MemberReplica[] {
@@ -58,7 +58,7 @@ export function replicasWithTrait(
 }
 
 /** Whether every device of the member has the trait. */
-export function hasTrait(core: EngineCore, member: MemberId, trait: Trait): boolean {
+export function hasTrait(core: SpaceCore, member: MemberId, trait: Trait): boolean {
   if (member === core.me) return core.device.platform.traits?.includes(trait) === true;
   const { membership } = core.outer?.() ?? core;
   const replicas = membership.get().members.get(member)?.replicas ?? [];

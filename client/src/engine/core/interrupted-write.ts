@@ -2,10 +2,10 @@
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { t } from "../../language/t.ts";
 import { besideDatabase } from "./beside-database.ts";
-import type { EngineCore } from "./engine-core.ts";
+import type { SpaceCore } from "./space-core.ts";
 
 /** Stores the warning in `localStorage` until the user dismisses it (devices/work-journal.ts). */
-export function recordLostWrite(core: EngineCore, warning: string, text?: string): void {
+export function recordLostWrite(core: SpaceCore, warning: string, text?: string): void {
   // No tab holds a lock for this id, so the warning is shown at once.
   const name = `work/${toHex(core.device.env.random.bytes(8))}/0`;
   besideDatabase(core, name, (marks, key) => marks.setItem(key, warning));
@@ -19,7 +19,7 @@ export function recordLostWrite(core: EngineCore, warning: string, text?: string
  * writes. Until the returned function is called, that records a warning for the next page.
  */
 export function warnIfInterrupted(
-  core: EngineCore,
+  core: SpaceCore,
   warning: () => string,
   text?: () => string,
 ): () => void {

@@ -9,7 +9,7 @@ import type { MemberId } from "@skein/shared/id/id.ts";
 import type { Epochs } from "@skein/shared/space/epochs.ts";
 import { contentKeyOf } from "@skein/shared/space/rotation.ts";
 import { hashOf } from "./key-record.ts";
-import type { EngineCore } from "./engine-core.ts";
+import type { SpaceCore } from "./space-core.ts";
 
 export interface KeysAside {
   /**
@@ -25,7 +25,7 @@ export interface KeysAside {
  * @param epochs the key rotations that are applied.
  * @param isInSync whether this device is in sync.
  */
-export function keysAside(core: EngineCore, epochs: Epochs, isInSync: boolean): KeysAside {
+export function keysAside(core: SpaceCore, epochs: Epochs, isInSync: boolean): KeysAside {
   const { suite } = core.device;
   const { certificates, contentKeys } = core.record.get();
   const { owners, memberByReplica } = core.membership.get();

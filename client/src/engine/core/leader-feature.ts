@@ -4,13 +4,16 @@ import type { BlobId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { ReplicaHost } from "@skein/shared/replica.ts";
 import type { LeaderService } from "./leader-service.ts";
 import type { SpaceStatus } from "./status.ts";
+import type { LeaderCommand } from "./tabs.ts";
 
 type ReplicaEvents = Pick<ReplicaHost, "beforeLending" | "onListed" | "onHoles">;
 
-/** A service of the app that plugs into the engine of one space, in the leader tab. */
+/** A feature's service that plugs into the engine of one space, in the leader tab. */
 export interface LeaderFeature extends LeaderService, Partial<ReplicaEvents> {
   /** Whether to show an incoming entry before it is stored. */
   showsEarly?(entry: ReadyEntry): boolean;
+  /** Called with each command that a tab sends for this space, or for all spaces. */
+  onCommand?(command: LeaderCommand): void;
   /** Called when a relay or peer connects. */
   connected?(): void;
   /** Called with each status update while no relay is connected or connecting. */

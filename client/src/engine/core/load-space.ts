@@ -3,14 +3,14 @@ import type { LogHead } from "@skein/shared/log/store.ts";
 import type { AppliedEntries } from "./applied-entries.ts";
 import { readMembership, readOpeningCache, writeOpeningCache } from "./opening-cache.ts";
 import { readReceiptRow } from "./receipt-rows.ts";
-import type { EngineCore } from "./engine-core.ts";
+import type { SpaceCore } from "./space-core.ts";
 import type { SpaceMembers } from "./space-members.ts";
 import type { SpaceRegisters } from "./space-registers.ts";
 import { spansOf } from "@skein/shared/receipt/scope.ts";
 
 /** Resolves to the head of this device's log, or undefined if the log is empty. */
 export async function loadSpace(
-  core: EngineCore,
+  core: SpaceCore,
   members: SpaceMembers,
   entries: AppliedEntries,
   spaceRegisters: SpaceRegisters,
@@ -29,7 +29,7 @@ export async function loadSpace(
     readReceiptRow(kv, core.tag),
     readingCache,
     core.readOutgoing(),
-    core.rules?.readSettings(),
+    core.follower?.readSettings(),
   ]);
   for (const { replica, branch } of heads) {
     if (branch !== undefined) members.knowBranch(replica, branch.signer);
@@ -41,7 +41,7 @@ export async function loadSpace(
   members.rules.holds(heads.reduce((sum, { to }) => sum + to, 0));
   const unknownBefore = parked.filter(({ document }) => document === core.documents.membership);
   await members.rules.restore([...kept, ...unknownBefore], "kept", memo);
-  core.rules?.addMembership(kept);
+  core.follower?.addMembership(kept);
   members.publish();
   if (receipts !== undefined) {
     spaceRegisters.receipts.recall(receipts.ledger);

@@ -2,7 +2,7 @@
 import { Cell, derived, type Observable } from "../../platform/observable.ts";
 import type { Network } from "../api/sync.ts";
 import type { DeviceSettingsRecord } from "./device-settings.ts";
-import type { EngineLink } from "./engine-link.ts";
+import type { LeaderLink } from "./leader-link.ts";
 
 const offlineNetwork: Network = { kind: "off" };
 
@@ -11,9 +11,9 @@ export class NetworkSettings {
   readonly relayOnly = new Cell(false);
   readonly network: Observable<Network>;
   readonly #settingsRecord: DeviceSettingsRecord;
-  readonly #link: EngineLink;
+  readonly #link: LeaderLink;
 
-  constructor(settingsRecord: DeviceSettingsRecord, link: EngineLink) {
+  constructor(settingsRecord: DeviceSettingsRecord, link: LeaderLink) {
     this.#settingsRecord = settingsRecord;
     this.#link = link;
     this.network = derived([this.#link.status, this.offline], ({ network }, offline) =>

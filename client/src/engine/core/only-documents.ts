@@ -1,12 +1,12 @@
 import { beginningWith } from "@skein/shared/device/key.ts";
 import { chatStores, stores } from "@skein/shared/device/stores.ts";
-import type { EngineCore } from "./engine-core.ts";
+import type { SpaceCore } from "./space-core.ts";
 
 /**
  * Whether the space has no content except connected documents. Notes and disappearing messages need
  * a catalog, and the operations of chat are either parked or in its read models.
  */
-export function hasOnlyDocuments({ device, tag, catalogDocuments }: EngineCore): Promise<boolean> {
+export function hasOnlyDocuments({ device, tag, catalogDocuments }: SpaceCore): Promise<boolean> {
   const others = [stores.parked, ...chatStores];
   return device.kv.read([stores.documents, ...others], async (tx) => {
     const rows = await Promise.all([

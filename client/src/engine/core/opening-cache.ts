@@ -13,7 +13,7 @@ import type { KeptOperation } from "@skein/shared/device/operation-rows.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { LogHead } from "@skein/shared/log/store.ts";
-import type { EngineCore } from "./engine-core.ts";
+import type { SpaceCore } from "./space-core.ts";
 
 /** Raise the number when `verifyMembershipEntry` would give another verdict for the same entry. */
 const keyOf = (space: SpaceTag): readonly string[] => [space, "opened 1"];
@@ -42,7 +42,7 @@ export async function writeOpeningCache(kv: Kv, space: SpaceTag, memo: Memo): Pr
  * the cache. Only a fork or a snapshot can put another operation under the same key.
  */
 export async function readMembership(
-  { device, tag, documents, preview }: EngineCore,
+  { device, tag, documents, preview }: SpaceCore,
   heads: Promise<readonly LogHead[]>,
   cache: Promise<Memo>,
 ): Promise<readonly KeptOperation[]> {

@@ -17,7 +17,7 @@ import {
 } from "@skein/shared/space/membership-operation.ts";
 import { withSight } from "@skein/shared/space/membership-sight.ts";
 import { logLock } from "./log-lock.ts";
-import type { EngineCore } from "./engine-core.ts";
+import type { SpaceCore } from "./space-core.ts";
 import { ReadOnlyError } from "./problems.ts";
 import type { SentMarks } from "./status.ts";
 import type { Cancel, Scheduler } from "../../platform/scheduler.ts";
@@ -28,7 +28,7 @@ const retryMs = 3_000;
 const introducePollMs = 20;
 
 export class OwnLog {
-  readonly #core: EngineCore;
+  readonly #core: SpaceCore;
   readonly #writer: Writer;
   #log: ReplicaId;
   /** The logs that this device wrote to before a fork. */
@@ -42,7 +42,7 @@ export class OwnLog {
   #closed = false;
 
   /** @param lamportSeen the highest Lamport time among messages that are shown but not stored yet. */
-  constructor(core: EngineCore, lamportSeen: () => number) {
+  constructor(core: SpaceCore, lamportSeen: () => number) {
     const { device, tag, sealer } = core;
     this.#core = core;
     this.#scheduler = device.scheduler;

@@ -5,7 +5,7 @@ import { clock } from "../../platform/clock.ts";
 import type { BrowserPage } from "../../platform/browser-page.ts";
 import { browserStorage } from "../../platform/browser-storage.ts";
 import { channelUntil, locksUntil } from "../../platform/page-resources.ts";
-import type { Platform } from "./engine-device.ts";
+import type { Platform } from "./device.ts";
 
 export const realEnv = (crypto: Crypto): Env => ({
   clock,

@@ -1,6 +1,6 @@
 /** Reports the work that a tab has scheduled or started, so that tests can wait for its end. */
 import type { Kv } from "@skein/shared/device/kv.ts";
-import type { EngineDevice } from "./engine-device.ts";
+import type { Device } from "./device.ts";
 import type { Scheduler } from "../../platform/scheduler.ts";
 
 /** Plain data, so that it can leave a browser page. */
@@ -27,17 +27,17 @@ export interface ReplicaReport {
 
 type Source = () => Partial<WorkReport>;
 
-// Kept beside `EngineDevice` because programs construct that interface themselves.
-const sourcesByDevice = new WeakMap<EngineDevice, Set<Source>>();
+// Kept beside `Device` because programs construct that interface themselves.
+const sourcesByDevice = new WeakMap<Device, Set<Source>>();
 
 /** Includes `source` in every report until the result is called. */
-export function addWorkSource(device: EngineDevice, source: Source): () => void {
+export function addWorkSource(device: Device, source: Source): () => void {
   const sources = sourcesByDevice.get(device) ?? new Set<Source>();
   sourcesByDevice.set(device, sources.add(source));
   return () => void sources.delete(source);
 }
 
-export function workReportOf(device: EngineDevice): WorkReport {
+export function workReportOf(device: Device): WorkReport {
   const parts = Array.from(sourcesByDevice.get(device) ?? [], (source) => source());
   return {
     pending: [...device.scheduler.pending, ...parts.flatMap(({ pending = [] }) => pending)],

@@ -2,11 +2,11 @@ import { UpdateCarrier } from "@skein/shared/crdt/engine/update-carrier.ts";
 import { YjsDocument } from "@skein/shared/crdt/engine/yjs-document.ts";
 import { NoteAuthors } from "@skein/shared/device/update-authors.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { EngineCore } from "./engine-core.ts";
+import type { SpaceCore } from "./space-core.ts";
 
 /** Reads a program's document once, without writing. Undefined if it is corrupted. */
 export async function carrierOf(
-  { device, tag }: EngineCore,
+  { device, tag }: SpaceCore,
   id: DocumentId,
 ): Promise<UpdateCarrier | undefined> {
   const { snapshot, updates } = await device.models.document(tag, id);

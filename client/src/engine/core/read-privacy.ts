@@ -8,7 +8,7 @@ import { alwaysShared, type Sharing } from "@skein/shared/device/register-values
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { Cell, derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { PersonalSettings } from "./settings.ts";
-import type { EngineCore } from "./engine-core.ts";
+import type { SpaceCore } from "./space-core.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import { type Blocks, blocksIn, hideLocationKey } from "../api/blocking.ts";
 
@@ -25,12 +25,12 @@ export class ReadPrivacy {
   readonly #sharing = new Map<SpaceTag, Observable<Sharing | undefined>>();
   /** Maps each conversation to its enclosing space, whose setting it uses. */
   readonly #within = new Map<SpaceTag, SpaceTag>();
-  #core: EngineCore | undefined;
+  #core: SpaceCore | undefined;
   #settings: PersonalSettings | undefined;
   #isRead = false;
 
   /** Called when the personal space is open. */
-  begin(core: EngineCore, settings: PersonalSettings): void {
+  begin(core: SpaceCore, settings: PersonalSettings): void {
     this.#core = core;
     this.#settings = settings;
     const changed = () => this.version.set(this.version.get() + 1);

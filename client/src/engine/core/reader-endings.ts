@@ -2,7 +2,7 @@
 import { compareStamps, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { DeviceId, MemberId } from "@skein/shared/id/id.ts";
 import { revokedDevices } from "@skein/shared/space/membership-revocation.ts";
-import type { EngineCore } from "./engine-core.ts";
+import type { SpaceCore } from "./space-core.ts";
 
 export interface ReaderEnding extends Pick<Stamp, "id"> {
   readonly target: MemberId | DeviceId;
@@ -13,7 +13,7 @@ export interface ReaderEnding extends Pick<Stamp, "id"> {
  * conversation, this includes its participants' removals from the enclosing space.
  * @param after omits the revocations up to this entry, which the rotation covers if they were pending.
  */
-export function readerEndings(core: EngineCore, after?: Stamp): ReaderEnding[] {
+export function readerEndings(core: SpaceCore, after?: Stamp): ReaderEnding[] {
   const membership = core.membership.get();
   const { endings = [], members } = membership;
   const outer = core.outer?.()?.membership.get().endings ?? [];
@@ -29,7 +29,7 @@ export function readerEndings(core: EngineCore, after?: Stamp): ReaderEnding[] {
 }
 
 /** A published address lets its holder write, so it also ends whenever an editor stops being one. */
-export function addressEndings(core: EngineCore): ReaderEnding[] {
+export function addressEndings(core: SpaceCore): ReaderEnding[] {
   const endings = readerEndings(core);
   const counted = new Set(endings.map(({ id }) => `${id.replica} ${id.seq}`));
   const editors = new Set<MemberId>();

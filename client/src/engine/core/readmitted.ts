@@ -2,10 +2,10 @@
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { OpId } from "@skein/shared/crdt/crdt.ts";
 import type { MemberId } from "@skein/shared/id/id.ts";
-import type { EngineCore } from "./engine-core.ts";
+import type { SpaceCore } from "./space-core.ts";
 
 /** Maps each to the last operation that added them. */
-export function readmittedMembers({ membership }: EngineCore): Map<MemberId, OpId> {
+export function readmittedMembers({ membership }: SpaceCore): Map<MemberId, OpId> {
   const departed = new Set<MemberId>();
   const readmitted = new Map<MemberId, OpId>();
   for (const { kind, member, id } of membership.get().events) {
@@ -16,7 +16,7 @@ export function readmittedMembers({ membership }: EngineCore): Map<MemberId, OpI
 }
 
 export const confirmsAdmission = (
-  { scope }: EngineCore,
+  { scope }: SpaceCore,
   clock: VersionVector,
   admission: OpId,
 ): boolean =>

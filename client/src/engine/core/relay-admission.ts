@@ -14,7 +14,7 @@ import {
 } from "@skein/shared/protocol/member-proof.ts";
 import { type RelayOrigin, spacesAddress } from "../../transport/address.ts";
 import { DeviceSettingsRecord } from "./device-settings.ts";
-import type { EngineDevice } from "./engine-device.ts";
+import type { Device } from "./device.ts";
 import { lacksOldKeys, shownKeys } from "./key-record.ts";
 import { type SpaceRecord, SpaceRecords } from "./space-records.ts";
 import type { RelayAnswer } from "./leader-requests.ts";
@@ -31,20 +31,20 @@ const answerWithinMs = 10_000;
  * Each key rotation adds an access certificate, and the connection handshake carries only the
  * newest. An empty relay needs a longer chain beforehand.
  */
-function hasLongChain({ suite }: EngineDevice, record: SpaceRecord): boolean {
+function hasLongChain({ suite }: Device, record: SpaceRecord): boolean {
   const { length } = shownKeys(record).certificates;
   return (
     length > limits.certificatesMax && length <= admittedChainMax && !lacksOldKeys(suite, record)
   );
 }
 
-export const certificatesToBring = (device: EngineDevice, record: SpaceRecord): Uint8Array =>
+export const certificatesToBring = (device: Device, record: SpaceRecord): Uint8Array =>
   concatBytes(
     ...shownKeys(record).certificates.slice(0, hasLongChain(device, record) ? undefined : 1),
   );
 
 export const rememberedToken = async (
-  { kv }: EngineDevice,
+  { kv }: Device,
   relay: RelayOrigin,
 ): Promise<string | undefined> => (await new DeviceSettingsRecord(kv).read()).spaceTokens?.[relay];
 
@@ -54,7 +54,7 @@ export const rememberedToken = async (
  */
 // Untranslated: an HTTP header.
 export const showToken = (
-  device: EngineDevice,
+  device: Device,
   relay: RelayOrigin,
   token: string,
   founding: Uint8Array,
@@ -65,7 +65,7 @@ export const showToken = (
  * so it is registered as a dependant of its parent even if the token is available.
  */
 export async function bringWithin(
-  device: EngineDevice,
+  device: Device,
   relay: RelayOrigin,
   space: Candidate,
   parent: SpaceTag,
@@ -83,7 +83,7 @@ export async function bringWithin(
  * Registers a space whose keys only this user has: the personal space, or one used to link devices.
  */
 export async function bringOwn(
-  device: EngineDevice,
+  device: Device,
   relay: RelayOrigin,
   space: Candidate,
   maySponsor: (tag: SpaceTag) => boolean = () => true,
@@ -105,7 +105,7 @@ export async function bringOwn(
 }
 
 async function showMembership(
-  device: EngineDevice,
+  device: Device,
   relay: RelayOrigin,
   { tag, certificate }: Candidate,
   sponsor: SpaceTag,
@@ -119,7 +119,7 @@ async function showMembership(
 }
 
 async function post(
-  device: EngineDevice,
+  device: Device,
   relay: RelayOrigin,
   authorization: string,
   certificates: Uint8Array,
@@ -142,7 +142,7 @@ async function post(
 
 /** Returns the HTTP status. Rejects if the relay cannot be reached. */
 export async function postCertificates(
-  device: EngineDevice,
+  device: Device,
   address: string,
   certificates: Uint8Array,
   authorization?: string,

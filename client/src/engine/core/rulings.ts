@@ -4,12 +4,12 @@
  */
 import { passBound } from "@skein/shared/space/membership-bound.ts";
 import type { MembershipOperation } from "@skein/shared/space/membership-operation.ts";
-import type { EngineCore } from "./engine-core.ts";
+import type { SpaceCore } from "./space-core.ts";
 
 /** Limits the wait, because only the leader tab applies entries, and there may be none. */
 const appliedMsMax = 10_000;
 
-export async function untilOwnApplied(core: EngineCore): Promise<void> {
+export async function untilOwnApplied(core: SpaceCore): Promise<void> {
   await core.untilApplied(core.head.get(), appliedMsMax);
   // A tab that does not lead updates the membership only some time after it learns that the entry
   // is applied.
@@ -18,7 +18,7 @@ export async function untilOwnApplied(core: EngineCore): Promise<void> {
 }
 
 export async function appendAndApply(
-  core: EngineCore,
+  core: SpaceCore,
   operation: MembershipOperation,
 ): Promise<void> {
   await core.appendMembership(operation);
@@ -29,7 +29,7 @@ export async function appendAndApply(
  * A ruling needs a later Lamport time than the operations that it overrides. If one of them has the
  * highest time allowed so far, this writes empty entries, each of which raises that limit.
  */
-export const prepareRuling = (core: EngineCore): Promise<void> =>
+export const prepareRuling = (core: SpaceCore): Promise<void> =>
   passBound(
     () => core.membership.get(),
     (filler) => appendAndApply(core, filler),

@@ -6,13 +6,13 @@ import { LwwMap } from "@skein/shared/crdt/op/lww-map.ts";
 import type { Delivered, RawOperation, Stamp } from "@skein/shared/crdt/crdt.ts";
 import { encodeSetting, type SetSetting, understandSetting } from "@skein/shared/space/setting.ts";
 import { Cell, derived, type Observable } from "../../platform/observable.ts";
-import { storageTask } from "./engine-device.ts";
-import type { EngineCore } from "./engine-core.ts";
+import { storageTask } from "./device.ts";
+import type { SpaceCore } from "./space-core.ts";
 
-export class PersonalSettings<Core extends EngineCore = EngineCore> {
+export class PersonalSettings {
   /** All settings, by key. */
   readonly all: Observable<ReadonlyMap<string, string>>;
-  readonly #core: Core;
+  readonly #core: SpaceCore;
   readonly #settings = new LwwMap<Uint8Array>();
   readonly #version = new Cell(0);
   readonly changed: Observable<unknown> = this.#version;
@@ -25,7 +25,7 @@ export class PersonalSettings<Core extends EngineCore = EngineCore> {
   /** A load that is queued and has not started. */
   #nextLoad: Promise<void> | undefined;
 
-  constructor(core: Core) {
+  constructor(core: SpaceCore) {
     this.#core = core;
     this.all = derived([this.#version], () => {
       const text = new TextDecoder();
@@ -48,7 +48,7 @@ export class PersonalSettings<Core extends EngineCore = EngineCore> {
     this.ready = this.load();
   }
 
-  get core(): Core {
+  get core(): SpaceCore {
     return this.#core;
   }
 

@@ -1,6 +1,6 @@
 /**
  * The interface through which services list, open, create and join the spaces of this device.
- * spaces/open-spaces.ts implements it.
+ * open-spaces.ts implements it.
  */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { SpaceKind } from "@skein/shared/space/membership-operation.ts";
@@ -8,22 +8,22 @@ import type { Observable } from "../../platform/observable.ts";
 import type { OwnIdentity } from "./identity.ts";
 import type { LoadedSpace } from "./loaded-space.ts";
 import type { PersonalSettings } from "./settings.ts";
-import type { EngineCore } from "./engine-core.ts";
+import type { SpaceCore } from "./space-core.ts";
 import type { SpaceRecord, SpaceRecords } from "./space-records.ts";
 
 type StoredRecords = Awaited<ReturnType<SpaceRecords["all"]>>;
 type Entrance = Omit<SpaceRecord, "replica">;
 
-export interface SpaceDirectory<Opened extends LoadedSpace> {
+export interface EngineDirectory {
   /** Includes the personal space, the hidden one that holds the user's settings. */
-  readonly cores: Observable<readonly Opened["core"][]>;
+  readonly cores: Observable<readonly SpaceCore[]>;
   /** Excludes the personal space. */
-  readonly all: Observable<readonly Opened[]>;
+  readonly all: Observable<readonly LoadedSpace[]>;
   readonly personal: Observable<PersonalSettings | undefined>;
   /** Resolves once every conversation is loaded, or listed from its stored summary. */
   readonly whole: Promise<void>;
-  space(tag: SpaceTag): Opened | undefined;
-  core(tag: SpaceTag): Opened["core"] | undefined;
+  space(tag: SpaceTag): LoadedSpace | undefined;
+  core(tag: SpaceTag): SpaceCore | undefined;
   records(): Promise<StoredRecords>;
   begin(records: StoredRecords, isFirst: (conversation: SpaceTag) => boolean): Promise<void>;
   follow(records: StoredRecords): Promise<void>;
@@ -32,7 +32,7 @@ export interface SpaceDirectory<Opened extends LoadedSpace> {
     name: string,
     identity: OwnIdentity,
     more?: Partial<SpaceRecord>,
-  ): Promise<Opened["core"]>;
+  ): Promise<SpaceCore>;
   foundPersonal(identity: OwnIdentity): Promise<void>;
   join(tag: SpaceTag, entrance: Entrance, identity: OwnIdentity): Promise<boolean>;
   enterOwn(tag: SpaceTag, entrance: Entrance): Promise<void>;
@@ -40,10 +40,8 @@ export interface SpaceDirectory<Opened extends LoadedSpace> {
   stop(): void;
 }
 
-export type EngineDirectory = SpaceDirectory<LoadedSpace>;
-
 /** Throws until the user has entered a name. */
-export function personalSpace(held: EngineDirectory): [EngineCore, PersonalSettings] {
+export function personalSpace(held: EngineDirectory): [SpaceCore, PersonalSettings] {
   const core = held.cores.get().find(({ record }) => record.get().kind === "personal");
   const settings = held.personal.get();
   // Untranslated: an error for developers.

@@ -3,7 +3,7 @@
  * created it. A "guest copy" is a space that shares one note through a guest link.
  */
 import type { KindOfSpace } from "../api/space-kind.ts";
-import type { EngineCore } from "./engine-core.ts";
+import type { SpaceCore } from "./space-core.ts";
 
 /** The name stored in the genesis of a user's private notes space. */
 // Untranslated: a stored marker.
@@ -17,7 +17,7 @@ export const onlyMeName = "Only me";
 export const guestCopyName = "Guest link";
 
 /** Can change when the membership is first read: until then, a guest's copy counts as a workspace. */
-export function kindOf(core: EngineCore): KindOfSpace {
+export function kindOf(core: SpaceCore): KindOfSpace {
   const { kind, within } = core.record.get();
   switch (kind) {
     case "personal":
@@ -35,17 +35,17 @@ export function kindOf(core: EngineCore): KindOfSpace {
 }
 
 /** Whether it is a guest copy that this user created. */
-export const hostsGuests = (core: EngineCore): boolean =>
+export const hostsGuests = (core: SpaceCore): boolean =>
   core.record.get().within !== undefined && kindOf(core) === "guest copy";
 
 /** A guest copy is named in its record (audiences/guest-name.ts). */
-export function currentName(core: EngineCore): string {
+export function currentName(core: SpaceCore): string {
   const { name } = core.record.get();
   return kindOf(core) === "guest copy" ? name : (core.membership.get().spaceName ?? name);
 }
 
 /** The name alone proves nothing, because any member can hand over a conversation with that name. */
-function isOnlyMe(core: EngineCore): boolean {
+function isOnlyMe(core: SpaceCore): boolean {
   const { name, admission } = core.record.get();
   if (name !== onlyMeName) return false;
   const { founding, members } = core.membership.get();

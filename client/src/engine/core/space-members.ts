@@ -7,7 +7,7 @@ import { MembershipGate } from "@skein/shared/space/membership-gate.ts";
 import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import { Events } from "../../platform/observable.ts";
 import { foundingOf } from "./founding.ts";
-import type { EngineCore } from "./engine-core.ts";
+import type { SpaceCore } from "./space-core.ts";
 import { hasTrait } from "./features.ts";
 import { hostsGuests } from "./space-kind.ts";
 
@@ -20,11 +20,11 @@ export class SpaceMembers {
   readonly gate: Gate;
   /** A log has forked. The event carries its signer. */
   readonly onBranch = new Events<ReplicaId>();
-  readonly #core: EngineCore;
+  readonly #core: SpaceCore;
   /** The replica that signs each branch, which is a log that has split off at a fork. */
   readonly #signers = new Map<ReplicaId, ReplicaId>();
 
-  constructor(core: EngineCore) {
+  constructor(core: SpaceCore) {
     const { device, tag, record } = core;
     this.#core = core;
     this.rules = new MembershipGate({

@@ -6,7 +6,7 @@
 import type { Stamp } from "@skein/shared/crdt/crdt.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
-import type { EngineCore } from "./engine-core.ts";
+import type { SpaceCore } from "./space-core.ts";
 import { yieldToUser } from "./yield-to-user.ts";
 
 export interface Outline {
@@ -34,7 +34,7 @@ export class SpacePreview {
   isSufficient = true;
   /** Resolves once `outline` has been looked up. */
   readonly found: Promise<void>;
-  readonly #core: EngineCore;
+  readonly #core: SpaceCore;
   readonly #released = Promise.withResolvers<void>();
   readonly #replaced = Promise.withResolvers<void>();
   /**
@@ -43,7 +43,7 @@ export class SpacePreview {
    */
   readonly replaced: Promise<void> = this.#replaced.promise;
 
-  constructor(core: EngineCore) {
+  constructor(core: SpaceCore) {
     const { device, tag } = core;
     this.#core = core;
     this.found = device.kv

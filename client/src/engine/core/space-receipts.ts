@@ -8,18 +8,18 @@ import type { RegisterTopic } from "@skein/shared/device/register-topics.ts";
 import type { ReceiptPart } from "@skein/shared/gossip/receipt-part.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { type LedgerState, ReceiptLedger } from "@skein/shared/receipt/ledger.ts";
-import type { EngineCore } from "./engine-core.ts";
+import type { SpaceCore } from "./space-core.ts";
 import type { ScopeFacts } from "@skein/shared/receipt/scope.ts";
 
 export class SpaceReceipts {
-  readonly #core: EngineCore;
+  readonly #core: SpaceCore;
   /** The topics whose registers can be decrypted. */
   readonly #topics: () => Iterable<RegisterTopic>;
   #ledger: ReceiptLedger;
   /** The number of the user's replicas in this space. */
   #ownCount = 1;
 
-  constructor(core: EngineCore, topics: () => Iterable<RegisterTopic>) {
+  constructor(core: SpaceCore, topics: () => Iterable<RegisterTopic>) {
     this.#core = core;
     this.#topics = topics;
     this.#ledger = this.#ledgerOf(undefined);

@@ -9,10 +9,10 @@ import type { RegisterName, ReplicaId } from "@skein/shared/id/id.ts";
 import type { StoredRegister } from "@skein/shared/log/store.ts";
 import type { MembershipGate } from "@skein/shared/space/membership-gate.ts";
 import { SpaceReceipts } from "./space-receipts.ts";
-import type { EngineCore } from "./engine-core.ts";
+import type { SpaceCore } from "./space-core.ts";
 import { isAddressed } from "@skein/shared/log/addressed.ts";
 import type { CoalescedTask, RetryingTask } from "../../platform/scheduler.ts";
-import { storageTask } from "./engine-device.ts";
+import { storageTask } from "./device.ts";
 import { yieldToUser } from "./yield-to-user.ts";
 
 const redrawDelayMs = 50;
@@ -34,7 +34,7 @@ export const deviceTopics: readonly RegisterTopic[] = [
 ];
 
 export class SpaceRegisters {
-  readonly #core: EngineCore;
+  readonly #core: SpaceCore;
   readonly #members: MembershipGate;
   readonly #topics = new Map<RegisterName, RegisterTopic>();
   readonly receipts: SpaceReceipts;
@@ -48,7 +48,7 @@ export class SpaceRegisters {
   #knowing: Promise<void> = Promise.resolve();
   #isLoadingReceipts = false;
 
-  constructor(core: EngineCore, members: MembershipGate) {
+  constructor(core: SpaceCore, members: MembershipGate) {
     this.#redrawReceipts = core.device.scheduler.coalesce(
       redrawDelayMs,
       () => (this.#isLoadingReceipts ? this.#redrawReceipts.request() : this.changed()),

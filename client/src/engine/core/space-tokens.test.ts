@@ -1,6 +1,7 @@
 import { expect, it, vi } from "vitest";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
+import { Scheduler } from "../../platform/scheduler.ts";
 import type { RelayOrigin } from "../../transport/address.ts";
 import type { DeviceSettings } from "./device-settings.ts";
 import { SpaceTokens, type SpaceTokensOptions } from "./space-tokens.ts";
@@ -23,6 +24,7 @@ function desk(kept: DeviceSettings = { offline: false }) {
   }));
   const options = {
     device: {
+      scheduler: new Scheduler(),
       platform: {
         fetch: async (_address: string, { headers }: RequestInit) => {
           world.shown.push(new Headers(headers).get("authorization") ?? "");

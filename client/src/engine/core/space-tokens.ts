@@ -8,7 +8,7 @@ import { codes } from "@skein/shared/protocol/codes.ts";
 import type { Observable } from "../../platform/observable.ts";
 import type { RelayState, RelayTransport } from "../../transport/relay-transport.ts";
 import type { DeviceSettingsRecord } from "./device-settings.ts";
-import type { EngineDevice } from "./engine-device.ts";
+import type { Device } from "./device.ts";
 import {
   bringOwn,
   bringWithin,
@@ -17,7 +17,7 @@ import {
   refused,
   showToken,
 } from "./relay-admission.ts";
-import type { EngineCore } from "./engine-core.ts";
+import type { SpaceCore } from "./space-core.ts";
 import { exceedsHello } from "./key-record.ts";
 import type { RelayOrigin } from "../../transport/address.ts";
 import type { SpaceRecord } from "./space-records.ts";
@@ -25,8 +25,8 @@ import type { RelayAnswer } from "./leader-requests.ts";
 import { backoffMs, type Cancel } from "../../platform/scheduler.ts";
 
 export interface SpaceTokensOptions {
-  readonly device: EngineDevice;
-  readonly cores: Observable<readonly EngineCore[]>;
+  readonly device: Device;
+  readonly cores: Observable<readonly SpaceCore[]>;
   readonly settings: Pick<DeviceSettingsRecord, "read" | "change">;
   readonly transport: Pick<RelayTransport, "relayOf" | "connectNow"> &
     Partial<Pick<RelayTransport, "retry">>;

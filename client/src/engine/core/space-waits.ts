@@ -3,12 +3,12 @@
  * rows that views render from.
  */
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { EngineCore } from "./engine-core.ts";
+import type { SpaceCore } from "./space-core.ts";
 
 /** The interval at which a waiter requests a snapshot part again. */
 const wantAgainMs = 5_000;
 
-export async function untilApplied(core: EngineCore, seq: number, msMax?: number): Promise<void> {
+export async function untilApplied(core: SpaceCore, seq: number, msMax?: number): Promise<void> {
   const isApplied = () => core.hasApplied(seq);
   if (isApplied()) return;
   core.onAwaited.emit();
@@ -26,7 +26,7 @@ export async function untilApplied(core: EngineCore, seq: number, msMax?: number
 }
 
 export function untilFilled(
-  core: EngineCore,
+  core: SpaceCore,
   document: DocumentId,
 ): { readonly once: Promise<void>; readonly stop: () => void } {
   let stop = (): void => {};

@@ -4,7 +4,7 @@
  */
 import type { StorageState } from "../api/app.ts";
 import { Cell, sameValue } from "../../platform/observable.ts";
-import type { Platform } from "./engine-device.ts";
+import type { Platform } from "./device.ts";
 
 const unknown: StorageState = {
   usedBytes: undefined,

@@ -10,12 +10,12 @@ import { NoteAuthors } from "@skein/shared/device/update-authors.ts";
 import { bytesOfId, documentId, type DocumentId, idBytes } from "@skein/shared/id/id.ts";
 import { noteEntries } from "./note-entries.ts";
 import type { NotePeer, NotePeers } from "./note-peers.ts";
-import type { EngineCore } from "./engine-core.ts";
+import type { SpaceCore } from "./space-core.ts";
 
 /** Leaves room in an entry for the client ids that an update refers to. */
 const operationBytesMax = 49_152;
 
-export function documentNamed({ device, tag }: EngineCore, name: string): DocumentId {
+export function documentNamed({ device, tag }: SpaceCore, name: string): DocumentId {
   const text = new TextEncoder().encode(name.normalize());
   const hash = device.suite.hash("skein/named-document/1", bytesOfId(tag), text);
   return documentId(hash.subarray(0, idBytes.document));
@@ -27,7 +27,7 @@ export class StoredDocument {
   ownSeq = 0;
   /** False until the first read, and while its part of a snapshot is still downloading. */
   isComplete = false;
-  readonly #core: EngineCore;
+  readonly #core: SpaceCore;
   readonly #authors: NoteAuthors;
   readonly #document = new YjsDocument<NotePeer>();
   readonly carrier: UpdateCarrier = new UpdateCarrier(this.#document.doc);
@@ -35,7 +35,7 @@ export class StoredDocument {
   #upTo = 0;
   #writtenSeq = 0;
 
-  constructor(core: EngineCore, id: DocumentId, peers: NotePeers) {
+  constructor(core: SpaceCore, id: DocumentId, peers: NotePeers) {
     this.#core = core;
     this.id = id;
     this.#authors = new NoteAuthors(core.device.suite, id);

@@ -1,5 +1,5 @@
 /** Marks things as belonging to this tab, with Web Locks, which also end if the tab crashes. */
-import type { EngineDevice } from "./engine-device.ts";
+import type { Device } from "./device.ts";
 
 interface Claim {
   isHeld: boolean;
@@ -14,7 +14,7 @@ export class TabClaims {
   /** A browser takes a moment to release a lock, and would refuse it to this tab meanwhile. */
   #released: Promise<unknown> = Promise.resolve();
 
-  constructor(device: EngineDevice, scope: string) {
+  constructor(device: Device, scope: string) {
     this.#locks = device.platform.locks;
     this.#prefix = `${device.name}/${scope}/`;
     void device.scheduler.closed.then(() => this.keepOnly([]));

@@ -10,8 +10,8 @@ import type { ReceiptPart } from "@skein/shared/gossip/receipt-part.ts";
 import type { LogHead, StoredRegister } from "@skein/shared/log/store.ts";
 import type { AppliedState, ReadyEntry } from "@skein/shared/device/store.ts";
 import { databaseVersion } from "../../storage/schema.ts";
-import type { Answer, LeaderRequest } from "./leader-requests.ts";
-import type { ErasedEntry } from "./engine-core.ts";
+import type { Question } from "./leader-requests.ts";
+import type { ErasedEntry } from "./space-core.ts";
 import type { LeaderStatus } from "./status.ts";
 
 /**
@@ -91,8 +91,8 @@ export type TabMessage =
   /** A command from a follower to the leader. */
   | { readonly kind: "wish"; readonly wish: LeaderCommand }
   /** A request to the leader, and its reply. */
-  | { readonly kind: "ask"; readonly id: string; readonly question: LeaderRequest }
-  | { readonly kind: "answer"; readonly id: string; readonly answer: Answer }
+  | { readonly kind: "ask"; readonly id: string; readonly question: Question }
+  | { readonly kind: "answer"; readonly id: string; readonly answer: unknown }
   /** An awareness update of an editor in another tab, or (from the leader) of another device. */
   | {
       readonly kind: "awareness";

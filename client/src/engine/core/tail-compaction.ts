@@ -5,7 +5,7 @@
  */
 import { type Snapshot, tailBytesMax } from "@skein/shared/device/tail-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { EngineCore } from "./engine-core.ts";
+import type { SpaceCore } from "./space-core.ts";
 import { addUpkeep, onUpdateBytes } from "./upkeep.ts";
 
 const firstAfterMs = 10_000;
@@ -13,7 +13,7 @@ const intervalMs = 60_000;
 const soonMs = 500;
 
 export interface TailCompaction {
-  readonly core: EngineCore;
+  readonly core: SpaceCore;
   readonly leaderEpoch: number;
   readonly onFenced: () => void;
   /** Connected documents are also compacted soon after they grow, and before a program closes. */

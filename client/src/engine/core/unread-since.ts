@@ -1,9 +1,9 @@
 /** Finds the position before which a member's messages do not count as unread. */
 import type { Stamp } from "@skein/shared/crdt/crdt.ts";
-import type { EngineCore } from "./engine-core.ts";
+import type { SpaceCore } from "./space-core.ts";
 
 /** It is where the user joined. Restoring their access does not move it. Undefined for a non-member. */
-export function unreadSince({ membership, me }: EngineCore): Stamp | undefined {
+export function unreadSince({ membership, me }: SpaceCore): Stamp | undefined {
   const { members, events } = membership.get();
   const own = events.filter(({ member, kind }) => member === me && kind !== "given role");
   const entry = own.findLast(

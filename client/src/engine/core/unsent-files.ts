@@ -1,14 +1,14 @@
 /** Tracks which files of a space this device has yet to upload. */
 import { outgoingFiles } from "@skein/shared/device/outgoing-files.ts";
 import type { BlobId } from "@skein/shared/id/id.ts";
-import type { EngineCore } from "./engine-core.ts";
+import type { SpaceCore } from "./space-core.ts";
 
 export class UnsentFiles {
-  readonly #core: EngineCore;
+  readonly #core: SpaceCore;
   /** Counts upload events, so that a database read that overlaps one is repeated. */
   #eventCount = 0;
 
-  constructor(core: EngineCore) {
+  constructor(core: SpaceCore) {
     this.#core = core;
   }
 

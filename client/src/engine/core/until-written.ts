@@ -1,5 +1,5 @@
 /** Waits for pending writes before a space or the page is closed. */
-import type { EngineCore } from "./engine-core.ts";
+import type { SpaceCore } from "./space-core.ts";
 import { Scheduler } from "../../platform/scheduler.ts";
 
 const noteFlushMs = 600;
@@ -10,7 +10,7 @@ const pollMs = 100;
  * delay (`shared/note/note-session.ts`), so this waits for that first.
  */
 export async function untilWritten(
-  cores: readonly EngineCore[],
+  cores: readonly SpaceCore[],
   msMax: number,
   scheduler = new Scheduler(),
 ): Promise<void> {

@@ -12,14 +12,14 @@ import {
 } from "@skein/shared/protocol/certificate-chain.ts";
 import { membershipKinds } from "@skein/shared/space/membership-operation.ts";
 import { encodeSetting, understandSetting } from "@skein/shared/space/setting.ts";
-import type { EngineCore } from "./engine-core.ts";
+import type { SpaceCore } from "./space-core.ts";
 import { lacksOldKeys, shownKeys } from "./key-record.ts";
 
 const settingPrefix = "certificate/";
 const settingsPerEntryMax = 64;
 
 /** The consecutive certificates up to the one presented to relays, as far back as they are known. */
-export async function wholeChain(core: EngineCore): Promise<readonly ChainLink[]> {
+export async function wholeChain(core: SpaceCore): Promise<readonly ChainLink[]> {
   const { suite } = core.device;
   const record = core.record.get();
   const own = linksOf(suite, shownKeys(record).certificates);
@@ -43,7 +43,7 @@ export async function wholeChain(core: EngineCore): Promise<readonly ChainLink[]
  * Logs the certificates that reached this device only through a relay, because their author lost
  * authority. Later members could not complete the chain otherwise. Call it only when caught up.
  */
-export async function logMissingCertificates(core: EngineCore): Promise<void> {
+export async function logMissingCertificates(core: SpaceCore): Promise<void> {
   const logged = new Set((await loggedCertificates(core)).map(({ bytes }) => toHex(bytes)));
   const own = linksOf(core.device.suite, shownKeys(core.record.get()).certificates);
   // The entries of the newest rotations may still be on their way.
@@ -57,7 +57,7 @@ export async function logMissingCertificates(core: EngineCore): Promise<void> {
   }
 }
 
-async function loggedCertificates({ device, tag, documents }: EngineCore): Promise<ChainLink[]> {
+async function loggedCertificates({ device, tag, documents }: SpaceCore): Promise<ChainLink[]> {
   const certificates: Uint8Array[] = [];
   for (const { kind, payload } of await device.models.operations(tag, documents.membership)) {
     if (kind === membershipKinds.epoch) certificates.push(payload.slice(0, accessCertificateBytes));

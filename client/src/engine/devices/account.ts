@@ -10,9 +10,9 @@ import type {
   LinkOptions,
 } from "../api/devices.ts";
 import { assertName } from "../core/assert-name.ts";
-import type { EngineDevice } from "../core/engine-device.ts";
+import type { Device } from "../core/device.ts";
 import { custodyOf, IdentityRecord, type OwnIdentity } from "../core/identity.ts";
-import type { EngineLink } from "../core/engine-link.ts";
+import type { LeaderLink } from "../core/leader-link.ts";
 import { type EngineDirectory, personalSpace } from "../core/space-directory.ts";
 import type { StorageWatch } from "../core/storage-state.ts";
 
@@ -32,17 +32,12 @@ export class Account {
   readonly me: Observable<Me | undefined>;
   readonly custody: Observable<Custody> = derived([this.identity], custodyOf);
   readonly #record: IdentityRecord;
-  readonly #device: EngineDevice;
+  readonly #device: Device;
   readonly #held: EngineDirectory;
-  readonly #link: EngineLink;
+  readonly #link: LeaderLink;
   readonly #storage: StorageWatch;
 
-  constructor(
-    device: EngineDevice,
-    held: EngineDirectory,
-    link: EngineLink,
-    storage: StorageWatch,
-  ) {
+  constructor(device: Device, held: EngineDirectory, link: LeaderLink, storage: StorageWatch) {
     this.#device = device;
     this.#held = held;
     this.#link = link;

@@ -2,7 +2,7 @@
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { seedsForRole } from "@skein/shared/crypto/access-keys.ts";
 import { personalKeysAt } from "@skein/shared/space/personal-epoch.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { knownCertificate } from "../core/key-record.ts";
 import type { SpaceRecord } from "../core/space-records.ts";
 import { endsAlike, newestOf } from "./personal-keys.ts";
@@ -11,7 +11,7 @@ import { endsAlike, newestOf } from "./personal-keys.ts";
  * Stores the admin key only while the device has an unencrypted seed, or until a rotation is
  * delivered.
  */
-export async function updateAdminKey(core: EngineCore): Promise<void> {
+export async function updateAdminKey(core: SpaceCore): Promise<void> {
   await core.ready;
   const [{ seed, member }, before] = [core.identity(), core.record.get()];
   const { suite } = core.device;

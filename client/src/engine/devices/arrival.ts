@@ -6,12 +6,12 @@ import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { decodeOwnSpace, tagOfOwnSpace } from "@skein/shared/space/own-space.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { PersonalSettings } from "../core/settings.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import type { Arrival } from "../api/devices.ts";
 
 export const arrivalOf = (
-  { tag }: EngineCore,
+  { tag }: SpaceCore,
   personal: PersonalSettings,
   status: Observable<LeaderStatus>,
 ): Observable<Arrival> =>

@@ -6,7 +6,7 @@ import { covers } from "@skein/shared/clock/version-vector.ts";
 import { devicesToDeny, isExposed } from "@skein/shared/space/denials.ts";
 import { revokedDevices } from "@skein/shared/space/membership-revocation.ts";
 import type { PersonalSettings } from "../core/settings.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { OwnRevocations } from "./own-revocations.ts";
 import { loggedEpochs } from "./personal-keys.ts";
 import { hashOf } from "../core/key-record.ts";
@@ -20,7 +20,7 @@ export const revocationPending = "a device revocation is still being sent; try a
 
 /** Returns false if the leader tab has not published the revocations in time. */
 export async function awaitRevocations(
-  core: EngineCore,
+  core: SpaceCore,
   personal: PersonalSettings | undefined,
 ): Promise<boolean> {
   if (personal === undefined) return true;
@@ -45,7 +45,7 @@ export async function awaitRevocations(
   return true;
 }
 
-async function areKeysSafe(core: EngineCore): Promise<boolean> {
+async function areKeysSafe(core: SpaceCore): Promise<boolean> {
   if (devicesToDeny(core.membership.get()).length === 0) return true;
   const { certificates, ahead } = core.record.get();
   const epoch = (await loggedEpochs(core)).get(hashOf(core.device.suite, certificates.at(-1)));

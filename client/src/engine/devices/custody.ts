@@ -5,9 +5,9 @@
 import type { Identity } from "@skein/shared/crypto/identity.ts";
 import { isSeedOf, memberOfSeed } from "@skein/shared/crypto/member-seed.ts";
 import { parseCarried } from "@skein/shared/space/linking-secret.ts";
-import { CannotOpen, openSealedFile, SealingFile } from "@skein/shared/crypto/sealed-file.ts";
+import { CannotOpen, openSealedFile, SealingFile } from "../api/sealed-file.ts";
 import type { Protection } from "../api/devices.ts";
-import type { EngineDevice } from "../core/engine-device.ts";
+import type { Device } from "../core/device.ts";
 import { identityRecords, type OwnIdentity, type StoredIdentity } from "../core/identity.ts";
 import { spaceRecords } from "../core/space-records.ts";
 
@@ -18,7 +18,7 @@ export const recoveredName = "Me";
 
 /** Undefined unless these are this person's recovery words. */
 export async function seedOfWords(
-  { suite }: EngineDevice,
+  { suite }: Device,
   { memberKeys }: OwnIdentity,
   words: string,
 ): Promise<Seed | undefined> {
@@ -29,7 +29,7 @@ export async function seedOfWords(
 
 /** @param secret the recovery words, or the passphrase that encrypts them. */
 export async function unlockSeed(
-  device: EngineDevice,
+  device: Device,
   me: OwnIdentity,
   secret: string,
 ): Promise<Seed | undefined> {
@@ -48,14 +48,14 @@ export async function unlockSeed(
  * Returns the member's key pairs. Rejects unless the device has the seed or, for an identity
  * without a seed, the member keys.
  */
-export async function memberOf({ suite }: EngineDevice, me: OwnIdentity): Promise<Identity> {
+export async function memberOf({ suite }: Device, me: OwnIdentity): Promise<Identity> {
   const member = me.seed === undefined ? me.member : await memberOfSeed(suite, me.seed);
   if (member === undefined) throw new Error("this needs the recovery words or a managing device");
   return member;
 }
 
 export async function storeSeed(
-  device: EngineDevice,
+  device: Device,
   seed: Seed,
   how: Protection["here"],
 ): Promise<void> {
@@ -67,7 +67,7 @@ export async function storeSeed(
 }
 
 export async function replaceSeed(
-  { kv, tabs }: EngineDevice,
+  { kv, tabs }: Device,
   next: Pick<StoredIdentity, "seed" | "sealedSeed">,
 ): Promise<void> {
   await identityRecords(kv).update("identity", (held) => {
@@ -83,7 +83,7 @@ export async function replaceSeed(
  * founded its personal space under the placeholder name. A device that was linked or restored from
  * a backup may hold the only copy of the words.
  */
-export async function markEarlierRecovery({ kv }: EngineDevice): Promise<void> {
+export async function markEarlierRecovery({ kv }: Device): Promise<void> {
   const identities = identityRecords(kv);
   if ((await identities.get("identity"))?.isSeedTemporary !== undefined) return;
   const wasRecovered = (await spaceRecords(kv).all()).some(

@@ -1,11 +1,11 @@
 /** Derives the keys of the personal space from the seed (personal-keys.ts). Loaded on demand. */
 import { nextPersonalKeys } from "@skein/shared/space/personal-epoch.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { withKeysOfRelay } from "../core/key-record.ts";
 import { endsAlike, newestOf } from "./personal-keys.ts";
 
 /** For a device whose personal keys the relay has refused. False if it cannot derive newer ones. */
-export async function deriveNextKeys(core: EngineCore): Promise<boolean> {
+export async function deriveNextKeys(core: SpaceCore): Promise<boolean> {
   const [{ seed }, before] = [core.identity(), core.record.get()];
   if (seed === undefined || !core.mayWrite) return false;
   const keys = await nextPersonalKeys(core.device.suite, seed, newestOf(before));

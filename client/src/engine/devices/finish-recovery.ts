@@ -4,7 +4,7 @@
  */
 import { codes } from "@skein/shared/protocol/codes.ts";
 import type { Observable } from "../../platform/observable.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import type { LeaderStatus, SpaceStatus } from "../core/status.ts";
 
 const pollMs = 250;
@@ -15,13 +15,13 @@ const spacesMsMax = 10 * 60_000;
 
 /** Resolves with false if the tab closes or stops leading first. */
 export async function finishRecovery(
-  personal: EngineCore,
-  cores: Observable<readonly EngineCore[]>,
+  personal: SpaceCore,
+  cores: Observable<readonly SpaceCore[]>,
   status: Observable<LeaderStatus>,
   isClosed: () => boolean,
 ): Promise<boolean> {
   const { device, tag, identity, sent, head } = personal;
-  const statusOf = (space: EngineCore["tag"]): SpaceStatus | undefined =>
+  const statusOf = (space: SpaceCore["tag"]): SpaceStatus | undefined =>
     status.get().spaces.get(space);
   let [listedMs, settledMs] = [0, 0];
   while (settledMs < quietMs && listedMs < spacesMsMax) {
@@ -41,7 +41,7 @@ const isSynced = (status: SpaceStatus | undefined): boolean =>
   (status.equal || status.hasAll === true) &&
   status.missing === 0;
 
-function isSettled({ record }: EngineCore, status: SpaceStatus | undefined): boolean {
+function isSettled({ record }: SpaceCore, status: SpaceStatus | undefined): boolean {
   const { left, removed } = record.get();
   if (left !== undefined || removed !== undefined || isSynced(status)) return true;
   const network = status?.network;

@@ -4,7 +4,7 @@ import { memberLabels, memberOfSeed, newMemberSeed } from "@skein/shared/crypto/
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { SpaceKind } from "@skein/shared/space/membership-operation.ts";
 import { newSpace, spaceOfSecret } from "@skein/shared/space/new-space.ts";
-import type { EngineDevice } from "../core/engine-device.ts";
+import type { Device } from "../core/device.ts";
 import { type OwnIdentity, type StoredIdentity, storeKeys } from "../core/identity.ts";
 import { newReplica, type SpaceRecord } from "../core/space-records.ts";
 
@@ -12,7 +12,7 @@ import { newReplica, type SpaceRecord } from "../core/space-records.ts";
  * Creates a device identity for the member with this seed, or for a new member if no seed is given.
  */
 export async function newPerson(
-  { suite, env }: EngineDevice,
+  { suite, env }: Device,
   name: string,
   seed = newMemberSeed(env.random),
 ): Promise<StoredIdentity> {
@@ -26,7 +26,7 @@ export async function newPerson(
 }
 
 export async function foundSpace(
-  { suite, env, relay }: EngineDevice,
+  { suite, env, relay }: Device,
   identity: OwnIdentity,
   kind: SpaceKind,
   name: string,

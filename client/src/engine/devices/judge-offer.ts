@@ -1,7 +1,7 @@
 /** Decides what a device does with conversation keys that another member offers. */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { blockKey, withoutEarlier } from "../api/blocking.ts";
-import type { EngineDevice } from "../core/engine-device.ts";
+import type { Device } from "../core/device.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import { type SpaceRecord, SpaceRecords } from "../core/space-records.ts";
 import { listedIn } from "./space-list.ts";
@@ -27,7 +27,7 @@ const unaskedMax = { total: 256, perSender: 64 };
  * nothing is left to do.
  */
 export async function judgeOffer(
-  { kv, store, privacy }: EngineDevice,
+  { kv, store, privacy }: Device,
   personal: PersonalSettings,
   { tag, entrance, readmission }: Offer,
   enter: (entrance: Offer["entrance"]) => Promise<void>,

@@ -27,7 +27,7 @@ import { Meeting } from "../../transport/meeting.ts";
 import { newPerson } from "./first-setup.ts";
 import { memberOf, recoveredName } from "./custody.ts";
 import type { PersonalSettings } from "../core/settings.ts";
-import type { EngineDevice } from "../core/engine-device.ts";
+import type { Device } from "../core/device.ts";
 import {
   identityRecords,
   type OwnIdentity,
@@ -43,7 +43,7 @@ import { bringOwn } from "../core/relay-admission.ts";
 import type { LinkingView, Linking, LinkingRefusal } from "../api/devices.ts";
 
 export interface LinkingPlace {
-  readonly device: EngineDevice;
+  readonly device: Device;
   readonly identity: OwnIdentity | undefined;
   /**
    * The keys and local state of the personal space, which holds the user's settings and the keys of
@@ -275,7 +275,7 @@ async function partyOf(
  * would start over.
  */
 async function keep(
-  device: EngineDevice,
+  device: Device,
   stored: StoredIdentity,
   keys: LinkingGrant["personal"],
 ): Promise<void> {

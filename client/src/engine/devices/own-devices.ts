@@ -4,13 +4,13 @@
  */
 import type { DeviceId } from "@skein/shared/id/id.ts";
 import { t, withoutIsolates } from "../../language/t.ts";
-import type { EngineDevice } from "../core/engine-device.ts";
+import type { Device } from "../core/device.ts";
 import { custodyOf } from "../core/identity.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import { custodyKey, forgetKey, hasErasedItself } from "./device-requests.ts";
 import { authorOf } from "./signed-settings.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { type Custody, outKey, deviceNameKey, type OwnDevice } from "../api/devices.ts";
 
@@ -23,7 +23,7 @@ const lastSeenIntervalMs = 20 * 3_600_000;
 
 /** Publishes this device's name if it has none, and its last-seen time if that is outdated. */
 export async function publishDeviceInfo(
-  { platform, env }: EngineDevice,
+  { platform, env }: Device,
   personal: PersonalSettings,
   device: DeviceId,
 ): Promise<void> {
@@ -38,7 +38,7 @@ export async function publishDeviceInfo(
 }
 
 export function ownDevices(
-  core: EngineCore,
+  core: SpaceCore,
   personal: PersonalSettings,
   status: Observable<LeaderStatus>,
 ): Observable<readonly OwnDevice[]> {

@@ -13,7 +13,7 @@ import { understandSetting } from "@skein/shared/space/setting.ts";
 import { ownSpaceKey } from "@skein/shared/space/own-space.ts";
 import { derived, type Observable } from "../../platform/observable.ts";
 import type { PersonalSettings } from "../core/settings.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { ownRevoked } from "./personal-keys.ts";
 import { deviceOfLog, isByRevoked } from "./signed-settings.ts";
 
@@ -83,9 +83,9 @@ export class OwnRevocations {
   }
 
   /** The revocations to publish in that space or conversation. */
-  concerning(core: EngineCore): readonly RevokedDevice[] {
+  concerning(core: SpaceCore): readonly RevokedDevice[] {
     const { within = core.tag } = core.record.get();
-    const wasIn = ({ membership, me }: EngineCore, { device }: RevokedDevice): boolean =>
+    const wasIn = ({ membership, me }: SpaceCore, { device }: RevokedDevice): boolean =>
       isRevokedDevice(membership.get(), me, device) ||
       (membership.get().members.get(me)?.replicas ?? []).some((each) => each.device === device);
     return this.all.filter(

@@ -19,7 +19,7 @@ import {
 } from "@skein/shared/space/own-space.ts";
 import { isDeletedLocally } from "@skein/shared/space/parting.ts";
 import { nextStep } from "@skein/shared/space/parting-steps.ts";
-import type { EngineDevice } from "../core/engine-device.ts";
+import type { Device } from "../core/device.ts";
 import type { OwnIdentity } from "../core/identity.ts";
 import { copySeeds, fits } from "../invites/invites.ts";
 import { type IncomingKeys, withKeysOfRelay } from "../core/key-record.ts";
@@ -35,7 +35,7 @@ import { reopenSpace, retainSpace } from "./retained-spaces.ts";
 import { mayListKeys } from "./safe-listing.ts";
 import { isByRevoked, isSigned, setSigned } from "./signed-settings.ts";
 import { signOut } from "./signing-out.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { type SpaceRecord, SpaceRecords } from "../core/space-records.ts";
 import { guestCopyName, onlyMeName } from "../core/space-kind.ts";
 import type { LeaderStatus } from "../core/status.ts";
@@ -69,12 +69,12 @@ export interface OwnSpacesHost {
 const checkEveryMs = 100;
 
 export class OwnSpaces {
-  readonly #device: EngineDevice;
-  readonly #cores: Observable<readonly EngineCore[]>;
+  readonly #device: Device;
+  readonly #cores: Observable<readonly SpaceCore[]>;
   readonly #host: OwnSpacesHost;
   readonly #records: SpaceRecords;
   readonly #check: CoalescedTask;
-  readonly #followed = new Map<EngineCore, () => void>();
+  readonly #followed = new Map<SpaceCore, () => void>();
   readonly #unsubscribers: (() => void)[] = [];
   /** Spaces whose keys wait to be listed. */
   readonly #withheld = new Set<SpaceTag>();
@@ -82,7 +82,7 @@ export class OwnSpaces {
   #isFinishingRecovery = false;
   #closed = false;
 
-  constructor(device: EngineDevice, cores: Observable<readonly EngineCore[]>, host: OwnSpacesHost) {
+  constructor(device: Device, cores: Observable<readonly SpaceCore[]>, host: OwnSpacesHost) {
     this.#check = device.scheduler.coalesce(checkEveryMs, () => this.#run(), "listing own spaces");
     this.#device = device;
     this.#cores = cores;
@@ -180,7 +180,7 @@ export class OwnSpaces {
     });
   }
 
-  async #finishRecovery(personal: EngineCore): Promise<void> {
+  async #finishRecovery(personal: SpaceCore): Promise<void> {
     this.#isFinishingRecovery = true;
     try {
       if (await finishRecovery(personal, this.#cores, this.#host.status, () => this.#closed)) {
@@ -383,7 +383,7 @@ const isTopLevel = (
   listing?.state === "in" && listing.kind === "shared" && listing.within === undefined;
 
 export async function opensSpace(
-  device: EngineDevice,
+  device: Device,
   keys: InviteKeys,
   tag: SpaceTag,
 ): Promise<boolean> {

@@ -7,14 +7,14 @@ import { Epochs } from "@skein/shared/space/epochs.ts";
 import { revokedDevices } from "@skein/shared/space/membership-revocation.ts";
 import type { RevokedDevice } from "@skein/shared/space/membership.ts";
 import { hashOf } from "../core/key-record.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import type { SpaceRecord } from "../core/space-records.ts";
 
-export const ownRevoked = ({ membership, me }: EngineCore): readonly RevokedDevice[] =>
+export const ownRevoked = ({ membership, me }: SpaceCore): readonly RevokedDevice[] =>
   revokedDevices(membership.get()).filter(({ member }) => member === me);
 
-interface MembershipLog extends Pick<EngineCore, "device" | "tag"> {
-  readonly documents: Pick<EngineCore["documents"], "membership">;
+interface MembershipLog extends Pick<SpaceCore, "device" | "tag"> {
+  readonly documents: Pick<SpaceCore["documents"], "membership">;
 }
 
 export async function loggedEpochs({ device, tag, documents }: MembershipLog): Promise<Epochs> {
@@ -28,5 +28,5 @@ type Chain = Pick<SpaceRecord, "certificates">;
 export const newestOf = ({ certificates }: Chain): Uint8Array =>
   certificates.at(-1) ?? new Uint8Array();
 
-export const endsAlike = ({ device: { suite } }: EngineCore, one: Chain, other: Chain): boolean =>
+export const endsAlike = ({ device: { suite } }: SpaceCore, one: Chain, other: Chain): boolean =>
   hashOf(suite, newestOf(one)) === hashOf(suite, newestOf(other));

@@ -7,12 +7,12 @@ import { revocationOperations } from "@skein/shared/space/revoking.ts";
 import { nextPersonalKeys } from "@skein/shared/space/personal-epoch.ts";
 import { type NewKeys, newKeys, sealGrants } from "@skein/shared/space/rotation.ts";
 import { withKeysAhead } from "../core/key-record.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { endsAlike, newestOf, ownRevoked } from "./personal-keys.ts";
 
 /** Appends the revocation and new keys as one entry. The leader tab delivers them to the relay. */
 export const rotateWithout = (
-  core: EngineCore,
+  core: SpaceCore,
   seed: Uint8Array | undefined,
   device: DeviceId,
   proof: Uint8Array,
@@ -49,7 +49,7 @@ export const rotateWithout = (
     await core.untilApplied(head.to);
   });
 
-function nextKeys({ device, record }: EngineCore, seed: Uint8Array | undefined): Promise<NewKeys> {
+function nextKeys({ device, record }: SpaceCore, seed: Uint8Array | undefined): Promise<NewKeys> {
   const [certificate, { seeds }] = [newestOf(record.get()), record.get()];
   if (seed !== undefined) return nextPersonalKeys(device.suite, seed, certificate);
   // An identity without a seed has the admin key on its first device.

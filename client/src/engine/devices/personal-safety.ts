@@ -1,7 +1,7 @@
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { isExposed } from "@skein/shared/space/denials.ts";
 import { contentKeyOf } from "@skein/shared/space/rotation.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { hashOf } from "../core/key-record.ts";
 import { loggedEpochs, newestOf, ownRevoked } from "./personal-keys.ts";
 
@@ -9,7 +9,7 @@ import { loggedEpochs, newestOf, ownRevoked } from "./personal-keys.ts";
  * Whether the relay has the keys that this device writes with (`ahead` is unset), and no revoked
  * device has them.
  */
-export async function isPersonalSafe(core: EngineCore): Promise<boolean> {
+export async function isPersonalSafe(core: SpaceCore): Promise<boolean> {
   if (ownRevoked(core).length === 0) return true;
   const { suite } = core.device;
   const epochs = await loggedEpochs(core);

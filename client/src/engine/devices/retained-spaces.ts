@@ -5,8 +5,8 @@
  */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { isDeletedLocally } from "@skein/shared/space/parting.ts";
-import type { EngineDevice } from "../core/engine-device.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { Device } from "../core/device.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { recordAfter, type SpaceRecord, SpaceRecords } from "../core/space-records.ts";
 import { untilWritten } from "../core/until-written.ts";
 
@@ -15,8 +15,8 @@ const writtenWithinMs = 3_000;
 
 /** Closes and retains a space and its conversations. The caller reloads this tab's records. */
 export async function retainSpace(
-  device: EngineDevice,
-  cores: readonly EngineCore[],
+  device: Device,
+  cores: readonly SpaceCore[],
   tag: SpaceTag,
 ): Promise<void> {
   const { kv, env, tabs } = device;
@@ -35,7 +35,7 @@ export async function retainSpace(
 
 /** Reopens a retained space. The device continues its own log, as if it had been offline. */
 export async function reopenSpace(
-  { kv, tabs }: EngineDevice,
+  { kv, tabs }: Device,
   tag: SpaceTag,
   update: (record: SpaceRecord) => SpaceRecord,
 ): Promise<void> {

@@ -8,15 +8,15 @@ import { isRevokedDevice } from "@skein/shared/space/membership-revocation.ts";
 import { knownDocument } from "@skein/shared/log/known-document.ts";
 import type { Epoch } from "@skein/shared/space/epochs.ts";
 import { hashOf, shownKeys } from "../core/key-record.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import type { SpaceRecord } from "../core/space-records.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { isPersonalSafe } from "./personal-safety.ts";
 import { loggedEpochs, ownRevoked } from "./personal-keys.ts";
 
 export interface Listing {
-  readonly personal: EngineCore;
-  readonly cores: readonly EngineCore[];
+  readonly personal: SpaceCore;
+  readonly cores: readonly SpaceCore[];
   readonly status: LeaderStatus;
   readonly tag: SpaceTag;
   readonly record: SpaceRecord;
@@ -52,7 +52,7 @@ export async function mayListKeys(listing: Listing): Promise<boolean> {
 }
 
 /** Whether the rotation left out a revoked device that still reads the personal space. */
-function isDeniedToReader(personal: EngineCore, { denials = [], held }: Epoch): boolean {
+function isDeniedToReader(personal: SpaceCore, { denials = [], held }: Epoch): boolean {
   const readers = personal.membership.get().members.get(personal.me)?.replicas ?? [];
   return denials.some(
     ({ device, reason }) =>

@@ -6,21 +6,21 @@
 import { outgoingFiles } from "@skein/shared/device/outgoing-files.ts";
 import type { DeviceId } from "@skein/shared/id/id.ts";
 import type { Observable } from "../../platform/observable.ts";
-import type { EngineDevice } from "../core/engine-device.ts";
+import type { Device } from "../core/device.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import { cancelForgedSignOuts, mustSignOut } from "./device-requests.ts";
 import { reportedCustody } from "./own-devices.ts";
 import { withRemovalLock } from "./removal-lock.ts";
 import { authorOf } from "./signed-settings.ts";
 import { goneKey } from "./signed-out.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { outKey } from "../api/devices.ts";
 
 export interface SigningOut {
-  readonly device: EngineDevice;
+  readonly device: Device;
   readonly me: DeviceId;
-  readonly cores: Observable<readonly EngineCore[]>;
+  readonly cores: Observable<readonly SpaceCore[]>;
   readonly personal: PersonalSettings;
   readonly status: Observable<LeaderStatus>;
   /** Deletes everything that this device stores, in all tabs. */
@@ -76,8 +76,8 @@ async function markGone({ device, me, personal }: SigningOut): Promise<boolean> 
  */
 async function untilSent(
   { device, me, personal, status, isClosed }: SigningOut,
-  core: EngineCore,
-  cores: () => readonly EngineCore[],
+  core: SpaceCore,
+  cores: () => readonly SpaceCore[],
 ): Promise<boolean> {
   const { clock } = device.env;
   let [leftMs, beforeMs] = [sendTimeoutMs, 0];
@@ -102,7 +102,7 @@ async function untilSent(
   return false;
 }
 
-async function areSent({ kv }: EngineDevice, cores: readonly EngineCore[]): Promise<boolean> {
+async function areSent({ kv }: Device, cores: readonly SpaceCore[]): Promise<boolean> {
   for (const { tag, record, pending, head, sent } of cores) {
     // A space that the user was removed from no longer accepts their data.
     if (record.get().removed !== undefined) continue;

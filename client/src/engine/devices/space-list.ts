@@ -9,7 +9,7 @@ import {
   ownSpaceKey,
 } from "@skein/shared/space/own-space.ts";
 import { relayOrigin } from "../../transport/address.ts";
-import type { EngineDevice } from "../core/engine-device.ts";
+import type { Device } from "../core/device.ts";
 import { copySeeds } from "../invites/invites.ts";
 import { addressesToHand, keysToHand, shownKeys } from "../core/key-record.ts";
 import type { PersonalSettings } from "../core/settings.ts";
@@ -58,7 +58,7 @@ export function isListed(
 
 /** Builds the record with which this device joins a space from the user's list. */
 export function recordOf(
-  device: EngineDevice,
+  device: Device,
   { kind, name, sinceMs, within, keys }: Extract<OwnSpace, { state: "in" }>,
 ): Omit<SpaceRecord, "replica"> {
   return {
@@ -77,7 +77,7 @@ export function recordOf(
  * Copies the keys for a record, because they are views into the buffer that they were decoded from.
  */
 export function openedBy(
-  { relay }: EngineDevice,
+  { relay }: Device,
   { seeds, certificates, contentKeys, addresses }: InviteKeys,
 ): Pick<SpaceRecord, "seeds" | "certificates" | "contentKeys" | "relays"> {
   const relays = addresses.flatMap((address) => relayOrigin(address) ?? []);

@@ -10,10 +10,9 @@ import { Cell } from "../../platform/observable.ts";
 import type { Marks } from "../../platform/ports.ts";
 import type { UnfinishedWork, Work, WorkJournal } from "../api/work.ts";
 import { besidePlaceOf, keysOf } from "../core/beside-database.ts";
-import type { EngineDevice } from "../core/engine-device.ts";
+import type { Device } from "../core/device.ts";
 
-type Host = Pick<EngineDevice, "name" | "platform" | "env"> &
-  Partial<Pick<EngineDevice, "troubles">>;
+type Host = Pick<Device, "name" | "platform" | "env"> & Partial<Pick<Device, "troubles">>;
 
 export async function openWorkJournal(device: Host): Promise<WorkJournal> {
   const tab = toHex(device.env.random.bytes(8));

@@ -22,7 +22,7 @@ import { type RelayOrigin, relayOrigin } from "../../transport/address.ts";
 import type { RelayTransport } from "../../transport/relay-transport.ts";
 import type { InviteRefusal } from "../api/invites.ts";
 import { allAsked } from "./asked-rows.ts";
-import type { EngineDevice } from "../core/engine-device.ts";
+import type { Device } from "../core/device.ts";
 import { requestLifeMs } from "./join-request-inbox.ts";
 import type { OwnIdentity } from "../core/identity.ts";
 import { entranceOf, type Entrance, type FoundInvite, findInvite, refusal } from "./invites.ts";
@@ -32,7 +32,7 @@ import type { CoalescedTask } from "../../platform/scheduler.ts";
 
 /** Stores a join request. The leader tab sends it. */
 export async function ask(
-  device: EngineDevice,
+  device: Device,
   personal: PersonalSettings,
   { link, preview, relay, asking }: FoundInvite,
 ): Promise<"asked" | InviteRefusal> {
@@ -55,7 +55,7 @@ export async function ask(
 }
 
 export interface JoinRequesterOptions {
-  readonly device: EngineDevice;
+  readonly device: Device;
   readonly personal: Observable<PersonalSettings | undefined>;
   readonly me: () => OwnIdentity;
   readonly transport: Pick<RelayTransport, "add" | "remove">;

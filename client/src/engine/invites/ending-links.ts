@@ -4,7 +4,7 @@ import { deskKey } from "@skein/shared/space/asking.ts";
 import { codeOfGiven, overlookedInvites } from "@skein/shared/space/link-endings.ts";
 import { managesOwners } from "@skein/shared/space/membership.ts";
 import { understandSetting } from "@skein/shared/space/setting.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { isWithdrawing } from "./invite-rows.ts";
 
 /** A relay stores no more invites than this for one space. */
@@ -15,7 +15,7 @@ const reconnectMs = { atStart: 500, later: 3_000 };
 const withdrawnMsMax = 15_000;
 
 /** The code hashes of the links that need approval, and of the invites that approvals have issued. */
-export async function sparedCodes(core: EngineCore): Promise<string[]> {
+export async function sparedCodes(core: SpaceCore): Promise<string[]> {
   const settings = await core.device.models.operations(core.tag, core.documents.settings);
   // Only a link's creator counts. Otherwise the removed member could have exempted an open link.
   const written = new Set(
@@ -33,14 +33,14 @@ export async function sparedCodes(core: EngineCore): Promise<string[]> {
 }
 
 /** Whether this owner has yet to close a link that a removal missed, and rotate the keys again. */
-const hasOverlooked = ({ record, membership, device, me }: EngineCore): boolean =>
+const hasOverlooked = ({ record, membership, device, me }: SpaceCore): boolean =>
   record.get().seeds.role === "owner" &&
   overlookedInvites(membership.get().invites, device.env.clock.now()).some(
     ({ role }) => role !== "owner" || managesOwners(membership.get(), me),
   );
 
 /** Waits for the relay, unless this device is offline, and at most 15 seconds. */
-export async function untilWithdrawn(core: EngineCore): Promise<void> {
+export async function untilWithdrawn(core: SpaceCore): Promise<void> {
   let patienceMs = reconnectMs.atStart;
   const isOver = (): boolean => {
     patienceMs = core.catchUp.isOnline ? reconnectMs.later : patienceMs - pollMs;

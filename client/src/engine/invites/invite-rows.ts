@@ -7,18 +7,18 @@ import { isSpent } from "@skein/shared/space/closing.ts";
 import type { AskerRow, InviteRow } from "../api/invites.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import { shownMs } from "../core/shown-ms.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { hasApprovalKey, isGiven } from "@skein/shared/space/link-endings.ts";
 
 /** Whether the relay has yet to get this device's new keys, or to delete the links that they end. */
-export function isWithdrawing({ record }: EngineCore): boolean {
+export function isWithdrawing({ record }: SpaceCore): boolean {
   const { undelivered, isToWithdraw } = record.get();
   return (undelivered ?? isToWithdraw) !== undefined;
 }
 
 export function inviteRows(
-  core: EngineCore,
+  core: SpaceCore,
   status: Observable<LeaderStatus>,
 ): Observable<readonly InviteRow[]> {
   return derived(
@@ -55,7 +55,7 @@ export function inviteRows(
 }
 
 export const askerRows = (
-  core: EngineCore,
+  core: SpaceCore,
   status: Observable<LeaderStatus>,
 ): Observable<readonly AskerRow[]> =>
   derived(

@@ -53,10 +53,10 @@ import { outdatedIn } from "../../transport/relay-reports.ts";
 import type { InviteLink, InviteOptions, InvitePreview, InviteRefusal } from "../api/invites.ts";
 import type { Role } from "../api/members.ts";
 import type { HandAnswer } from "../api/sync.ts";
-import type { EngineDevice } from "../core/engine-device.ts";
+import type { Device } from "../core/device.ts";
 import { addressesToHand, keysToHand } from "../core/key-record.ts";
-import type { EngineLink } from "../core/engine-link.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { LeaderLink } from "../core/leader-link.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import type { OwnIdentity } from "../core/identity.ts";
 import type { EngineDirectory } from "../core/space-directory.ts";
 import type { SpaceRecord } from "../core/space-records.ts";
@@ -69,6 +69,7 @@ import {
 import { currentName, hostsGuests } from "../core/space-kind.ts";
 import { shownMs } from "../core/shown-ms.ts";
 import { readmissionMark } from "@skein/shared/space/readmitted-invites.ts";
+import { handRequest, inviteRequest, uninviteRequest } from "../core/leader-requests.ts";
 
 /** The relay's maximum lifetime, less a day for clock skew. */
 const relayLifeMsMax = limits.inviteLifeMsMax - 86_400_000;
@@ -86,8 +87,8 @@ export type Failed = { readonly kind: "failed"; readonly detail: string };
 // Creating invites
 
 export async function createInvite(
-  core: EngineCore,
-  link: EngineLink,
+  core: SpaceCore,
+  link: LeaderLink,
   options: InviteOptions,
 ): Promise<InviteLink | Failed> {
   const { device, tag } = core;
@@ -110,9 +111,7 @@ export async function createInvite(
   const underKeys = core.record.get().certificates.length;
   // Upload first: the link is useless without the relay, and a failure then leaves nothing in the
   // log.
-  const answer = await link.ask({
-    kind: "invite",
-    space: tag,
+  const answer = await link.ask(inviteRequest, tag, {
     codeHash,
     expiresMs: expiryAtRelay(env, expiresMs),
     uses: uses ?? 0,
@@ -135,7 +134,7 @@ export async function createInvite(
   if (desk !== undefined) {
     const brought = await bringAnteroom(device, answer.relay, desk, core);
     if (brought.kind === "refused") {
-      await link.ask({ kind: "uninvite", space: tag, codeHash });
+      await link.ask(uninviteRequest, tag, { codeHash });
       return { kind: "failed", detail: brought.detail };
     }
     await publishJoinRequestKeys(core, id, desk);
@@ -160,7 +159,7 @@ export async function createInvite(
  * Publishes the keys that decrypt a link's join requests (`Desk`), so that other owners' devices
  * receive them too.
  */
-export const publishJoinRequestKeys = (core: EngineCore, invite: InviteId, desk: Desk) =>
+export const publishJoinRequestKeys = (core: SpaceCore, invite: InviteId, desk: Desk) =>
   core.append(core.documents.settings, () => [
     encodeSetting({ key: deskKey(invite), value: encodeDesk(desk) }),
   ]);
@@ -170,10 +169,10 @@ export const publishJoinRequestKeys = (core: EngineCore, invite: InviteId, desk:
  * relay. `parent` is the space that they ask to join.
  */
 export async function bringAnteroom(
-  device: EngineDevice,
+  device: Device,
   relay: RelayOrigin,
   { secret }: Desk,
-  parent?: EngineCore,
+  parent?: SpaceCore,
 ) {
   const anteroom = await anteroomOf(device.suite, secret);
   return parent === undefined
@@ -190,12 +189,12 @@ const byHandLifeMs = 3_600_000;
 /**
  * Creates a single-use invite to pass on by hand, without a relay. The invitee replies with a code.
  */
-export async function inviteByHand(core: EngineCore, link: EngineLink): Promise<HandAnswer> {
+export async function inviteByHand(core: SpaceCore, link: LeaderLink): Promise<HandAnswer> {
   await core.ready;
   const membership = core.membership.get();
   if (membership.onlyOwnersInvite === true && membership.members.get(core.me)?.role !== "owner")
     throw new Error(onlyOwners);
-  const offer = await link.askByHand(core.tag, undefined);
+  const offer = await link.ask(handRequest, core.tag, undefined);
   if (offer.kind !== "code") return offer;
   const { env } = core.device;
   const expiresMs = env.clock.now() + byHandLifeMs;
@@ -225,7 +224,7 @@ export interface SealInviteOptions {
 
 /** Encrypts an invite's preview and the space's keys with the invite's secret. */
 export async function sealInvite(
-  core: EngineCore,
+  core: SpaceCore,
   role: Role,
   expiresMs: number | undefined,
   made: SealInviteOptions = {},
@@ -279,8 +278,8 @@ export interface FoundInvite {
 
 /** Previews an invite without using it up. */
 export async function findInvite(
-  device: EngineDevice,
-  cores: readonly EngineCore[],
+  device: Device,
+  cores: readonly SpaceCore[],
   text: string,
 ): Promise<FoundInvite | InviteRefusal> {
   const carried = parseHandInvite(text);
@@ -310,8 +309,8 @@ export async function findInvite(
 }
 
 async function readManualInvite(
-  device: EngineDevice,
-  cores: readonly EngineCore[],
+  device: Device,
+  cores: readonly SpaceCore[],
   { token, preview, keys, offer }: HandInvite,
 ): Promise<FoundInvite | InviteRefusal> {
   // The preview decrypts even if the text is truncated, so check the connection offer at its end.
@@ -339,7 +338,7 @@ export interface Entrance {
 
 /** Adds the invite's space to the device, unless it is there already. */
 export async function acceptInvite(
-  device: EngineDevice,
+  device: Device,
   held: EngineDirectory,
   identity: OwnIdentity,
   found: FoundInvite,
@@ -363,7 +362,7 @@ export async function acceptInvite(
 
 /** Fetches the keys, which counts as one use. */
 async function redeemInvite(
-  device: EngineDevice,
+  device: Device,
   { preview, link, relay, keys: carried }: FoundInvite,
 ): Promise<Entrance | InviteRefusal> {
   const { suite } = device;
@@ -380,7 +379,7 @@ async function redeemInvite(
 
 /** @param relay one that is known to be reachable from this device. */
 export async function entranceOf(
-  device: EngineDevice,
+  device: Device,
   keys: InviteKeys,
   relay: RelayOrigin,
   name: string,
@@ -437,7 +436,7 @@ const previewOf = (
  * before the removal, which readmit nobody without approval.
  */
 function spaceOfCode(
-  cores: readonly EngineCore[],
+  cores: readonly SpaceCore[],
   codeHash: Uint8Array,
   { asking }: BundlePreview,
 ): SpaceTag | InviteRefusal | undefined {
@@ -449,7 +448,7 @@ function spaceOfCode(
 }
 
 async function request(
-  device: EngineDevice,
+  device: Device,
   relay: RelayOrigin,
   codeHash: Uint8Array,
   method: "GET" | "POST",
@@ -502,7 +501,7 @@ const refusalOfBundle = (fault: BundleRefusal): InviteRefusal =>
  * cannot open.
  */
 export const fits = (
-  { suite }: EngineDevice,
+  { suite }: Device,
   { seeds }: InviteKeys,
   newest: AccessStatement,
 ): Promise<boolean> => seedsFit(suite, seeds, newest);

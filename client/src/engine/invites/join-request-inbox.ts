@@ -25,11 +25,11 @@ import { type Invite, managesOwners } from "@skein/shared/space/membership.ts";
 import { understandSetting } from "@skein/shared/space/setting.ts";
 import { Anteroom } from "../../transport/anteroom.ts";
 import type { RelayTransport } from "../../transport/relay-transport.ts";
-import type { EngineDevice } from "../core/engine-device.ts";
+import type { Device } from "../core/device.ts";
 import { addressesToHand, keysToHand } from "../core/key-record.ts";
 import { codeOfGiven } from "@skein/shared/space/link-endings.ts";
 import type { Observable } from "../../platform/observable.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import type { AskerFact, DeskFact } from "../core/status.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
 import { readmissionMark } from "@skein/shared/space/readmitted-invites.ts";
@@ -38,15 +38,15 @@ import { readmissionMark } from "@skein/shared/space/readmitted-invites.ts";
 export const requestLifeMs = 30 * 86_400_000;
 
 export interface JoinRequestInboxOptions {
-  readonly device: EngineDevice;
-  readonly cores: Observable<readonly EngineCore[]>;
+  readonly device: Device;
+  readonly cores: Observable<readonly SpaceCore[]>;
   readonly transport: Pick<RelayTransport, "add" | "remove" | "session"> &
     Partial<Pick<RelayTransport, "move">>;
   readonly onChanged: () => void;
 }
 
 interface OpenAnteroom {
-  readonly core: EngineCore;
+  readonly core: SpaceCore;
   readonly invite: Invite;
   readonly desk: Desk;
   readonly agreement: AgreementPair;
@@ -64,7 +64,7 @@ const requestsMax = 200;
 export class JoinRequestInbox {
   readonly #options: JoinRequestInboxOptions;
   readonly #desks = new Map<InviteId, OpenAnteroom>();
-  readonly #followed = new Map<EngineCore, () => void>();
+  readonly #followed = new Map<SpaceCore, () => void>();
   readonly #refresh: CoalescedTask;
   readonly #unsubscribe: () => void;
   #closed = false;
@@ -225,7 +225,7 @@ export class JoinRequestInbox {
 }
 
 /** Logs a single-use invite, which no relay stores, and returns its keys. */
-async function keysFor(core: EngineCore, role: Role) {
+async function keysFor(core: SpaceCore, role: Role) {
   const { suite, env } = core.device;
   const inviteSeed = env.random.bytes(seedBytes);
   const { publicKey } = await suite.signingPairFromSeed(inviteSeed);
@@ -246,7 +246,7 @@ async function keysFor(core: EngineCore, role: Role) {
  * The valid links that this device may answer for, each with the latest request keys (`Desk`) that
  * its creator published.
  */
-async function desksOf(core: EngineCore): Promise<readonly (readonly [Invite, Desk])[]> {
+async function desksOf(core: SpaceCore): Promise<readonly (readonly [Invite, Desk])[]> {
   const { device, tag, documents } = core;
   const { seeds, removed, left } = core.record.get();
   const { invites, memberByReplica } = core.membership.get();

@@ -3,7 +3,7 @@
  * missed new keys. The device keeps its copy and its log.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { knownCertificate, withKeysOfRelay } from "../core/key-record.ts";
 import type { SpaceRecord } from "../core/space-records.ts";
 import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
@@ -21,9 +21,9 @@ const joinMsMax = 30_000;
  * @param personal the space with the user's settings, which knows whether this device is revoked.
  */
 export async function rejoin(
-  core: EngineCore,
+  core: SpaceCore,
   invited: Omit<SpaceRecord, "replica">,
-  personal: EngineCore | undefined,
+  personal: SpaceCore | undefined,
 ): Promise<InviteRefusal["reason"] | undefined> {
   const { scheduler } = core.device;
   const { certificates, admission, relays } = invited;
@@ -64,7 +64,7 @@ export async function rejoin(
  * them. Undefined if the relay is unavailable.
  */
 async function isGenuineChain(
-  core: EngineCore,
+  core: SpaceCore,
   certificates: readonly Uint8Array[],
 ): Promise<boolean | undefined> {
   const {

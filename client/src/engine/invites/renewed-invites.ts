@@ -13,7 +13,7 @@ import { type Invite, mayInvite } from "@skein/shared/space/membership.ts";
 import { relayOrigin } from "../../transport/address.ts";
 import { bringAnteroom, expiryAtRelay, sealInvite, publishJoinRequestKeys } from "./invites.ts";
 import type { KeysAside } from "../core/keys-aside.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { currentName } from "../core/space-kind.ts";
 import type { OwnLink } from "../core/space-records.ts";
 import { isUnexpired, overlookedInvites } from "@skein/shared/space/link-endings.ts";
@@ -28,7 +28,7 @@ type Ask = (request: RelayRequest) => Promise<Answer>;
  * and a joiner who is entitled to them requests them.
  */
 export async function renewInvites(
-  core: EngineCore,
+  core: SpaceCore,
   request: Ask,
   knowsWhy: () => boolean,
   aside: () => KeysAside,
@@ -98,7 +98,7 @@ export async function renewInvites(
  * the log rejects joins through them, so this can run after the new keys are delivered. False if it
  * must be retried.
  */
-export async function withdrawInvites(core: EngineCore, request: Ask): Promise<boolean> {
+export async function withdrawInvites(core: SpaceCore, request: Ask): Promise<boolean> {
   const membership = core.membership.get();
   const nowMs = core.device.env.clock.now();
   const spent = membership.invites.filter(
@@ -118,7 +118,7 @@ export async function withdraw(invites: readonly Invite[], request: Ask): Promis
 
 /** The same for the ended links that a removal did not name. It skips and extends `withdrawn`. */
 export async function withdrawOverlooked(
-  core: EngineCore,
+  core: SpaceCore,
   request: Ask,
   withdrawn: Set<string>,
 ): Promise<boolean> {
@@ -132,7 +132,7 @@ export async function withdrawOverlooked(
 }
 
 /** The same for links created on this device, since the removing owner may never get that far. */
-export async function withdrawOwnInvites(core: EngineCore, request: Ask): Promise<boolean> {
+export async function withdrawOwnInvites(core: SpaceCore, request: Ask): Promise<boolean> {
   for (const link of core.record.get().links) {
     const offered = link.isWithdrawn === true ? undefined : offerOf(core, link);
     if (offered === undefined || !isSpent(core.membership.get(), offered)) continue;
@@ -145,10 +145,10 @@ export async function withdrawOwnInvites(core: EngineCore, request: Ask): Promis
 
 const keptFromLinks = ({ keys, against }: KeysAside) => (against.size > 0 ? keys : []);
 
-const offerOf = ({ membership }: EngineCore, { invite }: OwnLink): Invite | undefined =>
+const offerOf = ({ membership }: SpaceCore, { invite }: OwnLink): Invite | undefined =>
   membership.get().invites.find((each) => each.invite === invite);
 
-const updateLink = (core: EngineCore, invite: string, change: Partial<OwnLink>): Promise<void> =>
+const updateLink = (core: SpaceCore, invite: string, change: Partial<OwnLink>): Promise<void> =>
   core.changeRecord((record) => ({
     ...record,
     links: record.links.map((each) => (each.invite === invite ? { ...each, ...change } : each)),

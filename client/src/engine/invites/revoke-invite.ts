@@ -1,14 +1,15 @@
 /** Revokes an invite, at the relay and then in the log. */
 import { fromHex } from "@skein/shared/bytes/bytes.ts";
 import { managesOwners } from "@skein/shared/space/membership.ts";
-import type { EngineLink } from "../core/engine-link.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { LeaderLink } from "../core/leader-link.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { untilOwnApplied } from "../core/rulings.ts";
 import type { Failed } from "./invites.ts";
+import { uninviteRequest } from "../core/leader-requests.ts";
 
 export async function revokeInvite(
-  core: EngineCore,
-  link: EngineLink,
+  core: SpaceCore,
+  link: LeaderLink,
   id: string,
 ): Promise<{ readonly kind: "done" } | Failed> {
   await core.ready;
@@ -26,7 +27,7 @@ export async function revokeInvite(
     return { kind: "failed", detail: "only the primary owner can revoke an owner link" };
   }
   for (const { codeHash } of offered) {
-    const answer = await link.ask({ kind: "uninvite", space: core.tag, codeHash });
+    const answer = await link.ask(uninviteRequest, core.tag, { codeHash });
     if (answer.kind === "refused") return { kind: "failed", detail: answer.detail };
   }
   await core.appendMembership({ kind: "revoke", publicKey: fromHex(first.invite) });

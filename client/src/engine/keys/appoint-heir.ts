@@ -1,7 +1,7 @@
 /** Passes the owner role on before the last owner leaves a workspace without a primary owner. */
 import { currentOwners } from "@skein/shared/space/membership.ts";
 import { type Observable, until } from "../../platform/observable.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { untilOwnApplied } from "../core/rulings.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { setRole } from "./member-changes.ts";
@@ -10,7 +10,7 @@ const catchUpMsMax = 10_000;
 
 /** One of several owners may be the last by now, so their device must catch up before it leaves. */
 export async function untilOwnersKnown(
-  core: EngineCore,
+  core: SpaceCore,
   status: Observable<LeaderStatus>,
 ): Promise<void> {
   const owners = currentOwners(core.membership.get());
@@ -26,7 +26,7 @@ export async function untilOwnersKnown(
 }
 
 /** A member who merely inherits the role loses it, with all their rulings, if an owner returns. */
-export async function appointHeir(core: EngineCore): Promise<void> {
+export async function appointHeir(core: SpaceCore): Promise<void> {
   const membership = core.membership.get();
   const heir = [...membership.members.values()].find(
     ({ id, hasLeft }) => id !== core.me && !hasLeft,

@@ -17,11 +17,11 @@ import {
 import { contentKeyOf } from "@skein/shared/space/rotation.ts";
 import { hashOf, knownCertificate } from "../core/key-record.ts";
 import { keysAside } from "../core/keys-aside.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { readEpochs } from "./key-change.ts";
 
 export interface ArchivePagesOptions {
-  readonly core: EngineCore;
+  readonly core: SpaceCore;
   readonly replica: Replica;
   readonly desk: OwnRegisterStore;
   readonly registers: { readBack(topic: RegisterTopic, replica: Replica): Promise<void> };

@@ -4,7 +4,7 @@
  * receives the other one.
  */
 import { type Observable, until } from "../../platform/observable.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { untilOwnApplied } from "../core/rulings.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { appointHeir } from "./appoint-heir.ts";
@@ -17,7 +17,7 @@ const waitMsMax = 10_000;
  * @param shutOut resolves once nothing more can be sent.
  */
 export async function settleCrossedDepartures(
-  core: EngineCore,
+  core: SpaceCore,
   status: Observable<LeaderStatus>,
   shutOut: Promise<unknown>,
 ): Promise<void> {
@@ -40,7 +40,7 @@ export async function settleCrossedDepartures(
   if (core.mayWrite) await leave(core);
 }
 
-function isAppointedByLeaver({ membership, me }: EngineCore): boolean {
+function isAppointedByLeaver({ membership, me }: SpaceCore): boolean {
   const { members } = membership.get();
   const { role, namedBy } = members.get(me) ?? {};
   return role === "owner" && namedBy !== undefined && members.get(namedBy)?.hasLeft === true;

@@ -3,7 +3,7 @@ import type { OwnerSeeds } from "@skein/shared/crypto/access-keys.ts";
 import { rotationCertificatesMax } from "@skein/shared/protocol/rotation.ts";
 import type { Epochs } from "@skein/shared/space/epochs.ts";
 import { openGrants } from "@skein/shared/space/rotation.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { hashOf } from "../core/key-record.ts";
 import type { SpaceRecord } from "../core/space-records.ts";
 
@@ -18,7 +18,7 @@ interface DeliveryStep {
  * earlier one comes from this device's grant in the log. Undefined if there is none.
  */
 export async function nextDeliveryStep(
-  core: EngineCore,
+  core: SpaceCore,
   { certificates, contentKeys, undelivered = 0 }: SpaceRecord,
   epochs: Epochs,
 ): Promise<DeliveryStep | undefined> {

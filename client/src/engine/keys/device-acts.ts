@@ -7,7 +7,7 @@ import type { DeviceId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import type { DeviceAct } from "../api/revocation.ts";
 import { shownMs } from "../core/shown-ms.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 /** Counted from when this device applied the entry, because a thief chooses the entry's own time. */
 const recentMs = 30 * 86_400_000;
@@ -17,7 +17,7 @@ type Act = Omit<DeviceAct, "where" | "isUndone">;
 const placeOf = ({ replica, seq }: Pick<OpId, "replica" | "seq">): string => `${replica}:${seq}`;
 
 /** Newest first. */
-export async function recentActs(core: EngineCore, device: DeviceId): Promise<readonly Act[]> {
+export async function recentActs(core: SpaceCore, device: DeviceId): Promise<readonly Act[]> {
   await core.ready;
   const { models, env } = core.device;
   const operations = await models.operations(core.tag, core.documents.membership);

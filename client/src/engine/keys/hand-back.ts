@@ -2,7 +2,7 @@
 import type { Answer, RelayRequest } from "@skein/shared/device/link.ts";
 import { staying } from "@skein/shared/space/epochs.ts";
 import { contentKeyOf, newKeys, sealGrants, sealRotation } from "@skein/shared/space/rotation.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { recentlyGone } from "./recently-gone.ts";
 
 /**
@@ -11,7 +11,7 @@ import { recentlyGone } from "./recently-gone.ts";
  * that rotation in the log, and makes its own.
  */
 export async function handBack(
-  { device, tag, record, membership }: EngineCore,
+  { device, tag, record, membership }: SpaceCore,
   request: (request: RelayRequest) => Promise<Answer>,
 ): Promise<void> {
   const { suite, env } = device;

@@ -25,7 +25,7 @@ import { isKnownToRevoked } from "@skein/shared/space/closing.ts";
 import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import { causeMark } from "@skein/shared/space/membership-sorted.ts";
 import { hashOf, withKeysAhead } from "../core/key-record.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { sparedCodes } from "../invites/ending-links.ts";
 import { denialsOf, isRevocationPending, recipientsOf } from "./revocation-plan.ts";
 import { endingMark, hasApprovalKey, isUnexpired } from "@skein/shared/space/link-endings.ts";
@@ -42,7 +42,7 @@ export type MemberChange = Extract<MembershipOperation, { kind: "remove" | "role
  * Reads all key rotations from the log. Each starts an epoch, with grants: its keys encrypted to
  * each recipient.
  */
-export async function readEpochs({ device, tag, documents }: EngineCore): Promise<Epochs> {
+export async function readEpochs({ device, tag, documents }: SpaceCore): Promise<Epochs> {
   const epochs = new Epochs(device.suite);
   for (const operation of await device.models.operations(tag, documents.membership)) {
     epochs.hear(operation);
@@ -56,7 +56,7 @@ export async function readEpochs({ device, tag, documents }: EngineCore): Promis
  * keys.
  */
 export const changeMember = (
-  core: EngineCore,
+  core: SpaceCore,
   change?: MemberChange,
   forcesRotation = false,
 ): Promise<boolean> =>
@@ -122,7 +122,7 @@ export const changeMember = (
  * Writes the user's departure, if it is not written yet. If no other owner remains, another member
  * becomes one, and only the departing device can grant them the owner keys.
  */
-export const leave = (core: EngineCore): Promise<void> =>
+export const leave = (core: SpaceCore): Promise<void> =>
   core.device.platform.locks.request(`${core.device.name}/keys/${core.tag}`, async () => {
     const { suite } = core.device;
     const { certificates, seeds, contentKeys } = core.record.get();
@@ -191,7 +191,7 @@ const exposedMax = 64;
 
 /** Builds the epoch operations that carry the grants, each small enough for one entry. */
 async function epochsFor(
-  { device, tag }: EngineCore,
+  { device, tag }: SpaceCore,
   certificates: readonly Uint8Array[],
   keys: Parameters<typeof sealGrants>[2],
   recipients: readonly Recipient[],
@@ -214,7 +214,7 @@ async function epochsFor(
  * an entry with the first long one.
  */
 async function appendKeyChange(
-  core: EngineCore,
+  core: SpaceCore,
   change: MembershipOperation | undefined,
   epochs: readonly RawOperation[],
 ): Promise<void> {

@@ -12,7 +12,7 @@ import {
   signKeyCheckpoint,
 } from "@skein/shared/space/key-checkpoint.ts";
 import { isSplit } from "@skein/shared/space/writing-key.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { knownCertificate } from "../core/key-record.ts";
 import { wholeChain } from "../core/whole-chain.ts";
 import { hasVoidRecipient, isRevocationPending } from "./revocation-plan.ts";
@@ -24,7 +24,7 @@ const retiredMin = 4;
  * Call it only when caught up. Returns the newest checkpoint if this device wrote it, and so owes
  * the snapshot that covers it.
  */
-export async function maintainKeyCheckpoints(core: EngineCore): Promise<OpId | undefined> {
+export async function maintainKeyCheckpoints(core: SpaceCore): Promise<OpId | undefined> {
   const { suite, models } = core.device;
   const stored = await models.operations(core.tag, core.documents.membership);
   const operations = await retireGrants(suite, stored);
@@ -44,7 +44,7 @@ export async function maintainKeyCheckpoints(core: EngineCore): Promise<OpId | u
 }
 
 async function replaceRows(
-  { device, tag, documents }: EngineCore,
+  { device, tag, documents }: SpaceCore,
   stored: readonly KeptOperation[],
   retired: readonly KeptOperation[],
 ): Promise<void> {
@@ -65,7 +65,7 @@ async function replaceRows(
 }
 
 async function dueCheckpoint(
-  core: EngineCore,
+  core: SpaceCore,
   operations: readonly KeptOperation[],
 ): Promise<RawOperation | undefined> {
   const { suite } = core.device;

@@ -41,18 +41,18 @@ import {
 import { unsentRulings } from "./key-requests.ts";
 import { recoveryKeys } from "./recovery-grants.ts";
 import type { SignedEpochs } from "./signed-epochs.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import type { SpaceRecord } from "../core/space-records.ts";
 
 export class KeyIntake {
-  readonly #core: EngineCore;
+  readonly #core: SpaceCore;
   readonly #signed: SignedEpochs;
   /** The number of grants tried for each epoch, by its hash. */
   readonly #tried = new Map<string, number>();
   /** The certificates of commands that each carry only part of a chain. */
   #pages: readonly ChainLink[] = [];
 
-  constructor(core: EngineCore, signed: SignedEpochs) {
+  constructor(core: SpaceCore, signed: SignedEpochs) {
     this.#core = core;
     this.#signed = signed;
   }

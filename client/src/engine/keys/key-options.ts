@@ -6,12 +6,12 @@ import type { Suite } from "@skein/shared/crypto/suite.ts";
 import type { Answer, RelayRequest } from "@skein/shared/device/link.ts";
 import type { MemberId } from "@skein/shared/id/id.ts";
 import type { LackingKeysOptions } from "./lacking-keys.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import type { RevocationDelivery } from "./revocation-delivery.ts";
 
 export interface LeaderKeysOptions extends LackingKeysOptions {
   /** For a conversation, the space that it belongs to. */
-  readonly parent: EngineCore | undefined;
+  readonly parent: SpaceCore | undefined;
   /**
    * Called when the keys for authenticating to the relay have changed, or there is a key request to
    * send.

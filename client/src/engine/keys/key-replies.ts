@@ -29,7 +29,7 @@ import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { isRevokedDevice } from "@skein/shared/space/membership-revocation.ts";
 import { isKnownToRevoked } from "@skein/shared/space/closing.ts";
 import { changeMember } from "./key-change.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { wholeChain } from "../core/whole-chain.ts";
 import { shortcutKind } from "./key-requests.ts";
 
@@ -42,9 +42,9 @@ const inviteGraceMs = 24 * 60 * 60_000;
 const olderKeysMax = 2_000;
 
 export interface KeyRequestContext {
-  readonly core: EngineCore;
+  readonly core: SpaceCore;
   /** For a conversation, the space that it belongs to. */
-  readonly parent: EngineCore | undefined;
+  readonly parent: SpaceCore | undefined;
   readonly request: (request: RelayRequest) => Promise<Answer>;
 }
 
@@ -116,7 +116,7 @@ export async function answerKeyRequest(
 }
 
 async function addressTo(
-  { device: { suite } }: EngineCore,
+  { device: { suite } }: SpaceCore,
   to: ReplicaId,
   rotation: Uint8Array,
   admin: Uint8Array,
@@ -146,7 +146,7 @@ function replyPages(chain: readonly Uint8Array[]): readonly (readonly Uint8Array
  * writes the role itself.
  */
 async function readmitByRulings(
-  core: EngineCore,
+  core: SpaceCore,
   from: ReplicaId,
   { operations }: Plea,
   member: MemberId,
@@ -182,7 +182,7 @@ function outranksRemovers({ events, owners, members }: Membership, member: Membe
 }
 
 async function claimsOf(
-  { device, tag, record }: EngineCore,
+  { device, tag, record }: SpaceCore,
   replica: ReplicaId,
   { operations }: Plea,
 ): Promise<readonly MembershipClaim[]> {
@@ -207,7 +207,7 @@ async function claimsOf(
  * after leaving or being removed.
  */
 async function roleOf(
-  core: EngineCore,
+  core: SpaceCore,
   from: ReplicaId,
   member: MemberId,
   claims: readonly MembershipClaim[],

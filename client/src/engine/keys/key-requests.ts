@@ -17,7 +17,7 @@ import { membershipKinds } from "@skein/shared/space/membership-operation.ts";
 import { contentKeyFinder } from "@skein/shared/space/rotation.ts";
 import { encodeUnheardWord } from "@skein/shared/space/unheard-word.ts";
 import { firstAndNewest, knownCertificate, shownKeys } from "../core/key-record.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 /** Room for about fifty operations, which is half of an ephemeral message. */
 const unsentBytesMax = 8_192;
@@ -25,11 +25,11 @@ const unsentBytesMax = 8_192;
 /** Holds a certificate's hash in a request to skip rotations, which lists no certificates. */
 export const shortcutKind = 0x04;
 
-export const encryptKeyRequest = async (core: EngineCore): Promise<Uint8Array> =>
+export const encryptKeyRequest = async (core: SpaceCore): Promise<Uint8Array> =>
   encryptRequest(core, heldCertificates(core), await unsentRulings(core));
 
 /** A request from a device that can also get the keys from the relay (rotation-shortcut.ts). */
-export const encryptShortcutRequest = (core: EngineCore): Promise<Uint8Array> =>
+export const encryptShortcutRequest = (core: SpaceCore): Promise<Uint8Array> =>
   encryptRequest(
     core,
     [],
@@ -39,7 +39,7 @@ export const encryptShortcutRequest = (core: EngineCore): Promise<Uint8Array> =>
   );
 
 /** The hashes of the certificates from which a reply can start, newest first. */
-function heldCertificates(core: EngineCore): readonly Uint8Array[] {
+function heldCertificates(core: SpaceCore): readonly Uint8Array[] {
   const { suite } = core.device;
   // The relay delivers only a reply that starts from a presented certificate.
   const known = shownKeys(core.record.get()).certificates;
@@ -51,7 +51,7 @@ function heldCertificates(core: EngineCore): readonly Uint8Array[] {
 }
 
 async function encryptRequest(
-  core: EngineCore,
+  core: SpaceCore,
   certificates: readonly Uint8Array[],
   more: readonly RawOperation[],
 ): Promise<Uint8Array> {
@@ -67,7 +67,7 @@ async function encryptRequest(
  * This device's rulings (removals and role changes) that nobody else has yet, newest first. Those
  * that do not fit never matter.
  */
-export async function unsentRulings(core: EngineCore): Promise<readonly RawOperation[]> {
+export async function unsentRulings(core: SpaceCore): Promise<readonly RawOperation[]> {
   const { device, tag, documents, log } = core;
   const { storedTo } = core.sent.get();
   const said = await device.models.operations(tag, documents.membership);

@@ -24,7 +24,7 @@ import { newKeys, openGrants, sealGrants } from "@skein/shared/space/rotation.ts
 import { allJoinedKeys } from "@skein/shared/space/writing-key.ts";
 import { HandedKeys } from "../core/handed-keys.ts";
 import { LackingKeys } from "./lacking-keys.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import type { SpaceRecord } from "../core/space-records.ts";
 
 const dice = new Prng(1);
@@ -90,7 +90,7 @@ async function givenOfAside(
     handed,
     record: { get: () => record },
     membership: { get: () => ({ members, owners, memberByReplica: new Map([[ben, bens]]) }) },
-  } as unknown as EngineCore;
+  } as unknown as SpaceCore;
   const said: KeyContent[] = [];
   const whisper = (_to: ReplicaId | undefined, content: KeyContent) => said.push(content);
   const lacking = new LackingKeys({
@@ -139,7 +139,7 @@ it("a device stops waiting for missing decryption keys after a minute, even if a
   let nowMs = 0;
   const record = { get: () => ({ certificates: [], contentKeys: [] }) };
   const env = { clock: { now: () => nowMs }, random: dice };
-  const core = { device: { suite, env }, record } as unknown as EngineCore;
+  const core = { device: { suite, env }, record } as unknown as SpaceCore;
   const locked = () => new Map([[dan, epochIdOf(suite, Uint8Array.of(nowMs / 1_000))]]);
   const lacking = new LackingKeys({
     ...{ core, locked, whisper: () => {} },
@@ -158,7 +158,7 @@ it("timing out on one missing decryption key does not stop a device from waiting
   const core = {
     ...{ record, identity: () => ({ device: {} }), handed: new HandedKeys() },
     device: { suite, env: { clock: { now: () => nowMs }, random: dice } },
-  } as unknown as EngineCore;
+  } as unknown as SpaceCore;
   const locked = new Map([[dan, epochIdOf(suite, Uint8Array.of(1))]]);
   const lacking = new LackingKeys({
     ...{ core, locked: () => locked, whisper: () => {} },
@@ -184,7 +184,7 @@ it("a device that cannot decrypt 150 logs requests the keys of all of them, at m
   const core = {
     ...{ record, identity: () => ({ device: {} }), handed: new HandedKeys() },
     device: { suite, env: { clock: { now: () => nowMs }, random: dice } },
-  } as unknown as EngineCore;
+  } as unknown as SpaceCore;
   const logs = Array.from({ length: 150 }, (_, at) => String(at).padStart(32, "0") as ReplicaId);
   const locked = new Map(logs.map((log, at) => [log, epochIdOf(suite, Uint8Array.of(at))]));
   const asked = new Set<ReplicaId>();
@@ -209,7 +209,7 @@ it("a device that receives a missing decryption key stores it, but keeps encrypt
   const core = {
     ...{ tag: space.tag, device: { suite }, identity: () => ({ device: { agreement } }) },
     changeRecord: (change: (before: SpaceRecord) => SpaceRecord) => (record = change(record)),
-  } as unknown as EngineCore;
+  } as unknown as SpaceCore;
   const lacking = new LackingKeys({
     ...{ core, locked: () => new Map([[dan, epochIdOf(suite, own)]]), whisper: () => {} },
     ...{ isLevel: () => true, othersHere: () => 1 },
@@ -272,7 +272,7 @@ it("a device derives a missing decryption key from keys that it already holds, w
     membership: { get: () => undefined },
     record: { get: () => record },
     changeRecord: (change: (before: SpaceRecord) => SpaceRecord) => (record = change(record)),
-  } as unknown as EngineCore;
+  } as unknown as SpaceCore;
   const lacking = new LackingKeys({
     core,
     locked: () => new Map([[dan, epochIdOf(suite, combined)]]),

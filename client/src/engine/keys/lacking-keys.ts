@@ -23,12 +23,12 @@ import {
 } from "@skein/shared/space/writing-key.ts";
 import { hashOf, withKeysToRead } from "../core/key-record.ts";
 import { keysAside } from "../core/keys-aside.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { releasedKeys } from "./released-keys.ts";
 import { backoffMs } from "../../platform/scheduler.ts";
 
 export interface LackingKeysOptions {
-  readonly core: EngineCore;
+  readonly core: SpaceCore;
   /**
    * Logs whose next entry this device cannot decrypt, each with the id of the missing key (its
    * epoch).

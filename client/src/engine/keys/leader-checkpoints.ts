@@ -1,7 +1,7 @@
 /** Schedules key-checkpoints.ts in the leader tab. It is loaded only for a space with many rotations. */
 import type { OpId } from "@skein/shared/crdt/crdt.ts";
 import { isDeletedLocally } from "@skein/shared/space/parting.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { exceedsHello } from "../core/key-record.ts";
 import type { LeaderService } from "../core/leader-service.ts";
 
@@ -9,7 +9,7 @@ const delayMs = 5_000;
 
 /** @param publish makes sure that this device's snapshot covers an operation. */
 export function startKeyCheckpoints(
-  core: EngineCore,
+  core: SpaceCore,
   isCaughtUp: () => boolean,
   publish: (id: OpId) => Promise<void>,
 ): LeaderService {

@@ -8,13 +8,13 @@ import { MembershipGate } from "@skein/shared/space/membership-gate.ts";
 import { termsToKeep } from "@skein/shared/space/membership-terms.ts";
 import { foundingOf } from "../core/founding.ts";
 import { addWorkSource, namesWhere } from "../core/pending-work.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import type { Timer } from "../../platform/scheduler.ts";
 
 const delayMs = 200;
 
 export class LeaderTerms {
-  readonly #core: EngineCore;
+  readonly #core: SpaceCore;
   readonly #isInSync: () => boolean;
   readonly #undo: readonly (() => void)[];
   readonly #timer: Timer;
@@ -24,7 +24,7 @@ export class LeaderTerms {
    * @param isInSync whether this device is in sync with a relay. With only part of the history, a
    * removed owner's charter can look valid.
    */
-  constructor(core: EngineCore, isInSync: () => boolean) {
+  constructor(core: SpaceCore, isInSync: () => boolean) {
     this.#core = core;
     this.#isInSync = isInSync;
     this.#timer = core.device.scheduler.timer();

@@ -4,7 +4,7 @@ import { outranks } from "@skein/shared/space/membership.ts";
 import { t } from "../../language/t.ts";
 import type { RemovalOptions, Role } from "../api/members.ts";
 import { prepareRuling } from "../core/rulings.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { sparedCodes, untilWithdrawn } from "../invites/ending-links.ts";
 import { changeMember } from "./key-change.ts";
 
@@ -12,7 +12,7 @@ import { changeMember } from "./key-change.ts";
 const noKeys = (): Error =>
   new Error(t("This device has not received the owner keys yet. Try again shortly."));
 
-async function prepare(core: EngineCore, member: MemberId, role?: Role): Promise<void> {
+async function prepare(core: SpaceCore, member: MemberId, role?: Role): Promise<void> {
   await prepareRuling(core);
   if (!outranks(core.membership.get(), core.me, member, role)) {
     throw new Error(t("Only the primary owner can appoint or remove owners."));
@@ -20,7 +20,7 @@ async function prepare(core: EngineCore, member: MemberId, role?: Role): Promise
 }
 
 export async function removeMember(
-  core: EngineCore,
+  core: SpaceCore,
   member: MemberId,
   { endInvites = true }: RemovalOptions = {},
 ): Promise<void> {
@@ -30,12 +30,12 @@ export async function removeMember(
   if (endInvites) await untilWithdrawn(core);
 }
 
-export async function setRole(core: EngineCore, member: MemberId, role: Role): Promise<void> {
+export async function setRole(core: SpaceCore, member: MemberId, role: Role): Promise<void> {
   await prepare(core, member, role);
   if (!(await changeMember(core, { kind: "role", member, role }))) throw noKeys();
 }
 
-export async function admit(core: EngineCore, members: readonly MemberId[]): Promise<void> {
+export async function admit(core: SpaceCore, members: readonly MemberId[]): Promise<void> {
   await core.ready;
   for (const member of members) {
     // A returning member needs the keys that were made since they left, which `setRole` grants.

@@ -10,19 +10,19 @@ import { currentOwners } from "@skein/shared/space/membership.ts";
 import { t } from "../../language/t.ts";
 import { until } from "../../platform/observable.ts";
 import { appendAndApply, prepareRuling, untilOwnApplied } from "../core/rulings.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { memberOf, unlockSeed } from "../devices/custody.ts";
 import { setRole } from "./member-changes.ts";
 
 const inSyncWithinMs = 5_000;
 
-export async function restrictInvites(core: EngineCore, ownersOnly: boolean): Promise<void> {
+export async function restrictInvites(core: SpaceCore, ownersOnly: boolean): Promise<void> {
   await prepareAsOwner(core);
   await appendAndApply(core, policyFor(core.membership.get(), ownersOnly));
 }
 
 export async function namePrimary(
-  core: EngineCore,
+  core: SpaceCore,
   primary: MemberId,
   secret?: string,
 ): Promise<void> {
@@ -35,13 +35,13 @@ export async function namePrimary(
  * Another of the user's devices may have handed the role over already. Members would then disagree
  * for good about which hand-over counts.
  */
-async function checkInSync({ device, catchUp: { isInSync } }: EngineCore): Promise<void> {
+async function checkInSync({ device, catchUp: { isInSync } }: SpaceCore): Promise<void> {
   const inSync = until(isInSync, () => isInSync.get());
   await device.scheduler.within(inSyncWithinMs, inSync);
   if (!isInSync.get()) throw new Error(t("Connect before you hand the role over."));
 }
 
-async function appendCharter(core: EngineCore, primary: MemberId, secret?: string): Promise<void> {
+async function appendCharter(core: SpaceCore, primary: MemberId, secret?: string): Promise<void> {
   const { device, tag, membership, vector } = core;
   const me = core.identity();
   const seed = secret === undefined ? me.seed : await unlockSeed(device, me, secret);
@@ -70,7 +70,7 @@ async function appendCharter(core: EngineCore, primary: MemberId, secret?: strin
  * Names a successor for a primary owner who leaves without choosing one. Does nothing on a device
  * without the user's member key, which must sign the change.
  */
-export async function handOverToSenior(core: EngineCore, secret?: string): Promise<void> {
+export async function handOverToSenior(core: SpaceCore, secret?: string): Promise<void> {
   const { seed, member } = core.identity();
   const { seeds, removed, isLeftElsewhere } = core.record.get();
   const isOut = core.hasLeft || removed !== undefined || isLeftElsewhere === true;
@@ -86,7 +86,7 @@ export async function handOverToSenior(core: EngineCore, secret?: string): Promi
   await appendCharter(core, successor.id, secret);
 }
 
-async function prepareAsOwner(core: EngineCore): Promise<void> {
+async function prepareAsOwner(core: SpaceCore): Promise<void> {
   await core.ready;
   await untilOwnApplied(core);
   await prepareRuling(core);

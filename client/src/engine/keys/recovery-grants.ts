@@ -8,7 +8,7 @@ import type { DeviceId, MemberId } from "@skein/shared/id/id.ts";
 import type { Epoch } from "@skein/shared/space/epochs.ts";
 import type { Membership } from "@skein/shared/space/membership.ts";
 import type { OwnKeys, Recipient } from "@skein/shared/space/rotation.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 const recipientId = (member: MemberId): DeviceId => member as string as DeviceId;
 
@@ -28,7 +28,7 @@ export const recoveryRecipients = (
 
 /** Undefined for identities that have no recovery words. */
 export async function recoveryKeys(
-  core: EngineCore,
+  core: SpaceCore,
   firstKey: Uint8Array,
 ): Promise<OwnKeys | undefined> {
   const { seed, memberId } = core.identity();

@@ -5,15 +5,15 @@
 import { epochIdOf } from "@skein/shared/crypto/keyring.ts";
 import type { Epochs } from "@skein/shared/space/epochs.ts";
 import { allJoinedKeys, pairedKeys } from "@skein/shared/space/writing-key.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { withKeysToRead } from "../core/key-record.ts";
 
 export class RegisterKeys {
-  readonly #core: EngineCore;
+  readonly #core: SpaceCore;
   /** The inputs of the last attempt, which costs about 1,000 hashes. */
   #tried = "";
 
-  constructor(core: EngineCore) {
+  constructor(core: SpaceCore) {
     this.#core = core;
   }
 

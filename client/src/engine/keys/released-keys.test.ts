@@ -12,7 +12,7 @@ import {
 import { newSpace } from "@skein/shared/space/new-space.ts";
 import { newKeys } from "@skein/shared/space/rotation.ts";
 import { HandedKeys } from "../core/handed-keys.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { releasedKeys } from "./released-keys.ts";
 
 const random = new Prng(1);
@@ -58,7 +58,7 @@ async function isReleased({
     handed,
     record: { get: () => record },
     membership: { get: () => ({ owners: [ben], memberByReplica, actEntries }) },
-  } as unknown as EngineCore;
+  } as unknown as SpaceCore;
   return releasedKeys(core, new Epochs(suite), eve, [withheld.contentKey]).length > 0;
 }
 

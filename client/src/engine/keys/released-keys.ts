@@ -9,13 +9,13 @@ import { epochIdOf } from "@skein/shared/crypto/keyring.ts";
 import type { MemberId } from "@skein/shared/id/id.ts";
 import type { Epochs } from "@skein/shared/space/epochs.ts";
 import { hashOf, shownKeys } from "../core/key-record.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 /**
  * The withheld keys that `member` gets anyway. Call it only for a current member, on a device that is fully synced.
  */
 export function releasedKeys(
-  core: EngineCore,
+  core: SpaceCore,
   epochs: Epochs,
   member: MemberId,
   withheld: readonly Uint8Array[],

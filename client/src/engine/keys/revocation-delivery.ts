@@ -16,14 +16,14 @@ import { revocationOperations } from "@skein/shared/space/revoking.ts";
 import type { RevokedDevice } from "@skein/shared/space/membership.ts";
 import { derived, nested, type Observable } from "../../platform/observable.ts";
 import { hostsGuests } from "../core/space-kind.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { changeAgainMs, never, soonMs } from "./key-options.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import { OwnRevocations } from "../devices/own-revocations.ts";
 
 interface DeliveryOptions {
-  readonly core: EngineCore;
-  readonly parent: EngineCore | undefined;
+  readonly core: SpaceCore;
+  readonly parent: SpaceCore | undefined;
   readonly desk: OwnRegisterStore;
   readonly replica: Replica;
   /** Whether `core` has taken in all that the replica has applied. */

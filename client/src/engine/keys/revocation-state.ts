@@ -10,28 +10,28 @@ import { isRevokedDevice } from "@skein/shared/space/membership-revocation.ts";
 import { Cell, derived, type Observable } from "../../platform/observable.ts";
 import type { RevocationState, SpaceRevocation } from "../api/revocation.ts";
 import { hashOf } from "../core/key-record.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { kindOf } from "../core/space-kind.ts";
 import { readEpochs } from "./key-change.ts";
 import { hasVoidRecipient } from "./revocation-plan.ts";
 
 const readAfterMs = 20;
-const watches = new WeakMap<EngineCore, RevocationWatch>();
+const watches = new WeakMap<SpaceCore, RevocationWatch>();
 
 export class RevocationWatch {
   readonly changed: Observable<unknown>;
-  readonly #core: EngineCore;
+  readonly #core: SpaceCore;
   /** The key rotations in the log. Read only once the space has a revocation. */
   readonly #epochs = new Cell<Epochs | undefined>(undefined);
 
   /** Returns the space's single watch, which lives as long as `core`. */
-  static of(core: EngineCore): RevocationWatch {
+  static of(core: SpaceCore): RevocationWatch {
     const watch = watches.get(core) ?? new RevocationWatch(core);
     watches.set(core, watch);
     return watch;
   }
 
-  private constructor(core: EngineCore) {
+  private constructor(core: SpaceCore) {
     const { membership, record, sent, device, tag } = core;
     // Members' names come from the enclosing space.
     const outer = core.outer?.() ?? core;

@@ -7,7 +7,7 @@ import { derived, each, nested, type Observable, sameValue } from "../../platfor
 import type { SpacePutAway } from "../api/app.ts";
 import type { DeviceAct, RevocationRow, Revocations, SpaceRevocation } from "../api/revocation.ts";
 import type { IdleSpaces } from "../core/idle-spaces.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { personalSpace, type EngineDirectory } from "../core/space-directory.ts";
 import { OwnRevocations } from "../devices/own-revocations.ts";
 import { recentActs } from "./device-acts.ts";
@@ -24,7 +24,7 @@ export class LiveRevocations implements Revocations {
   readonly #held: Directory;
   readonly #own: OwnRevocations;
   /** Spaces and conversations, including idle conversations, which were not loaded until now. */
-  readonly #cores: Observable<readonly EngineCore[]>;
+  readonly #cores: Observable<readonly SpaceCore[]>;
 
   static async open(held: Directory): Promise<Revocations> {
     await Promise.all([held.whole, held.personal.get()?.ready]);
@@ -58,7 +58,7 @@ export class LiveRevocations implements Revocations {
 
   progress(device: DeviceId): Observable<readonly RevocationRow[]> {
     const own = this.#own;
-    const rowsOf = (core: EngineCore): readonly RevocationRow[] => {
+    const rowsOf = (core: SpaceCore): readonly RevocationRow[] => {
       const watch = RevocationWatch.of(core);
       if (!watch.isActive && !watch.awaitsReadmission(device)) return [];
       if (!own.concerning(core).some((one) => one.device === device)) return [];

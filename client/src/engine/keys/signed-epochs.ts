@@ -7,17 +7,17 @@ import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { checkCertificates } from "@skein/shared/protocol/access.ts";
 import type { Epoch, Epochs } from "@skein/shared/space/epochs.ts";
 import { hashOf, knownCertificate } from "../core/key-record.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 export class SignedEpochs {
-  readonly #core: EngineCore;
+  readonly #core: SpaceCore;
   /** Verification results by certificate hash. Undefined means that no chain was found. */
   readonly #verdicts = new Map<string, boolean | undefined>();
   #certificates:
     | { readonly of: readonly Uint8Array[]; readonly byHash: ReadonlyMap<string, Uint8Array> }
     | undefined;
 
-  constructor(core: EngineCore) {
+  constructor(core: SpaceCore) {
     this.#core = core;
   }
 

@@ -1,61 +1,30 @@
-/** Answers the requests that tabs send to the leader, the one tab that owns the network. */
+/** Answers the requests that need the relay, to which only the leader tab is connected. */
 import type { RelayRequest } from "@skein/shared/device/link.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import type { EngineDevice } from "../core/engine-device.ts";
-import type {
-  Answer,
-  LeaderRequest,
-  Refusal,
-  RelayAnswer,
-  RelayQuestion,
-  RequestKind,
-} from "../core/leader-requests.ts";
-import type { SpaceTokens } from "../core/space-tokens.ts";
-import { isChangingKeys, newKeysWait } from "../keys/outdated-keys.ts";
-import type { LeaderNetwork } from "./leader-network.ts";
-import type { LedSpaces } from "./led-spaces.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
+import {
+  inviteRequest,
+  type RelayAnswer,
+  tokenRequest,
+  uninviteRequest,
+} from "../core/leader-requests.ts";
+import { isChangingKeys, newKeysWait } from "../keys/outdated-keys.ts";
+import type { LeaderTab } from "./leader-tab.ts";
 
-interface AnswerSources {
-  readonly device: EngineDevice;
-  readonly network: LeaderNetwork;
-  readonly spaces: LedSpaces;
-  readonly tokens: SpaceTokens;
-}
-
-export type Handlers<Sources> = {
-  readonly [Kind in RequestKind]: (
-    sources: Sources,
-    request: LeaderRequest<Kind>,
-  ) => Promise<Answer<Kind>>;
-};
-
-export const engineHandlers: Pick<Handlers<AnswerSources>, RelayQuestion["kind"]> = {
-  async invite(sources, { space, codeHash, expiresMs, uses, preview, keys }) {
-    const request = { type: "invite", codeHash, expiresMs, uses, preview, keys } as const;
-    const answer = await askRelay(sources, space, request);
-    if (answer.kind === "done") sources.spaces.get(space)?.onInvited();
+export function answerRelayRequests(leader: LeaderTab): void {
+  leader.answer(inviteRequest, async (space, fields) => {
+    const answer = await askRelay(leader, space, { type: "invite", ...fields });
+    if (answer.kind === "done") leader.spaces.get(space)?.onInvited();
     return answer;
-  },
-  uninvite: (sources, { space, codeHash }) =>
-    askRelay(sources, space, { type: "uninvite", codeHash }),
-  token: ({ tokens }, { space, token }) => tokens.enter(space, token),
-};
-
-export function answerTab<Sources, Kind extends RequestKind>(
-  handlers: Partial<Handlers<Sources>>,
-  sources: Sources,
-  request: LeaderRequest<Kind>,
-): Promise<Answer<Kind> | Refusal> {
-  const answer = handlers[request.kind]?.(sources, request);
-  return (
-    answer ??
-    Promise.resolve({ kind: "refused", code: codes.unavailable, detail: "unknown request" })
+  });
+  leader.answer(uninviteRequest, (space, { codeHash }) =>
+    askRelay(leader, space, { type: "uninvite", codeHash }),
   );
+  leader.answer(tokenRequest, (space, token) => leader.tokens.enter(space, token));
 }
 
 async function askRelay(
-  { device, network, spaces }: AnswerSources,
+  { device, network, spaces }: LeaderTab,
   space: SpaceTag,
   request: RelayRequest,
 ): Promise<RelayAnswer> {

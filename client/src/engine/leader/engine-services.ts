@@ -14,7 +14,7 @@ import { MessageForwarder } from "@skein/shared/sync/message-forwarder.ts";
 import { CarriedSignals } from "../peers/carried-signals.ts";
 import type { LeaderFeature } from "../core/leader-feature.ts";
 import { LeaderServices } from "../core/leader-service.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { KeyArchive } from "../keys/key-archive.ts";
 import { startKeyCheckpoints } from "../keys/leader-checkpoints.ts";
 import { LeaderKeys } from "../keys/leader-keys.ts";
@@ -32,7 +32,7 @@ import { LeaderMarks } from "../receipts/leader-marks.ts";
 import { LeaderReceipts } from "../receipts/leader-receipts.ts";
 import { sealKeyWhisper, shouldAnswerKeyRequest, presentOwners } from "../spaces/key-whispers.ts";
 import { LeaderBroadcast } from "../spaces/leader-broadcast.ts";
-import type { EngineSnapshots, EngineSnapshotsOptions } from "../spaces/engine-snapshots.ts";
+import { EngineSnapshots, type SnapshotContent } from "../spaces/engine-snapshots.ts";
 import { LogDamage } from "../spaces/log-damage.ts";
 import type { OwnRegisters } from "../spaces/own-registers.ts";
 import { PresentDevices } from "../spaces/present-devices.ts";
@@ -40,24 +40,22 @@ import { SyncProgress } from "../spaces/sync-progress.ts";
 import { addWorkSource } from "../core/pending-work.ts";
 import { leaderWork } from "../spaces/leader-work.ts";
 import { ReceiptRouting } from "../receipts/receipt-routing.ts";
-import type { EngineHost, EngineSpace } from "./engine-space.ts";
+import type { EngineHost, LedSpace } from "./led-space.ts";
 import { loadRetirement } from "../members/load-retirement.ts";
 
 const noLogs: ReadonlyMap<ReplicaId, EpochId> = new Map();
 
 /** What is read from the database before the services start. */
-export interface EngineStart<Core = EngineCore> {
-  readonly core: Core;
+export interface EngineStart {
+  readonly core: SpaceCore;
   readonly leaderEpoch: number;
   readonly base: ReplicaBase;
   readonly registers: OwnRegisters;
   readonly noticeName: RegisterName;
 }
 
-export class EngineServices<
-  Snapshots extends EngineSnapshots = EngineSnapshots,
-> extends LeaderServices {
-  readonly core: EngineCore;
+export class EngineServices extends LeaderServices {
+  readonly core: SpaceCore;
   readonly replica: Replica;
   readonly effects: Effects;
   readonly registers: OwnRegisters;
@@ -69,7 +67,7 @@ export class EngineServices<
   readonly progress: SyncProgress;
   readonly damage: LogDamage;
   readonly comingIn: DeviceIntroduction;
-  readonly snapshots: Snapshots;
+  readonly snapshots: EngineSnapshots;
   readonly carried: CarriedSignals;
   readonly presence: LeaderPresence;
   readonly devices: PresentDevices;
@@ -81,12 +79,7 @@ export class EngineServices<
   readonly #featureServices = new LeaderServices();
   readonly #host: EngineHost;
 
-  constructor(
-    space: EngineSpace,
-    host: EngineHost,
-    start: EngineStart,
-    newSnapshots: (options: EngineSnapshotsOptions) => Snapshots,
-  ) {
+  constructor(space: LedSpace, host: EngineHost, start: EngineStart, content: SnapshotContent) {
     super();
     const { core, leaderEpoch, base, registers, noticeName } = start;
     const { desk } = registers;
@@ -121,7 +114,7 @@ export class EngineServices<
       },
       onChanged: () => host.onChanged(),
     });
-    this.snapshots = newSnapshots({
+    this.snapshots = new EngineSnapshots(content, {
       core,
       leaderEpoch,
       desk,
@@ -185,7 +178,7 @@ export class EngineServices<
   }
 
   #newReplica(
-    space: EngineSpace,
+    space: LedSpace,
     { core, leaderEpoch, base }: EngineStart,
     shelf: SnapshotStore,
   ): Replica {
@@ -270,7 +263,7 @@ export class EngineServices<
     if (this.devices.isWelcome(from)) this.#host.onSignal(from, signal);
   }
 
-  #newKeys(space: EngineSpace, host: EngineHost): LeaderKeys {
+  #newKeys(space: LedSpace, host: EngineHost): LeaderKeys {
     const { core, desk } = this;
     return new LeaderKeys({
       core,

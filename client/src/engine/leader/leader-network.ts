@@ -6,13 +6,13 @@ import { peerSockets } from "../../transport/peer-socket.ts";
 import { PeerTransport } from "../../transport/peer-transport.ts";
 import { RelayTransport, type RelayTransportHost } from "../../transport/relay-transport.ts";
 import type { IdleSpaces } from "../core/idle-spaces.ts";
-import type { EngineDevice } from "../core/engine-device.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { Device } from "../core/device.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { StunServers } from "../peers/stun-servers.ts";
 
 interface NetworkOptions {
-  readonly device: EngineDevice;
-  readonly cores: Observable<readonly EngineCore[]>;
+  readonly device: Device;
+  readonly cores: Observable<readonly SpaceCore[]>;
   readonly idle?: IdleSpaces | undefined;
   readonly offline: boolean;
   readonly relayOnly: boolean;

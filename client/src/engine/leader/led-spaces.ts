@@ -10,48 +10,49 @@ import type { Observable } from "../../platform/observable.ts";
 import type { PeerSpace } from "../../transport/peer-mesh.ts";
 import type { PeerTransport } from "../../transport/peer-transport.ts";
 import type { RelayTransport } from "../../transport/relay-transport.ts";
-import type { EngineDevice } from "../core/engine-device.ts";
+import type { Device } from "../core/device.ts";
 import { shownKeys } from "../core/key-record.ts";
 import { hostsGuests } from "../core/space-kind.ts";
-import type { EngineSpace } from "./engine-space.ts";
+import type { LedSpace } from "./led-space.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 const pollMs = 50;
 const arrivesWithinMs = 5_000;
 /** The retry delay after a database failure while opening a space. */
 const beginAgainMs = 3_000;
 
-interface LedSpacesOptions<Space extends EngineSpace> {
-  readonly device: EngineDevice;
-  readonly cores: Observable<readonly Space["core"][]>;
+interface LedSpacesOptions {
+  readonly device: Device;
+  readonly cores: Observable<readonly SpaceCore[]>;
   readonly transport: RelayTransport;
   readonly peers: PeerTransport;
-  begin(core: Space["core"]): Promise<Space>;
+  begin(core: SpaceCore): Promise<LedSpace>;
   /** Called before the space is connected. Returns what to stop when it closes. */
-  onStarted(space: Space): () => void;
+  onStarted(space: LedSpace): () => void;
   onChanged(): void;
 }
 
-interface Prepared<Space> {
-  readonly space: Space;
+interface Prepared {
+  readonly space: LedSpace;
   readonly access: SpaceAccess;
   readonly peerSpace: PeerSpace;
 }
 
-export class LedSpaces<Space extends EngineSpace = EngineSpace> {
-  readonly #spaces = new Map<SpaceTag, Space>();
-  readonly all: ReadonlyMap<SpaceTag, Space> = this.#spaces;
-  readonly #options: LedSpacesOptions<Space>;
+export class LedSpaces {
+  readonly #spaces = new Map<SpaceTag, LedSpace>();
+  readonly all: ReadonlyMap<SpaceTag, LedSpace> = this.#spaces;
+  readonly #options: LedSpacesOptions;
   readonly #effects: Effects;
   readonly #beginning = new Set<SpaceTag>();
   readonly #stops = new Map<SpaceTag, () => void>();
   #closed = false;
 
-  constructor(options: LedSpacesOptions<Space>) {
+  constructor(options: LedSpacesOptions) {
     this.#options = options;
     this.#effects = new Effects(options.device.onBug);
   }
 
-  get(tag: SpaceTag): Space | undefined {
+  get(tag: SpaceTag): LedSpace | undefined {
     return this.#spaces.get(tag);
   }
 
@@ -62,7 +63,7 @@ export class LedSpaces<Space extends EngineSpace = EngineSpace> {
   }
 
   /** After a key change. Direct connections stay open, because they check membership themselves. */
-  renewAccess(space: Space): void {
+  renewAccess(space: LedSpace): void {
     if (this.get(space.core.tag) !== space) return;
     const { transport, peers } = this.#options;
     this.#effects.start(space.access(), (access) => transport.renew(access));
@@ -70,13 +71,13 @@ export class LedSpaces<Space extends EngineSpace = EngineSpace> {
   }
 
   /** Waits a few seconds for a space that is still being opened. */
-  async whenLed(tag: SpaceTag): Promise<Space | undefined> {
+  async whenLed(tag: SpaceTag): Promise<LedSpace | undefined> {
     await this.#until(() => this.#spaces.has(tag), arrivesWithinMs);
     return this.get(tag);
   }
 
   /** Waits a few seconds for a space that is still connecting to its relay. */
-  async whenConnected(tag: SpaceTag): Promise<Space | undefined> {
+  async whenConnected(tag: SpaceTag): Promise<LedSpace | undefined> {
     await this.#until(() => {
       const isComing = this.#beginning.has(tag) && !this.#spaces.has(tag);
       return !isComing && this.#options.transport.stateOf(tag).kind !== "connecting";
@@ -88,8 +89,8 @@ export class LedSpaces<Space extends EngineSpace = EngineSpace> {
    * Waits for the personal space, which holds the user's settings. Undefined if this tab stops
    * leading first.
    */
-  async whenPersonal(): Promise<Space | undefined> {
-    const find = (): Space | undefined =>
+  async whenPersonal(): Promise<LedSpace | undefined> {
+    const find = (): LedSpace | undefined =>
       [...this.#spaces.values()].find(({ core }) => core.record.get().kind === "personal");
     await this.#until(() => find() !== undefined, Infinity);
     return find();
@@ -153,7 +154,7 @@ export class LedSpaces<Space extends EngineSpace = EngineSpace> {
     if (!this.#closed) this.#beginAdded();
   }
 
-  async #prepare(core: Space["core"]): Promise<Prepared<Space>> {
+  async #prepare(core: SpaceCore): Promise<Prepared> {
     const space = await this.#options.begin(core);
     if (this.#closed) space.close();
     try {
@@ -167,7 +168,7 @@ export class LedSpaces<Space extends EngineSpace = EngineSpace> {
     return { space, access: await space.access(), peerSpace: await space.peerSpace() };
   }
 
-  #start({ space, access, peerSpace }: Prepared<Space>): void {
+  #start({ space, access, peerSpace }: Prepared): void {
     const { device, cores, transport, peers } = this.#options;
     const { core } = space;
     const { tag } = core;

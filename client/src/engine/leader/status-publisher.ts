@@ -3,35 +3,20 @@ import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { Cell, sameValue } from "../../platform/observable.ts";
 import { relayName } from "../../transport/address.ts";
 import type { Network } from "../api/sync.ts";
-import type { EngineDevice } from "../core/engine-device.ts";
-import type { SpaceTokens } from "../core/space-tokens.ts";
 import type { LeaderStatus, SpaceStatus } from "../core/status.ts";
-import type { JoinRequestInbox } from "../invites/join-request-inbox.ts";
-import type { LeaderRelays } from "../relays/leader-relays.ts";
-import type { LeaderNetwork } from "./leader-network.ts";
-import type { LedSpaces } from "./led-spaces.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
+import type { LeaderTab } from "./leader-tab.ts";
 
 const publishEveryMs = 50;
 
-interface StatusSources {
-  readonly device: EngineDevice;
-  readonly network: LeaderNetwork;
-  readonly spaces: LedSpaces;
-  readonly tokens: SpaceTokens;
-  readonly relays: LeaderRelays;
-  readonly frontDesk?: JoinRequestInbox;
-  readonly watches?: { look(status: LeaderStatus): void } | undefined;
-}
-
 export class StatusPublisher {
   readonly status: Cell<LeaderStatus>;
-  readonly #sources: StatusSources;
+  readonly #sources: LeaderTab;
   readonly #soon: CoalescedTask;
   #closed = false;
 
   /** Reads only `device` and `network` at once, so the other sources may be created later. */
-  constructor(sources: StatusSources) {
+  constructor(sources: LeaderTab) {
     const { device } = sources;
     this.#sources = sources;
     this.status = new Cell({
@@ -53,12 +38,12 @@ export class StatusPublisher {
 
   update(): void {
     if (this.#closed) return;
-    const { network, relays, watches } = this.#sources;
+    const { network, relays, services } = this.#sources;
     network.peers.look();
     relays.look();
     const status = this.#compute();
     network.stun.look(status.network);
-    watches?.look(status);
+    for (const service of services) service.onStatus?.(status);
     if (sameValue(status, this.status.get())) return;
     this.status.set(status);
     this.broadcast();

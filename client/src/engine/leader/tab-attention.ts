@@ -4,13 +4,13 @@
  */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { Attention } from "../core/tabs.ts";
-import type { EngineSpace } from "./engine-space.ts";
+import type { LedSpace } from "./led-space.ts";
 
 export class TabAttention {
-  readonly #spaces: ReadonlyMap<SpaceTag, EngineSpace>;
+  readonly #spaces: ReadonlyMap<SpaceTag, LedSpace>;
   readonly #byTab = new Map<string, Map<SpaceTag, Attention>>();
 
-  constructor(spaces: ReadonlyMap<SpaceTag, EngineSpace>) {
+  constructor(spaces: ReadonlyMap<SpaceTag, LedSpace>) {
     this.#spaces = spaces;
   }
 
@@ -25,7 +25,7 @@ export class TabAttention {
     for (const { presence } of this.#spaces.values()) presence.forget(tab);
   }
 
-  replay({ core, presence }: EngineSpace): void {
+  replay({ core, presence }: LedSpace): void {
     for (const [tab, ofTab] of this.#byTab) {
       const attention = ofTab.get(core.tag);
       if (attention !== undefined) presence.attend(tab, attention);

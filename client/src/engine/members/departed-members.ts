@@ -4,7 +4,7 @@
  */
 import type { MemberId } from "@skein/shared/id/id.ts";
 import { actEntryOf } from "@skein/shared/space/membership-sorted.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { hostsGuests } from "../core/space-kind.ts";
 
 /**
@@ -14,14 +14,14 @@ import { hostsGuests } from "../core/space-kind.ts";
 const leavesWithinMs = 10 * 60_000;
 
 export class DepartedMembers {
-  readonly #conversation: EngineCore;
-  readonly #space: EngineCore | undefined;
+  readonly #conversation: SpaceCore;
+  readonly #space: SpaceCore | undefined;
   /** When each member's grace period ends, counted from when this tab learned that they left. */
   #dueMsByLeaver: ReadonlyMap<MemberId, number> = new Map();
   #tickedAtMs = Number.NEGATIVE_INFINITY;
 
   /** @param space the parent space, or undefined if `conversation` is not a conversation. */
-  constructor(conversation: EngineCore, space: EngineCore | undefined) {
+  constructor(conversation: SpaceCore, space: SpaceCore | undefined) {
     this.#conversation = conversation;
     this.#space = space;
   }

@@ -5,13 +5,13 @@ import { isBlockedConversation } from "../api/blocking.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import { disambiguatedName } from "../api/members.ts";
 import type { SpaceDescription } from "../api/space-kind.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { currentName, kindOf } from "../core/space-kind.ts";
 import { isVerified, namesakesIn } from "./safety.ts";
 
 type Settings = ReadonlyMap<string, string> | undefined;
 
-export function describeSpace(core: EngineCore, settings?: Settings): SpaceDescription {
+export function describeSpace(core: SpaceCore, settings?: Settings): SpaceDescription {
   const [kind, record, membership] = [kindOf(core), core.record.get(), core.membership.get()];
   const common = { space: core.tag, kind, name: currentName(core) };
   if (kind !== "conversation")
@@ -52,7 +52,7 @@ export function describeSpace(core: EngineCore, settings?: Settings): SpaceDescr
 }
 
 export const descriptionOf = (
-  core: EngineCore,
+  core: SpaceCore,
   settings: Observable<Settings>,
 ): Observable<SpaceDescription> =>
   derived(
@@ -65,7 +65,7 @@ export const descriptionOf = (
  * Whether the user takes part. A removed member still counts, because they keep their data. Someone
  * who got the keys but was never added does not.
  */
-export function isParticipant(core: EngineCore): boolean {
+export function isParticipant(core: SpaceCore): boolean {
   const { left, admission, isLeftElsewhere } = core.record.get();
   const me = core.membership.get().members.get(core.me);
   if (left !== undefined) return false;
@@ -82,7 +82,7 @@ interface Others {
   readonly left: readonly MemberId[];
 }
 
-export function othersIn(core: EngineCore): Others {
+export function othersIn(core: SpaceCore): Others {
   const { founding, members } = core.membership.get();
   const { admission } = core.record.get();
   if (founding === undefined) {

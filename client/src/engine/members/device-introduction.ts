@@ -2,7 +2,7 @@
  * Decides when a device introduces itself to a space, that is, announces its keys and its member.
  * Runs in the leader tab. It waits until the device has caught up: earlier messages were addressed
  * to the members of the time, and an introduction without dependencies would sort before all of
- * them (`EngineCore.introduce`). A device that may write introduces itself in its log, and a
+ * them (`SpaceCore.introduce`). A device that may write introduces itself in its log, and a
  * read-only one in a register (a signed value outside the log).
  */
 import type { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
@@ -12,7 +12,7 @@ import type { Replica } from "@skein/shared/replica.ts";
 import { encodeMembershipOperation } from "@skein/shared/space/membership-operation.ts";
 import type { Effects } from "@skein/shared/sync/effects.ts";
 import type { Sleeper } from "../../transport/alarm.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { hasLeftBy } from "./members.ts";
 import { joinDependencies } from "../core/admission.ts";
 
@@ -20,7 +20,7 @@ import { joinDependencies } from "../core/admission.ts";
 const catchUpTimeoutMs = 10_000;
 
 export interface DeviceIntroductionOptions {
-  readonly core: EngineCore;
+  readonly core: SpaceCore;
   readonly desk: OwnRegisterStore;
   readonly replica: Replica;
   readonly effects: Effects;

@@ -1,5 +1,5 @@
 /** Tracks each member's first device. */
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { acknowledgeDevices, devicesOf } from "./known-devices.ts";
 
 /**
@@ -7,12 +7,12 @@ import { acknowledgeDevices, devicesOf } from "./known-devices.ts";
  * because devices join those one by one.
  */
 export class FirstDevices {
-  readonly #core: EngineCore;
-  readonly #personal: () => EngineCore | undefined;
+  readonly #core: SpaceCore;
+  readonly #personal: () => SpaceCore | undefined;
   readonly #hasReadAll: () => boolean;
   #isWriting = false;
 
-  constructor(core: EngineCore, personal: () => EngineCore | undefined, hasReadAll: () => boolean) {
+  constructor(core: SpaceCore, personal: () => SpaceCore | undefined, hasReadAll: () => boolean) {
     this.#core = core;
     this.#personal = personal;
     this.#hasReadAll = hasReadAll;
@@ -22,7 +22,7 @@ export class FirstDevices {
     const core = this.#core;
     const { kind, knownDevices, admission } = core.record.get();
     if (kind !== "shared" || knownDevices?.by === core.replica || this.#isWriting) return;
-    const meIn = (space: EngineCore | undefined) => space?.membership.get().members.get(core.me);
+    const meIn = (space: SpaceCore | undefined) => space?.membership.get().members.get(core.me);
     if (meIn(core)?.replicas.some(({ replica }) => replica === core.replica) !== true) return;
     // A linked or restored device (`named`) introduces itself before it has read anything, so wait
     // for the existing devices.

@@ -1,7 +1,7 @@
 /** Records the devices that need no "new device" notice. */
 import type { DeviceId, MemberId } from "@skein/shared/id/id.ts";
 import type { Member } from "@skein/shared/space/membership.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { compareStamps } from "@skein/shared/crdt/crdt.ts";
 import { revokedDevices } from "@skein/shared/space/membership-revocation.ts";
 
@@ -10,7 +10,7 @@ import { revokedDevices } from "@skein/shared/space/membership-revocation.ts";
  * @param coming the user's own devices, which will join this space if they have not yet.
  */
 export function acknowledgeDevices(
-  core: EngineCore,
+  core: SpaceCore,
   coming: readonly DeviceId[] = [],
 ): Promise<void> {
   const { members } = core.membership.get();
@@ -43,7 +43,7 @@ export const devicesOf = (member: Member | undefined): readonly DeviceId[] => [
 
 /** In the order of their introductions, including revoked ones. */
 export function everyDeviceOf(
-  { membership }: EngineCore,
+  { membership }: SpaceCore,
   { id, replicas }: Member,
 ): readonly DeviceId[] {
   const revoked = revokedDevices(membership.get()).filter(({ member }) => member === id);

@@ -10,7 +10,7 @@ import type { Dependency } from "@skein/shared/device/store.ts";
 import type { Replica } from "@skein/shared/replica.ts";
 import { sameValue } from "../../platform/observable.ts";
 import { backoffMs, type Timer } from "../../platform/scheduler.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { betweenReads } from "../core/steady-reads.ts";
 import { addUpkeep } from "../core/upkeep.ts";
 
@@ -20,7 +20,7 @@ const replayPollMs = 20;
 const replayMsMax = 120_000;
 
 export class LateEntries {
-  readonly #core: EngineCore;
+  readonly #core: SpaceCore;
   readonly #replica: Replica;
   readonly #snapshots: SnapshotCoordinator;
   readonly #waiting: Timer;
@@ -30,7 +30,7 @@ export class LateEntries {
   #failures = 0;
   #isClosed = false;
 
-  constructor(core: EngineCore, replica: Replica, snapshots: SnapshotCoordinator) {
+  constructor(core: SpaceCore, replica: Replica, snapshots: SnapshotCoordinator) {
     this.#core = core;
     this.#replica = replica;
     this.#snapshots = snapshots;

@@ -1,11 +1,11 @@
 /** Loads late-entries.ts once this device may only read. */
 import type { SnapshotCoordinator } from "@skein/shared/device/snapshot/coordinator.ts";
 import type { Replica } from "@skein/shared/replica.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import type { LeaderFeature } from "../core/leader-feature.ts";
 
 export function loadLateEntries(
-  core: EngineCore,
+  core: SpaceCore,
   replica: Replica,
   snapshots: SnapshotCoordinator,
 ): LeaderFeature {

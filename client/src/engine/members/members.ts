@@ -9,7 +9,7 @@ import { foundingOf } from "../core/founding.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import { isVerified, namesakesIn } from "./safety.ts";
 import { goneKey } from "../devices/signed-out.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import type { DevicePresence } from "@skein/shared/presence/presence.ts";
 import type { Plain } from "@skein/shared/log/plain.ts";
@@ -17,7 +17,7 @@ import { membershipKinds } from "@skein/shared/space/membership-operation.ts";
 import { hasTrait } from "../core/features.ts";
 import { usesInboxes } from "../core/inbox-use.ts";
 
-export const removedMembers = (core: EngineCore): Observable<readonly RemovedMember[]> =>
+export const removedMembers = (core: SpaceCore): Observable<readonly RemovedMember[]> =>
   derived(
     [core.membership, core.registersVersion],
     ({ members, events }) => {
@@ -31,7 +31,7 @@ export const removedMembers = (core: EngineCore): Observable<readonly RemovedMem
     sameValue,
   );
 
-export const removers = (core: EngineCore): Observable<readonly string[] | undefined> =>
+export const removers = (core: SpaceCore): Observable<readonly string[] | undefined> =>
   derived(
     [core.membership, core.record, core.registersVersion],
     (membership, record) => {
@@ -46,7 +46,7 @@ export const removers = (core: EngineCore): Observable<readonly string[] | undef
 const rank = { online: 2, away: 1, offline: 0 } as const;
 
 export function memberRows(
-  core: EngineCore,
+  core: SpaceCore,
   status: Observable<LeaderStatus>,
   isActive: Observable<boolean>,
   settings: Observable<ReadonlyMap<string, string> | undefined>,
@@ -143,7 +143,7 @@ const notBehind: Behind = { count: 0, of: "everybody" };
  * Whether the space has few enough logs for devices to publish their whole clock (version vector)
  * after every change.
  */
-const publishesFullClock = ({ device }: EngineCore, vector: VersionVector): boolean =>
+const publishesFullClock = ({ device }: SpaceCore, vector: VersionVector): boolean =>
   renewEveryMs(device.platform.registers ?? registerPace, vector.size, false) === 0;
 
 /**
@@ -151,7 +151,7 @@ const publishesFullClock = ({ device }: EngineCore, vector: VersionVector): bool
  * @param whole this device's version vector, if devices publish their whole clocks.
  */
 function behindOf(
-  core: EngineCore,
+  core: SpaceCore,
   replica: ReplicaId,
   head: number,
   whole: VersionVector | undefined,
@@ -191,5 +191,5 @@ const latest = (facts: readonly DevicePresence[]): DevicePresence | undefined =>
  * `hasLeft` alone may rest on an entry that was unsent when they were demoted, and the register
  * alone may be older than a role that they were given.
  */
-export const hasLeftBy = (core: EngineCore, introduction: Plain | undefined): boolean =>
+export const hasLeftBy = (core: SpaceCore, introduction: Plain | undefined): boolean =>
   introduction?.operations.at(-1)?.kind === membershipKinds.remove && core.hasLeft;

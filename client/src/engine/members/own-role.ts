@@ -2,9 +2,9 @@
 import { numberOfRole } from "@skein/shared/crypto/access-keys.ts";
 import { derived, type Observable } from "../../platform/observable.ts";
 import type { Role } from "../api/members.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
-export function ownRole(core: EngineCore): Observable<Role> {
+export function ownRole(core: SpaceCore): Observable<Role> {
   return derived([core.membership, core.record], ({ members }, { seeds, removed }) => {
     if (removed !== undefined) return "reader";
     const role = members.get(core.me)?.role ?? seeds.role;
@@ -15,7 +15,7 @@ export function ownRole(core: EngineCore): Observable<Role> {
 }
 
 /** True for a user who has joined and has received nothing from other devices yet. */
-export function waitingForFirst(core: EngineCore): Observable<boolean> {
+export function waitingForFirst(core: SpaceCore): Observable<boolean> {
   return derived(
     [core.record, core.vector],
     ({ admission }, vector) =>

@@ -5,9 +5,9 @@ import { removersForGood } from "@skein/shared/space/permanent-removal.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { Ownership, Role } from "../api/members.ts";
 import { foundingOf } from "../core/founding.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
-export const ownership = (core: EngineCore, myRole: Observable<Role>): Observable<Ownership> => {
+export const ownership = (core: SpaceCore, myRole: Observable<Role>): Observable<Ownership> => {
   // Read now, because the record loses its certificates when the user leaves.
   const founding = foundingOf(core.record.get());
   return derived(

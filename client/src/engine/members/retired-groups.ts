@@ -8,7 +8,7 @@ import { archivePagesMax } from "@skein/shared/space/key-pages.ts";
 import { displayName } from "@skein/shared/space/member.ts";
 import { revokedDevices } from "@skein/shared/space/membership-revocation.ts";
 import type { Holdings } from "@skein/shared/sync/holdings.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { formerLogs } from "../core/former-logs.ts";
 import { hasTrait } from "../core/features.ts";
 import { deviceTopics } from "../core/space-registers.ts";
@@ -24,7 +24,7 @@ const lasting: readonly Kind[] = ["introduction", "snapshot", "past", "keys"];
 /** Read marks are not among them, because what a member read on a revoked device stays read. */
 const voidOnRevocation: readonly Kind[] = ["profile", "photo", "receipts", "push", "features"];
 
-export const topicNamesOf = ({ keyring }: EngineCore): Promise<TopicNames> =>
+export const topicNamesOf = ({ keyring }: SpaceCore): Promise<TopicNames> =>
   namesOf(keyring, [
     ...deviceTopics,
     { kind: "photo" },
@@ -32,7 +32,7 @@ export const topicNamesOf = ({ keyring }: EngineCore): Promise<TopicNames> =>
   ]);
 
 export function retiredGroups(
-  core: EngineCore,
+  core: SpaceCore,
   holdings: Holdings,
   topics: TopicNames,
 ): readonly RetiredGroup[] {
@@ -68,7 +68,7 @@ export function retiredGroups(
 
 /** The registers that say more about a former member than the log does, or are not decrypted yet. */
 function stillNeeded(
-  core: EngineCore,
+  core: SpaceCore,
   replica: ReplicaId,
   heldNumber: (kind: Kind) => number | undefined,
 ): readonly Kind[] {

@@ -15,11 +15,11 @@ import type { Listed } from "@skein/shared/sync/comparison.ts";
 import { declinedHash } from "@skein/shared/sync/retirement-rules.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import type { LeaderFeature } from "../core/leader-feature.ts";
 
 export interface RetirementOptions {
-  readonly core: EngineCore;
+  readonly core: SpaceCore;
   readonly replica: Replica;
   /** Sends a request to every connected relay of the space. */
   readonly request: (request: RelayRequest) => Promise<Answer>;

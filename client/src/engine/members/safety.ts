@@ -6,7 +6,7 @@ import type { MemberId } from "@skein/shared/id/id.ts";
 import type { Member } from "@skein/shared/space/membership.ts";
 import type { MemberRow } from "../api/members.ts";
 import { derived, type Observable } from "../../platform/observable.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 export const verifiedValue = "1";
 
@@ -46,13 +46,13 @@ export function namesakes(
 
 type Namesakes = ReadonlyMap<MemberId, MemberRow["namesake"]>;
 /** Cached, because every conversation needs it and a space may have a thousand members. */
-const namesakesBySpace = new WeakMap<EngineCore, Observable<Namesakes>>();
+const namesakesBySpace = new WeakMap<SpaceCore, Observable<Namesakes>>();
 
 /**
  * For a conversation, this compares all members of its parent space, because the impersonated
  * member is rarely in the conversation.
  */
-export function namesakesIn(core: EngineCore): Namesakes {
+export function namesakesIn(core: SpaceCore): Namesakes {
   const space = core.outer?.() ?? core;
   const known =
     namesakesBySpace.get(space) ??

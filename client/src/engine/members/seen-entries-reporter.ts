@@ -6,18 +6,18 @@
  */
 import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import { unsaidSight } from "@skein/shared/space/membership-sight.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import type { Timer } from "../../platform/scheduler.ts";
 
 const waitMsMin = 500;
 const waitMsForEachDevice = 50;
 
 export class SeenEntriesReporter {
-  readonly #core: EngineCore;
+  readonly #core: SpaceCore;
   readonly #unsubscribers: readonly (() => void)[];
   readonly #waiting: Timer;
 
-  constructor(core: EngineCore) {
+  constructor(core: SpaceCore) {
     this.#core = core;
     this.#waiting = core.device.scheduler.timer("confirming a removal");
     const check = () => this.#schedule();

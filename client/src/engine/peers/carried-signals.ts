@@ -14,7 +14,7 @@ import type { HandCode } from "@skein/shared/sync/hand-code.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import type { Sleeper } from "../../transport/alarm.ts";
 import { openCode, sealCode } from "./hand-codes.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 /**
  * The first delay between calls, which doubles each time. The other device may get a new
@@ -25,13 +25,13 @@ const callAfterMsMax = 60_000;
 
 /** The conversation's parent space. Its replicas are called *carriers* here. */
 export interface OuterSpace {
-  readonly core: EngineCore;
+  readonly core: SpaceCore;
   sessions(): Iterable<Session>;
   carry(to: ReplicaId, code: Uint8Array): void;
 }
 
 export interface CarriedSignalsOptions {
-  readonly core: EngineCore;
+  readonly core: SpaceCore;
   readonly sessions: () => Iterable<Session>;
   readonly outer: () => OuterSpace | undefined;
   readonly onSignal: (from: ReplicaId, signal: Signal) => void;
@@ -164,7 +164,7 @@ export class CarriedSignals implements Sleeper {
 const directIn = (sessions: Iterable<Session>): readonly ReplicaId[] =>
   [...sessions].flatMap(({ withRelay, proven }) => (withRelay ? [] : [...proven]));
 
-function deviceOf(core: EngineCore, replica: ReplicaId): DeviceId | undefined {
+function deviceOf(core: SpaceCore, replica: ReplicaId): DeviceId | undefined {
   const member = core.memberOf(replica);
   const replicas = member && core.membership.get().members.get(member)?.replicas;
   return replicas?.find((each) => each.replica === replica)?.device;

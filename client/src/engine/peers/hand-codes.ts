@@ -23,16 +23,16 @@ import {
 import { openWhisper } from "@skein/shared/sync/sealed-whisper.ts";
 import type { PeerMesh } from "../../transport/peer-mesh.ts";
 import type { HandAnswer, HandRefusal } from "../api/sync.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 /** @param mesh undefined while direct connections are switched off. */
-export async function makeCode(core: EngineCore, mesh: PeerMesh | undefined): Promise<HandAnswer> {
+export async function makeCode(core: SpaceCore, mesh: PeerMesh | undefined): Promise<HandAnswer> {
   if (mesh === undefined) return refused("switched off");
   return { kind: "code", code: await codeOf(core, undefined, await mesh.offerByHand()) };
 }
 
 export async function takeCode(
-  core: EngineCore,
+  core: SpaceCore,
   mesh: PeerMesh | undefined,
   text: string,
 ): Promise<HandAnswer> {
@@ -53,13 +53,13 @@ export async function takeCode(
 const refused = (reason: HandRefusal): HandAnswer => ({ kind: "refused", reason });
 
 const codeOf = async (
-  core: EngineCore,
+  core: SpaceCore,
   to: ReplicaId | undefined,
   signal: Signal,
 ): Promise<string> => formatHandCode(await sealCode(core, to, signal));
 
 export async function sealCode(
-  core: EngineCore,
+  core: SpaceCore,
   to: ReplicaId | undefined,
   signal: Signal,
 ): Promise<Uint8Array> {
@@ -68,7 +68,7 @@ export async function sealCode(
 }
 
 export async function openCode(
-  core: EngineCore,
+  core: SpaceCore,
   code: HandCode,
 ): Promise<{ readonly from: ReplicaId; readonly signal: Signal } | HandRefusal> {
   const whisper = await verifyWhisper(core.device.suite, core.tag, code.publicKey, code.whisper);

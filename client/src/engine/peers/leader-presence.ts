@@ -37,11 +37,11 @@ import { openWhisper } from "@skein/shared/sync/sealed-whisper.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import { forgottenAfterMs } from "../core/attention-reporter.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import type { IgnoredBecause } from "../core/status.ts";
 import type { DevicePresence } from "@skein/shared/presence/presence.ts";
 import type { Attention } from "../core/tabs.ts";
-import type { AwarenessNews } from "../core/engine-link.ts";
+import type { AwarenessNews } from "../core/leader-link.ts";
 import { derived, type Observable } from "../../platform/observable.ts";
 import { sharesLocation } from "./location-privacy.ts";
 import { kindOf } from "../core/space-kind.ts";
@@ -51,7 +51,7 @@ const unknownSendersMax = 64;
 const silentAfterMs = 1_000;
 
 export interface LeaderPresenceOptions {
-  readonly core: EngineCore;
+  readonly core: SpaceCore;
   readonly replica: () => Replica;
   readonly passingOn: MessageForwarder;
   readonly onChanged: () => void;

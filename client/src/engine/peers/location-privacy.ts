@@ -1,11 +1,11 @@
 /** Decides whether presence, typing and cursors may reveal the document that the user has open. */
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 /**
  * Every member can decrypt an ephemeral message, whoever it is addressed to. The only way to keep
  * the location from a blocked member is therefore to send it to nobody in that space.
  */
-export function sharesLocation({ device: { privacy }, membership }: EngineCore): boolean {
+export function sharesLocation({ device: { privacy }, membership }: SpaceCore): boolean {
   const { founding, members } = membership.get();
   const mayHaveKeys = [...privacy.blocks.get().keys()].some((id) => {
     const member = members.get(id);

@@ -3,30 +3,24 @@
  * holds.
  */
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
-import type { Comparison, DeviceConnections } from "../api/sync.ts";
-import type { EngineLink } from "../core/engine-link.ts";
-import type { EngineCore } from "../core/engine-core.ts";
-import { driveComparison } from "./comparison-drive.ts";
+import type { DeviceConnections } from "../api/sync.ts";
+import type { LeaderLink } from "../core/leader-link.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { watchEveryMs } from "./watch-interval.ts";
 
 export class SpaceConnections {
+  /** The connections of this and a few other devices. Empty unless `watchConnections` runs. */
   readonly connections: Observable<readonly DeviceConnections[]>;
-  readonly comparison: Observable<Comparison | undefined>;
-  readonly #core: EngineCore;
-  readonly #link: EngineLink;
+  readonly #core: SpaceCore;
+  readonly #link: LeaderLink;
 
-  constructor(core: EngineCore, link: EngineLink) {
+  constructor(core: SpaceCore, link: LeaderLink) {
     this.#core = core;
     this.#link = link;
     const { tag } = core;
     this.connections = derived(
       [link.status],
       ({ spaces }) => spaces.get(tag)?.connections ?? [],
-      sameValue,
-    );
-    this.comparison = derived(
-      [link.status],
-      ({ spaces }) => spaces.get(tag)?.comparison,
       sameValue,
     );
   }
@@ -37,11 +31,13 @@ export class SpaceConnections {
     return network !== undefined && network.kind !== "connected" && peers?.direct.length === 0;
   }
 
+  /** Immediately compares log heads with every connected relay and device. */
   syncNow(): void {
     this.#link.wish({ kind: "connect now" });
     this.#link.wish({ kind: "compare", space: this.#core.tag });
   }
 
+  /** Asks other devices for their connections until the returned function is called. */
   watchConnections(): () => void {
     const { visible } = this.#core.device.platform.page;
     const renew = () => {
@@ -54,11 +50,5 @@ export class SpaceConnections {
       stopRenewing();
       unsubscribe();
     };
-  }
-
-  compareStates(isNew = true): () => void {
-    const ask = (restarts: boolean): void =>
-      this.#link.wish({ kind: "compare states", space: this.#core.tag, isNew: restarts });
-    return driveComparison(this.comparison, isNew, ask, this.#core.device.scheduler);
   }
 }

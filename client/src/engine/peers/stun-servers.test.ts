@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { Network } from "../api/sync.ts";
 import { StunServers } from "./stun-servers.ts";
-import type { Platform } from "../core/engine-device.ts";
+import type { Platform } from "../core/device.ts";
 
 const relay = "https://relay.test";
 const connected: Network = { kind: "connected", relay };

@@ -4,7 +4,7 @@
  */
 import { stunAddress } from "../../transport/address.ts";
 import type { Network } from "../api/sync.ts";
-import type { EngineDevice } from "../core/engine-device.ts";
+import type { Device } from "../core/device.ts";
 
 /** Every server is queried for every connection. */
 const serversMax = 4;
@@ -12,13 +12,13 @@ const serversMax = 4;
 const askAgainMs = 60_000;
 
 export class StunServers {
-  readonly #device: Pick<EngineDevice, "platform" | "env" | "relay">;
+  readonly #device: Pick<Device, "platform" | "env" | "relay">;
   #servers: readonly string[] = [];
   #state: "unknown" | "asked" | "known" = "unknown";
   #askAtMs = Number.NEGATIVE_INFINITY;
   #wasConnected = false;
 
-  constructor(device: Pick<EngineDevice, "platform" | "env" | "relay">) {
+  constructor(device: Pick<Device, "platform" | "env" | "relay">) {
     this.#device = device;
   }
 
@@ -53,7 +53,7 @@ export class StunServers {
 export async function readStunServers({
   platform,
   relay,
-}: Pick<EngineDevice, "platform" | "relay">): Promise<readonly string[]> {
+}: Pick<Device, "platform" | "relay">): Promise<readonly string[]> {
   const response = await platform.fetch(stunAddress(relay), { method: "GET" });
   // A proxy may forward only some routes.
   if (response.status === 404) return [];

@@ -1,13 +1,13 @@
 /** Derives a space's sync indicator state from the leader's status and this device's log. */
 import type { Network, SyncState } from "../api/sync.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { isCutOff } from "../core/cut-off.ts";
 import { availableTo } from "../core/unsent-entries.ts";
 
 export function syncStateOf(
-  core: EngineCore,
+  core: SpaceCore,
   status: Observable<LeaderStatus>,
   outbox: Observable<{ readonly silent: number }>,
 ): Observable<SyncState> {

@@ -1,19 +1,19 @@
 /** Lets a program that closes send the receipts that still wait for their turn. */
 import type { Replica } from "@skein/shared/replica.ts";
 import type { Effects } from "@skein/shared/sync/effects.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 const pollMs = 5;
 /** A slow disk or relay delays closing by at most this long. */
 const waitMsMax = 3_000;
 
 interface LedSpace {
-  readonly core: EngineCore;
+  readonly core: SpaceCore;
   readonly replica: Replica;
   readonly effects: Effects;
 }
 
-const led = new WeakMap<EngineCore, LedSpace>();
+const led = new WeakMap<SpaceCore, LedSpace>();
 
 /** Call in the leader tab. Returns a function that ends the registration. */
 export function holdLastReceipts(space: LedSpace): () => void {
@@ -22,7 +22,7 @@ export function holdLastReceipts(space: LedSpace): () => void {
 }
 
 /** Resolves once they are stored and handed to the relay, or at once if another tab is the leader. */
-export async function sendLastReceipts(core: EngineCore): Promise<void> {
+export async function sendLastReceipts(core: SpaceCore): Promise<void> {
   const space = led.get(core);
   if (space === undefined) return;
   const { replica, effects } = space;

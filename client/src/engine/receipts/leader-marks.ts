@@ -14,10 +14,10 @@ import type { RegisterTopic } from "@skein/shared/device/register-topics.ts";
 import type { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
 import type { Sharing } from "@skein/shared/device/register-values.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 export interface LeaderMarksOptions {
-  readonly core: EngineCore;
+  readonly core: SpaceCore;
   readonly desk: OwnRegisterStore;
   /**
    * Loads this device's stored register (the signed value in which a mark is published), so that

@@ -10,7 +10,7 @@ import type { OwnRegisterStore } from "@skein/shared/device/own-register-store.t
 import type { ReceiptPart } from "@skein/shared/gossip/receipt-part.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { LeaderPresence } from "../peers/leader-presence.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 /**
  * Online devices should have acknowledged an entry within this time. It doubles with each retry.
@@ -21,13 +21,13 @@ const missedAfterMsMax = 3_600_000;
 const askedMax = 20;
 
 export interface LeaderReceiptsOptions {
-  readonly core: EngineCore;
+  readonly core: SpaceCore;
   readonly desk: OwnRegisterStore;
   readonly presence: Pick<LeaderPresence, "here" | "tellReceipts">;
 }
 
 export class LeaderReceipts {
-  readonly #core: EngineCore;
+  readonly #core: SpaceCore;
   readonly #registers: OwnRegisterStore;
   readonly #presence: LeaderReceiptsOptions["presence"];
   readonly #post: ReceiptSender;

@@ -5,11 +5,11 @@
 import { dominates, type VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { until } from "../../platform/observable.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import type { LeaderMarks } from "./leader-marks.ts";
 
 export async function storePrivateMark(
-  core: EngineCore,
+  core: SpaceCore,
   marks: LeaderMarks,
   document: DocumentId,
   vector: VersionVector,

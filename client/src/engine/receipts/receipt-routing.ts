@@ -13,7 +13,7 @@ import { advertiseInbox, lacksInbox } from "../core/features.ts";
 import { mayUseInboxes, usesInboxes } from "../core/inbox-use.ts";
 import type { LeaderService } from "../core/leader-service.ts";
 import { confirmsAdmission, readmittedMembers } from "../core/readmitted.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 /** A relay reconnects within this time. */
 const graceMs = 2_000;
@@ -22,7 +22,7 @@ const graceMs = 2_000;
 const largeSpaceReviewMs = 250;
 
 interface LedSpace {
-  readonly core: EngineCore;
+  readonly core: SpaceCore;
   readonly desk: OwnRegisterStore;
   readonly replica: Replica;
 }

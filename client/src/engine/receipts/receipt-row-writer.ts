@@ -3,19 +3,19 @@
  * tab learns of it, so that receipts survive a reload.
  */
 import { putReceiptRow } from "../core/receipt-rows.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 /** The minimum interval between writes. */
 const writeIntervalMs = 250;
 
 export class ReceiptRowWriter {
-  readonly #core: EngineCore;
+  readonly #core: SpaceCore;
   readonly #leaderEpoch: number;
   readonly #cleanups: readonly (() => void)[];
   #storedVersion: string | undefined;
   #closed = false;
 
-  constructor(core: EngineCore, leaderEpoch: number) {
+  constructor(core: SpaceCore, leaderEpoch: number) {
     this.#core = core;
     this.#leaderEpoch = leaderEpoch;
     const { typing, platform } = core.device;

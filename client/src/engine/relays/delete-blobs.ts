@@ -2,11 +2,11 @@
 import type { BlobId } from "@skein/shared/id/id.ts";
 import { blobDropLabel, blobDropStatement, encodeBlobDrop } from "@skein/shared/log/blob-drop.ts";
 import { blobListMax } from "@skein/shared/log/blob.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { relayStorage } from "./relay-storage.ts";
 
 /** False if the relay refused, or could not be reached. */
-export async function deleteBlobs(core: EngineCore, ids: readonly BlobId[]): Promise<boolean> {
+export async function deleteBlobs(core: SpaceCore, ids: readonly BlobId[]): Promise<boolean> {
   const { suite } = core.device;
   const { seeds } = core.record.get();
   if (seeds.role !== "owner") return false;

@@ -4,14 +4,15 @@
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import type { TokenAnswer } from "../api/app.ts";
-import type { EngineLink } from "../core/engine-link.ts";
+import type { LeaderLink } from "../core/leader-link.ts";
+import { tokenRequest } from "../core/leader-requests.ts";
 
 export async function enterToken(
-  link: EngineLink,
+  link: LeaderLink,
   space: SpaceTag,
   token: string,
 ): Promise<TokenAnswer> {
-  const answer = await link.ask({ kind: "token", space, token });
+  const answer = await link.ask(tokenRequest, space, token);
   if (answer.kind === "done") return "taken";
   if (answer.code === codes.unproven) return "wrong token";
   return answer.code === codes.tooFast ? "too fast" : "relay unreachable";

@@ -16,14 +16,14 @@ import { type Observable, sameValue } from "../../platform/observable.ts";
 import type { RelayOrigin } from "../../transport/address.ts";
 import { fetchConnectionReport, isUsable } from "../../transport/relay-reports.ts";
 import type { RelayTransport } from "../../transport/relay-transport.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { exceedsHello } from "../core/key-record.ts";
 import { isOwner, type MoveNotice, readMoveNotice, writeMoveNotice } from "./move-notice.ts";
 import { movedRecord } from "./moved-record.ts";
 import { backoffMs, type Cancel } from "../../platform/scheduler.ts";
 
 export interface LeaderRelaysOptions {
-  readonly cores: Observable<readonly EngineCore[]>;
+  readonly cores: Observable<readonly SpaceCore[]>;
   readonly transport: Pick<RelayTransport, "move" | "session" | "stateOf" | "relayOf" | "request">;
   /** Whether this device has applied everything that the relay has. */
   readonly isInSync: (relay: Session) => boolean;
@@ -83,7 +83,7 @@ export class LeaderRelays {
 type Job = "read notice" | "follow notice" | "follow others" | "check reach" | "invites" | "chain";
 
 class RelayFollower {
-  readonly core: EngineCore;
+  readonly core: SpaceCore;
   unreachable: RelayOrigin | undefined;
   surelySentTo: number | undefined;
   #sentTo = 0;
@@ -103,7 +103,7 @@ class RelayFollower {
   #outOfReach: readonly RelayOrigin[] | undefined;
   #closed = false;
 
-  constructor(core: EngineCore, options: LeaderRelaysOptions) {
+  constructor(core: SpaceCore, options: LeaderRelaysOptions) {
     this.core = core;
     this.#options = options;
     const reread = (): void => {

@@ -13,7 +13,7 @@ import { addressBytesMax } from "@skein/shared/space/invite-sizes.ts";
 import { encodeSetting, understandSetting } from "@skein/shared/space/setting.ts";
 import { type RelayOrigin, relayOrigin } from "../../transport/address.ts";
 import { addressesToHand } from "../core/key-record.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 export interface MoveNotice {
   readonly to: RelayOrigin;
@@ -23,12 +23,12 @@ export interface MoveNotice {
 const key = "relay";
 const format = 1;
 
-export function isOwner({ membership }: EngineCore, id: MemberId | undefined): boolean {
+export function isOwner({ membership }: SpaceCore, id: MemberId | undefined): boolean {
   const member = id && membership.get().members.get(id);
   return member?.role === "owner" && member.removedBy === undefined;
 }
 
-export async function writeMoveNotice(core: EngineCore, to: RelayOrigin): Promise<void> {
+export async function writeMoveNotice(core: SpaceCore, to: RelayOrigin): Promise<void> {
   const last = await readMoveNotice(core);
   const { relays, movedFrom = [] } = core.record.get();
   const earlier = new Set([...relays, ...movedFrom, ...(last ? [last.to, ...last.from] : [])]);
@@ -41,7 +41,7 @@ export async function writeMoveNotice(core: EngineCore, to: RelayOrigin): Promis
 }
 
 /** The latest notice by a current owner. */
-export async function readMoveNotice(core: EngineCore): Promise<MoveNotice | undefined> {
+export async function readMoveNotice(core: SpaceCore): Promise<MoveNotice | undefined> {
   // The personal space, which holds the user's settings, needs no notice: each device moves it when
   // the user's shared spaces have left its relay. A notice there could only come from a stolen
   // device.

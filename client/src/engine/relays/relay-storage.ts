@@ -5,7 +5,7 @@ import { isStorageUsage, type ReclaimRequest } from "@skein/shared/protocol/rela
 import { blobsOverHttp, Passes } from "../../transport/blobs-over-http.ts";
 import type { RelayUsage } from "../api/relay.ts";
 import { shownKeys } from "../core/key-record.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 const timeoutMs = 30_000;
 /** A relay deletes a few blobs per request. What is left over waits for the next day. */
@@ -21,7 +21,7 @@ export interface RelayStorage {
   drop(command: Uint8Array<ArrayBuffer>): Promise<boolean>;
 }
 
-export async function relayStorage({ device, tag, record }: EngineCore): Promise<RelayStorage> {
+export async function relayStorage({ device, tag, record }: SpaceCore): Promise<RelayStorage> {
   const { env, suite, platform, relay } = device;
   const { relays } = record.get();
   const origin = relays.includes(relay) ? relay : (relays[0] ?? relay);

@@ -10,14 +10,14 @@ import { SnapshotStore } from "@skein/shared/device/snapshot/stored-snapshots.ts
 import { SnapshotSource } from "@skein/shared/device/snapshot/source.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import type { RelayStorage } from "./relay-storage.ts";
 
 const topics = [{ kind: "snapshot" }, { kind: "past" }] as const;
 
 /** Decodes the registers that refer to blobs. Undefined if one cannot be read. */
 export async function publishedIn(
-  { keyring }: EngineCore,
+  { keyring }: SpaceCore,
   registers: readonly StoredRegister[],
 ): Promise<{ readonly board: RegisterValues; readonly names: RegisterName[] } | undefined> {
   const names = (await namesOf(keyring, topics)).map(([name]) => name);
@@ -30,7 +30,7 @@ export async function publishedIn(
 }
 
 export function renewalOf(
-  core: EngineCore,
+  core: SpaceCore,
   board: RegisterValues,
   session: Session,
   relay: RelayStorage,

@@ -1,17 +1,17 @@
 /** Sends HTTP requests that prove to a space's relay that this device is a member. */
 import { Passes } from "../../transport/blobs-over-http.ts";
 import type { RelayOrigin } from "../../transport/address.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { shownKeys } from "../core/key-record.ts";
 
-export function originOf({ device, record }: EngineCore): RelayOrigin | undefined {
+export function originOf({ device, record }: SpaceCore): RelayOrigin | undefined {
   const { relays } = record.get();
   return relays.includes(device.relay) ? device.relay : relays[0];
 }
 
 /** Undefined if the space has no relay. Rejects if the relay cannot be reached. */
 export async function requestWithPass(
-  core: EngineCore,
+  core: SpaceCore,
   path: string,
   init: RequestInit,
   timeoutMs: number,

@@ -8,12 +8,12 @@ import { isSpent } from "@skein/shared/space/closing.ts";
 import type { Invite } from "@skein/shared/space/membership.ts";
 import type { RelayOrigin } from "../../transport/address.ts";
 import { fetchInviteReports } from "../../transport/invite-reports.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import type { OwnLink } from "../core/space-records.ts";
 import { isGiven } from "@skein/shared/space/link-endings.ts";
 import { isOwner } from "./move-notice.ts";
 
-export async function missingInvites(core: EngineCore, relay: RelayOrigin): Promise<string[]> {
+export async function missingInvites(core: SpaceCore, relay: RelayOrigin): Promise<string[]> {
   const reports = (await reportsOn(core, relay, (invite) => !isOver(core, invite))) ?? [];
   return reports.flatMap(([{ invite }, { state }]) => (state === "unknown" ? [invite] : []));
 }
@@ -23,7 +23,7 @@ export async function missingInvites(core: EngineCore, relay: RelayOrigin): Prom
  * `renewInvites` uploads them again. False if it must be repeated.
  */
 export async function restoreInvites(
-  core: EngineCore,
+  core: SpaceCore,
   relay: RelayOrigin,
   request: (request: RelayRequest) => Promise<Answer>,
 ): Promise<boolean> {
@@ -56,12 +56,12 @@ export async function restoreInvites(
   return true;
 }
 
-const isOver = ({ membership }: EngineCore, invite: Invite): boolean =>
+const isOver = ({ membership }: SpaceCore, invite: Invite): boolean =>
   isSpent(membership.get(), invite) ||
   invite.usesMade >= (invite.usesAllowed ?? Number.POSITIVE_INFINITY);
 
 async function reportsOn(
-  { device, membership }: EngineCore,
+  { device, membership }: SpaceCore,
   relay: RelayOrigin,
   isWanted: (invite: Invite) => boolean,
 ): Promise<(readonly [Invite, InviteReport])[] | undefined> {

@@ -6,12 +6,12 @@ import { addressBytesMax } from "@skein/shared/space/invite-sizes.ts";
 import { type RelayOrigin, relayOrigin } from "../../transport/address.ts";
 import { fetchConnectionReport, isUsable } from "../../transport/relay-reports.ts";
 import type { RelayChange, SpaceRelay } from "../api/relay.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { isOwner, writeMoveNotice } from "./move-notice.ts";
 import { movedRecord } from "./moved-record.ts";
 import { missingInvites } from "./restore-invites.ts";
 
-export function spaceRelay(core: EngineCore): SpaceRelay {
+export function spaceRelay(core: SpaceCore): SpaceRelay {
   const { platform, relay: own } = core.device;
   const current = (): RelayOrigin => core.record.get().relays[0] ?? own;
   const problemAt = async (address: RelayOrigin): Promise<RelayChange | undefined> => {

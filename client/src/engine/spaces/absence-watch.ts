@@ -5,7 +5,7 @@ import { parseAccessCertificate } from "@skein/shared/protocol/access-certificat
 import type { Absence } from "@skein/shared/device/snapshot/absence.ts";
 import type { SnapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import { staying } from "@skein/shared/space/epochs.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { knownCertificate, shownKeys } from "../core/key-record.ts";
 
 /** The size of an editor's grant. */
@@ -15,7 +15,7 @@ const rotationsMin = 8;
 
 /** Reports new keys before they are presented to the relay. Returns a function that stops it. */
 export function watchAbsence(
-  core: EngineCore,
+  core: SpaceCore,
   { retireBytes = Infinity }: SnapshotPolicy,
   onAbsence: (absence: Omit<Absence, "needsEntries">) => void,
 ): () => void {

@@ -10,10 +10,10 @@ import type { SnapshotCoordinator } from "@skein/shared/device/snapshot/coordina
 import { type Manifest, partDigest, type Stored } from "@skein/shared/device/snapshot/manifest.ts";
 import type { SnapshotStore } from "@skein/shared/device/snapshot/stored-snapshots.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 interface CopyOptions {
-  readonly core: EngineCore;
+  readonly core: SpaceCore;
   readonly shelf: SnapshotStore;
   readonly source: Pick<SnapshotCoordinator, "object">;
 }
@@ -59,7 +59,7 @@ export async function decompressMembership(
   await shelf.put(blobs.filter(({ id }) => chunks.includes(id)));
 }
 
-const largeMembership = ({ documents }: EngineCore, { parts }: Manifest): Stored | undefined =>
+const largeMembership = ({ documents }: SpaceCore, { parts }: Manifest): Stored | undefined =>
   parts
     .flatMap((part) => (part.kind === "operations" ? part : []))
     .find(

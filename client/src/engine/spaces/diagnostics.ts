@@ -8,8 +8,8 @@ import { protocolVersion } from "@skein/shared/protocol/version.ts";
 import type { StorageState } from "../api/app.ts";
 import type { Trouble } from "../api/trouble.ts";
 import type { Network } from "../api/sync.ts";
-import type { EngineDevice } from "../core/engine-device.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { Device } from "../core/device.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import type {
   HoleFact,
   IgnoredBecause,
@@ -21,8 +21,8 @@ import type {
 import { tabsVersion } from "../core/tabs.ts";
 
 export interface DiagnosticsInput {
-  readonly device: EngineDevice;
-  readonly cores: readonly EngineCore[];
+  readonly device: Device;
+  readonly cores: readonly SpaceCore[];
   readonly status: LeaderStatus;
   readonly storage: StorageState;
   readonly troubles: readonly Trouble[];
@@ -47,7 +47,7 @@ export async function diagnose(input: DiagnosticsInput): Promise<string> {
   return `${lines.join("\n")}\n`;
 }
 
-async function spaceLines(core: EngineCore, status: SpaceStatus | undefined): Promise<string[]> {
+async function spaceLines(core: SpaceCore, status: SpaceStatus | undefined): Promise<string[]> {
   const { device, tag, replica } = core;
   const [heads, parked, tails] = await Promise.all([
     device.store.heads(tag),
@@ -85,7 +85,7 @@ async function spaceLines(core: EngineCore, status: SpaceStatus | undefined): Pr
  * Lists entries that have no effect because their author was removed or read-only when writing
  * them.
  */
-function heldBackLines(core: EngineCore, heads: readonly LogHead[]): string[] {
+function heldBackLines(core: SpaceCore, heads: readonly LogHead[]): string[] {
   const { reach } = core.membership.get();
   const applied = core.vector.get();
   return heads.flatMap(({ replica, to }) => {

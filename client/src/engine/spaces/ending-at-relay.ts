@@ -8,7 +8,7 @@ import {
   truncationLabel,
   truncationStatement,
 } from "@skein/shared/log/truncation.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 
 /**
@@ -16,7 +16,7 @@ import { limits } from "@skein/shared/protocol/limits.ts";
  * ends.
  */
 export async function deleteSpaceAtRelay(
-  core: EngineCore,
+  core: SpaceCore,
   request: (request: RelayRequest) => Promise<Answer>,
 ): Promise<boolean> {
   const { device, tag } = core;

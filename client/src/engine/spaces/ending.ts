@@ -11,7 +11,7 @@ import { encodeSetting, understandSetting } from "@skein/shared/space/setting.ts
 import type { SpaceEnding } from "../api/space-kind.ts";
 import { Cell } from "../../platform/observable.ts";
 import { shownMs } from "../core/shown-ms.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 const key = "ending";
 const format = 1;
@@ -21,7 +21,7 @@ const endsAfterMs = 7 * dayMs;
 const noticeMsMin = dayMs;
 
 /** Schedules the deletion, or cancels it if `ends` is false. */
-export async function setSpaceEnding(core: EngineCore, ends: boolean): Promise<void> {
+export async function setSpaceEnding(core: SpaceCore, ends: boolean): Promise<void> {
   const atMs = core.device.env.clock.now() + endsAfterMs;
   const value = ends ? new Writer().u8(format).varint(atMs).finish() : undefined;
   await core.append(core.documents.settings, () => [encodeSetting({ key, value })]);
@@ -31,7 +31,7 @@ export class Ending {
   readonly state = new Cell<SpaceEnding | undefined>(undefined);
   readonly #unsubscribers: (() => void)[];
 
-  constructor(core: EngineCore) {
+  constructor(core: SpaceCore) {
     const { troubles } = core.device;
     const read = (): void => {
       readEnding(core).then(
@@ -60,7 +60,7 @@ export class Ending {
 }
 
 /** Reads the scheduled deletion from the database. Undefined if there is none. */
-export async function readEnding(core: EngineCore): Promise<SpaceEnding | undefined> {
+export async function readEnding(core: SpaceCore): Promise<SpaceEnding | undefined> {
   const { device, tag, documents, membership } = core;
   const { members, memberByReplica } = membership.get();
   const isOwners = (replica: Parameters<typeof memberByReplica.get>[0]) => {

@@ -24,7 +24,7 @@ import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { lacksOldKeys } from "../core/key-record.ts";
 import { Cell } from "../../platform/observable.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import type { SnapshotFacts } from "../core/status.ts";
 import { applyRebase } from "../core/rebased.ts";
 import { hasOnlyDocuments } from "../core/only-documents.ts";
@@ -35,8 +35,8 @@ import { watchAbsence } from "./absence-watch.ts";
 const finishPollMs = 10;
 const appliedWithinMs = 1_000;
 
-export interface EngineSnapshotsOptions {
-  readonly core: EngineCore;
+interface EngineSnapshotsOptions {
+  readonly core: SpaceCore;
   readonly leaderEpoch: number;
   readonly desk: OwnRegisterStore;
   readonly shelf: SnapshotStore;
@@ -84,11 +84,26 @@ export interface SnapshotContent
   onChanged?(): void;
 }
 
+/** Each member comes from one feature, except that several can act around an installation. */
+export function combineContent(parts: readonly Partial<SnapshotContent>[]): SnapshotContent {
+  const fallback: SnapshotContent = {
+    engines: async () => ({ advance: async () => undefined }),
+    limitPruning: async () => undefined,
+  };
+  return {
+    ...parts.reduce<SnapshotContent>((all, part) => ({ ...all, ...part }), fallback),
+    async beforeInstalling(vector, installation) {
+      for (const part of parts) await part.beforeInstalling?.(vector, installation);
+    },
+    onArrived: () => parts.forEach((part) => part.onArrived?.()),
+  };
+}
+
 export class EngineSnapshots {
   readonly keeper: SnapshotCoordinator;
   /** The time from which the user counts as idle. */
-  protected readonly idleAtMs: () => number;
-  readonly #options: EngineSnapshotsOptions;
+  readonly idleAtMs: () => number;
+  readonly options: EngineSnapshotsOptions;
   readonly #content: SnapshotContent;
   readonly #unsubscribers: (() => void)[] = [];
   /** The number of snapshot parts that are still to be downloaded. */
@@ -98,8 +113,8 @@ export class EngineSnapshots {
   #hasUpdates = false;
   #writtenAtMs = Number.NEGATIVE_INFINITY;
 
-  constructor(options: EngineSnapshotsOptions, content: SnapshotContent) {
-    this.#options = options;
+  constructor(content: SnapshotContent, options: EngineSnapshotsOptions) {
+    this.options = options;
     this.#content = content;
     const { core, leaderEpoch, desk, shelf, noticeName, replica, isPartial, onChanged } = options;
     const { device, keyring, gate, board } = core;
@@ -185,12 +200,12 @@ export class EngineSnapshots {
   }
 
   /** Whether no snapshot is being loaded, and all parts of the last one are stored. */
-  protected get isSettled(): boolean {
+  get isSettled(): boolean {
     return this.keeper.phase === "settled" && this.#pendingParts.get() === 0;
   }
 
   get facts(): SnapshotFacts {
-    const offers = offersOf(this.#options.core.board.notices, this.memberOf);
+    const offers = offersOf(this.options.core.board.notices, this.memberOf);
     return {
       phase: this.keeper.phase,
       coming: Math.max(this.#pendingParts.get(), this.#content.isPending?.() === true ? 1 : 0),
@@ -209,9 +224,9 @@ export class EngineSnapshots {
    * Removed members and revoked devices count neither as a snapshot's authors nor as its witnesses,
    * who confirm it.
    */
-  protected readonly memberOf: MemberOf = (replica) => {
-    if (isRevokedLog(this.#options.core.membership.get(), replica)) return undefined;
-    const { memberByReplica, members } = this.#options.core.membership.get();
+  readonly memberOf: MemberOf = (replica) => {
+    if (isRevokedLog(this.options.core.membership.get(), replica)) return undefined;
+    const { memberByReplica, members } = this.options.core.membership.get();
     const member = memberByReplica.get(replica);
     return member && members.get(member)?.removedBy === undefined ? member : undefined;
   };
@@ -222,7 +237,7 @@ export class EngineSnapshots {
   }
 
   #documentPorts(): DocumentPorts {
-    const { core, replica } = this.#options;
+    const { core, replica } = this.options;
     return {
       exchange: replica.exchange,
       share: () => this.#documentShare(),
@@ -241,7 +256,7 @@ export class EngineSnapshots {
   }
 
   async #documentShare(): Promise<DocumentShare> {
-    const isOnly = await hasOnlyDocuments(this.#options.core);
+    const isOnly = await hasOnlyDocuments(this.options.core);
     // Looking among the notes would slow down every start.
     if (!(isOnly || this.#hasUpdates) || !(await this.#content.hasDocuments?.())) return "none";
     return isOnly ? "only" : "some";
@@ -249,7 +264,7 @@ export class EngineSnapshots {
 
   /** Resolves once the due jobs are done, and their notice is stored and on its way. */
   async #finish(): Promise<void> {
-    const { core, desk, replica } = this.#options;
+    const { core, desk, replica } = this.options;
     if (kindOf(core) !== "workspace" || (await this.#documentShare()) === "none") return;
     await core.untilApplied(core.head.get(), appliedWithinMs);
     const isAnnounced = (): boolean =>
@@ -264,7 +279,7 @@ export class EngineSnapshots {
     snapshot: Uint8Array,
     rows: readonly TruncationRow[],
   ): Promise<boolean> {
-    const { core, request, replica } = this.#options;
+    const { core, request, replica } = this.options;
     const { suite } = core.device;
     const { seeds } = core.record.get();
     if (seeds.role !== "owner") return false;
@@ -288,5 +303,5 @@ export class EngineSnapshots {
 }
 
 /** The opaque name of the `snapshot` register in this space. */
-export const noticeNameOf = (core: EngineCore): Promise<RegisterName> =>
+export const noticeNameOf = (core: SpaceCore): Promise<RegisterName> =>
   core.keyring.registerName(topicName({ kind: "snapshot" }));

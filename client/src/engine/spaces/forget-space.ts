@@ -5,7 +5,7 @@ import { deviceStores } from "@skein/shared/device/stores.ts";
 import type { BlobId, SpaceTag } from "@skein/shared/id/id.ts";
 import { isDeletedLocally } from "@skein/shared/space/parting.ts";
 import { forgetBeside, namesBeside } from "../core/beside-database.ts";
-import type { EngineDevice } from "../core/engine-device.ts";
+import type { Device } from "../core/device.ts";
 import {
   deleteSpaceRows,
   type SpaceRecord,
@@ -36,7 +36,7 @@ export async function untilFilesAreSent(
  * space, which another device left and the user may still restore, is kept until its retention
  * ends.
  */
-export async function forgetSpace(device: EngineDevice, tag: SpaceTag): Promise<void> {
+export async function forgetSpace(device: Device, tag: SpaceTag): Promise<void> {
   const record = await spaceRecords(device.kv).get(tag);
   if (isBack(record)) return;
   const { retained } = record ?? {};

@@ -4,17 +4,17 @@
  */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { InvitePreview, InviteRefusal } from "../api/invites.ts";
-import type { EngineDevice } from "../core/engine-device.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { Device } from "../core/device.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { type EngineDirectory, personalSpace } from "../core/space-directory.ts";
 import type { Account } from "../devices/account.ts";
 
 export class Joining {
-  readonly #device: EngineDevice;
+  readonly #device: Device;
   readonly #held: EngineDirectory;
   readonly #account: Account;
 
-  constructor(device: EngineDevice, held: EngineDirectory, account: Account) {
+  constructor(device: Device, held: EngineDirectory, account: Account) {
     this.#device = device;
     this.#held = held;
     this.#account = account;
@@ -54,7 +54,7 @@ export class Joining {
     return true;
   }
 
-  get #sharedCores(): EngineCore[] {
+  get #sharedCores(): SpaceCore[] {
     return this.#held.all.get().map(({ core }) => core);
   }
 }

@@ -5,7 +5,7 @@
 import { epochIdOf } from "@skein/shared/crypto/keyring.ts";
 import { encodeWhisperContent, type KeyContent } from "@skein/shared/gossip/whisper-content.ts";
 import type { ReplicaId, MemberId } from "@skein/shared/id/id.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import type { PresentDevices } from "./present-devices.ts";
 
 /**
@@ -15,7 +15,7 @@ const backupReplyProbability = 0.25;
 
 /** Encrypts under the space's first key, which every member has. */
 export function sealKeyWhisper(
-  core: EngineCore,
+  core: SpaceCore,
   to: ReplicaId | undefined,
   content: KeyContent,
 ): Promise<Uint8Array<ArrayBuffer>> {
@@ -25,11 +25,11 @@ export function sealKeyWhisper(
 }
 
 /** The first two owner devices always reply. Others do so occasionally, in case both refuse. */
-export function shouldAnswerKeyRequest(core: EngineCore, devices: PresentDevices): boolean {
+export function shouldAnswerKeyRequest(core: SpaceCore, devices: PresentDevices): boolean {
   return devices.ownersFirst() <= 1 || core.device.env.random.fraction() <= backupReplyProbability;
 }
 
-export function presentOwners(core: EngineCore, devices: PresentDevices): Set<MemberId> {
+export function presentOwners(core: SpaceCore, devices: PresentDevices): Set<MemberId> {
   return new Set(
     devices
       .present()

@@ -6,7 +6,7 @@ import type { AppliedState, ReadyEntry } from "@skein/shared/device/store.ts";
 import type { StoredRegister } from "@skein/shared/log/store.ts";
 import { Events } from "../../platform/observable.ts";
 import { changeKind, updateKind } from "@skein/shared/device/placement.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 const emptyPayload = new Uint8Array(0);
 
@@ -26,10 +26,10 @@ const withoutUpdates = (entry: ReadyEntry): ReadyEntry => ({
 
 export class LeaderBroadcast {
   readonly onRegister = new Events<void>();
-  readonly #core: EngineCore;
+  readonly #core: SpaceCore;
   #pending = 0;
 
-  constructor(core: EngineCore) {
+  constructor(core: SpaceCore) {
     this.#core = core;
   }
 

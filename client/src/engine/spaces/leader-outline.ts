@@ -4,14 +4,14 @@
  */
 import { stores } from "@skein/shared/device/stores.ts";
 import { sameValue } from "../../platform/observable.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { unreadSince } from "../core/unread-since.ts";
 import { type Outline, outlineKey } from "../core/space-preview.ts";
 
 const refreshMs = 2_000;
 
 /** @param membersMin smaller spaces need no outline, because they load within a frame or two. */
-export function maintainOutline(core: EngineCore, membersMin = 32): { close(): void } {
+export function maintainOutline(core: SpaceCore, membersMin = 32): { close(): void } {
   let stored: Outline | undefined | "unknown" = "unknown";
   let isClosed = false;
   const isLarge = (): boolean =>
@@ -40,7 +40,7 @@ export function maintainOutline(core: EngineCore, membersMin = 32): { close(): v
 }
 
 /** Undefined if the user is not a current member. */
-function outlineOf(core: EngineCore): Outline | undefined {
+function outlineOf(core: SpaceCore): Outline | undefined {
   const { members, memberByReplica, signers = [] } = core.membership.get();
   const me = members.get(core.me);
   if (me === undefined || me.hasLeft) return undefined;
@@ -54,7 +54,7 @@ function outlineOf(core: EngineCore): Outline | undefined {
   };
 }
 
-function storeOutline({ device, tag }: EngineCore, outline: Outline | undefined): Promise<void> {
+function storeOutline({ device, tag }: SpaceCore, outline: Outline | undefined): Promise<void> {
   return device.kv.write([stores.applied, stores.receipts], "relaxed", async (tx) => {
     // The space may have been deleted meanwhile.
     if (outline && (await tx.get(stores.applied, tag)))

@@ -6,7 +6,7 @@ import type { Replica } from "@skein/shared/replica.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import type { Network } from "../api/sync.ts";
 import type { LeaderFeature } from "../core/leader-feature.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import type { PeerFacts, SpaceStatus } from "../core/status.ts";
 import type { LeaderKeys } from "../keys/leader-keys.ts";
 import type { ConnectionWatch } from "../peers/connection-watch.ts";
@@ -24,7 +24,7 @@ const logsWarningShare = 0.8;
 const refusedReplicas = new WeakSet<Replica>();
 
 interface StatusSources {
-  readonly core: EngineCore;
+  readonly core: SpaceCore;
   readonly replica: Replica;
   readonly desk: OwnRegisterStore;
   readonly progress: SyncProgress;

@@ -3,10 +3,10 @@ import type { OwnRegisterStore } from "@skein/shared/device/own-register-store.t
 import type { Replica } from "@skein/shared/replica.ts";
 import type { Effects } from "@skein/shared/sync/effects.ts";
 import { namesWhere, type ReplicaReport, type WorkReport } from "../core/pending-work.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 interface LedSpace {
-  readonly core: EngineCore;
+  readonly core: SpaceCore;
   readonly replica: Replica;
   readonly desk: OwnRegisterStore;
   readonly effects: Effects;
@@ -34,7 +34,7 @@ export function leaderWork({ core, replica, desk, effects }: LedSpace): WorkRepo
 }
 
 function versionsOf(
-  core: EngineCore,
+  core: SpaceCore,
   { exchange: { holdings }, inbox: { filter } }: Replica,
   sendableTo: number,
 ): ReplicaReport {

@@ -12,7 +12,7 @@ import { appointHeir, untilOwnersKnown } from "../keys/appoint-heir.ts";
 import { settleCrossedDepartures } from "../keys/crossed-departures.ts";
 import { derived, nested, type Observable, until } from "../../platform/observable.ts";
 import type { PersonalSettings } from "../core/settings.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { kindOf } from "../core/space-kind.ts";
 import { recordAfter } from "../core/space-records.ts";
 import type { LeaderStatus } from "../core/status.ts";
@@ -37,7 +37,7 @@ export interface LeavingContext {
  * is offline. Resolves with true once the record's keys are deleted (the `"over"` transition), or
  * false if the tab closed or the record changed first.
  */
-export async function finishLeaving(core: EngineCore, context: LeavingContext): Promise<boolean> {
+export async function finishLeaving(core: SpaceCore, context: LeavingContext): Promise<boolean> {
   const { left, replica } = core.record.get();
   await core.ready;
   const mayGo = () => left !== "putting away" || canComeBack(core, context);
@@ -62,13 +62,13 @@ export async function finishLeaving(core: EngineCore, context: LeavingContext): 
  * A space that is put away is restored from the list of spaces and keys in the user's personal
  * settings, so the leader tab must have written its keys there.
  */
-const canComeBack = ({ tag, record }: EngineCore, { personal }: LeavingContext): boolean =>
+const canComeBack = ({ tag, record }: SpaceCore, { personal }: LeavingContext): boolean =>
   record.get().left !== "putting away" || isListed(personal.get(), tag, record.get());
 
-const listChanges = ({ record }: EngineCore, { personal }: LeavingContext): Observable<unknown> =>
+const listChanges = ({ record }: SpaceCore, { personal }: LeavingContext): Observable<unknown> =>
   derived([record, nested(personal, (settings) => settings?.changed)], (...both) => both);
 
-async function sendRemaining(core: EngineCore, context: LeavingContext): Promise<void> {
+async function sendRemaining(core: SpaceCore, context: LeavingContext): Promise<void> {
   const { status } = context;
   const isLeaving = core.record.get().left === "leaving";
   const { untilFilesAreSent } = await import("./forget-space.ts");
@@ -132,15 +132,15 @@ async function sendRemaining(core: EngineCore, context: LeavingContext): Promise
 }
 
 /** Whether the relay rejects the space's keys, so that nothing more can be sent there. */
-function isShutOut({ tag }: EngineCore, status: Observable<LeaderStatus>): boolean {
+function isShutOut({ tag }: SpaceCore, status: Observable<LeaderStatus>): boolean {
   const network = status.get().spaces.get(tag)?.network;
   return network?.kind === "refused" && network.code === codes.unproven;
 }
 
-const untilShutOut = (core: EngineCore, status: Observable<LeaderStatus>): Promise<void> =>
+const untilShutOut = (core: SpaceCore, status: Observable<LeaderStatus>): Promise<void> =>
   until(status, () => isShutOut(core, status));
 
-function untilLeftAsReader(core: EngineCore, context: LeavingContext): Promise<void> {
+function untilLeftAsReader(core: SpaceCore, context: LeavingContext): Promise<void> {
   const isAnnounced = (): boolean =>
     !core.mayWrite && hasLeftBy(core, core.board.introductions.get(core.replica)?.plain);
   return untilRegisterSent(core, context, isAnnounced);
@@ -148,7 +148,7 @@ function untilLeftAsReader(core: EngineCore, context: LeavingContext): Promise<v
 
 /** Waits until a register is written, and has had time to be sent over a live connection. */
 async function untilRegisterSent(
-  core: EngineCore,
+  core: SpaceCore,
   { status }: LeavingContext,
   isWritten: () => boolean,
 ): Promise<void> {

@@ -3,14 +3,14 @@ import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { Replica } from "@skein/shared/replica.ts";
 import { ForkWatch } from "./leader-forks.ts";
 import { HoleWatch } from "./leader-holes.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import type { SpaceStatus } from "../core/status.ts";
 import type { LeaderService } from "../core/leader-service.ts";
 
 export class LogDamage implements LeaderService {
   readonly #forks = new ForkWatch();
   readonly #holes = new HoleWatch();
-  readonly #core: EngineCore;
+  readonly #core: SpaceCore;
   readonly #replica: Replica;
   readonly #onChanged: () => void;
   #checkedAtMs = Number.NEGATIVE_INFINITY;
@@ -18,7 +18,7 @@ export class LogDamage implements LeaderService {
   #refusedFrom: number | undefined;
   #wasStranded = false;
 
-  constructor(core: EngineCore, replica: Replica, onChanged: () => void) {
+  constructor(core: SpaceCore, replica: Replica, onChanged: () => void) {
     this.#core = core;
     this.#replica = replica;
     this.#onChanged = onChanged;

@@ -9,7 +9,7 @@ import type { StoredRegister } from "@skein/shared/log/store.ts";
 import type { Replica, ReplicaBase } from "@skein/shared/replica.ts";
 import { advertiseFeatures } from "../core/features.ts";
 import { deviceTopics } from "../core/space-registers.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { isAddressed } from "@skein/shared/log/addressed.ts";
 import { hostsGuests } from "../core/space-kind.ts";
 import { formerLogs } from "../core/former-logs.ts";
@@ -17,12 +17,12 @@ import type { Membership } from "@skein/shared/space/membership.ts";
 
 export class OwnRegisters {
   readonly desk: OwnRegisterStore;
-  readonly #core: EngineCore;
+  readonly #core: SpaceCore;
   /** The topics of the registers that were written or read back, by their opaque names. */
   readonly #topics = new Map<RegisterName, RegisterTopic>();
   #former: { readonly of: Membership; readonly logs: ReadonlyMap<ReplicaId, number> } | undefined;
 
-  constructor(core: EngineCore) {
+  constructor(core: SpaceCore) {
     const { device, sealer } = core;
     this.#core = core;
     this.desk = new OwnRegisterStore(device.env, sealer, device.platform.registers, () =>

@@ -7,14 +7,14 @@ import { encodeWhisperContent } from "@skein/shared/gossip/whisper-content.ts";
 import type { Effects } from "@skein/shared/sync/effects.ts";
 import type { PeerSpace } from "../../transport/peer-mesh.ts";
 import type { CarriedSignals } from "../peers/carried-signals.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import type { LeaderPresence } from "../peers/leader-presence.ts";
 import type { PresentDevices } from "./present-devices.ts";
 import type { SyncProgress } from "./sync-progress.ts";
 import { kindOf } from "../core/space-kind.ts";
 
 interface PeerSources {
-  readonly core: EngineCore;
+  readonly core: SpaceCore;
   readonly devices: PresentDevices;
   readonly carried: CarriedSignals;
   readonly presence: LeaderPresence;

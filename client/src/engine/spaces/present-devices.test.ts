@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import type { LeaderPresence } from "../peers/leader-presence.ts";
 import { PresentDevices } from "./present-devices.ts";
 
@@ -20,7 +20,7 @@ it.each([
     };
     const core = { replica: "b", memberOf: () => "other", membership: { get: () => membership } };
     const devices = new PresentDevices(
-      core as unknown as EngineCore,
+      core as unknown as SpaceCore,
       { facts: () => [{ replica: "a", presence }] } as unknown as LeaderPresence,
     );
     expect(devices.ownersFirst()).toBe(turns);

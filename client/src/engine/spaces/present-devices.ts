@@ -3,13 +3,13 @@ import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { Member } from "@skein/shared/space/membership.ts";
 import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import type { LeaderPresence } from "../peers/leader-presence.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 export class PresentDevices {
-  readonly #core: EngineCore;
+  readonly #core: SpaceCore;
   readonly #presence: LeaderPresence;
 
-  constructor(core: EngineCore, presence: LeaderPresence) {
+  constructor(core: SpaceCore, presence: LeaderPresence) {
     this.#core = core;
     this.#presence = presence;
   }

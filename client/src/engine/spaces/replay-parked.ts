@@ -2,12 +2,12 @@
  * Applies operations that an earlier version of the app stored without understanding them ("parked"
  * operations).
  */
-import { storageTask } from "../core/engine-device.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import { storageTask } from "../core/device.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 /** Retries in the background after a storage error, so that a full disk does not stop sync. */
 export async function replayParked(
-  { device, tag }: EngineCore,
+  { device, tag }: SpaceCore,
   leaderEpoch: number,
   onDeposed: () => void,
 ): Promise<void> {

@@ -5,10 +5,10 @@
 import type { SpaceAccess } from "@skein/shared/device/link.ts";
 import type { Mode } from "@skein/shared/protocol/messages.ts";
 import { shownKeys } from "../core/key-record.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 export async function spaceAccess(
-  core: EngineCore,
+  core: SpaceCore,
   exchange: SpaceAccess["exchange"],
   keys: { readonly plea: Uint8Array | undefined },
   isPeer: boolean,

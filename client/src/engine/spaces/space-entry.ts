@@ -2,10 +2,10 @@
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { SpaceKind } from "@skein/shared/space/membership-operation.ts";
 import type { Observable } from "../../platform/observable.ts";
-import type { EngineDevice } from "../core/engine-device.ts";
+import type { Device } from "../core/device.ts";
 import type { OwnIdentity } from "../core/identity.ts";
 import type { PersonalSettings } from "../core/settings.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { newReplica, type SpaceRecord, type SpaceRecords } from "../core/space-records.ts";
 import type { Deferral, Offer } from "../devices/judge-offer.ts";
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
@@ -15,21 +15,21 @@ import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
 export type Entrance = Omit<SpaceRecord, "replica">;
 
 /** Runs before a new space is stored. If it rejects, the space is not created. */
-export type Admit = (device: EngineDevice, record: SpaceRecord) => Promise<void>;
+export type Admit = (device: Device, record: SpaceRecord) => Promise<void>;
 
-interface EntryHost<Core> {
-  readonly device: EngineDevice;
+interface EntryHost {
+  readonly device: Device;
   readonly records: SpaceRecords;
   readonly personal: Observable<PersonalSettings | undefined>;
   me(): OwnIdentity;
-  open(tag: SpaceTag, record: SpaceRecord): Promise<Core>;
+  open(tag: SpaceTag, record: SpaceRecord): Promise<SpaceCore>;
   onRecordsChanged(): Promise<void>;
 }
 
-export class SpaceEntry<Core extends EngineCore> {
-  readonly #host: EntryHost<Core>;
+export class SpaceEntry {
+  readonly #host: EntryHost;
 
-  constructor(host: EntryHost<Core>) {
+  constructor(host: EntryHost) {
     this.#host = host;
   }
 
@@ -69,7 +69,7 @@ export class SpaceEntry<Core extends EngineCore> {
     identity: OwnIdentity,
     more: Partial<SpaceRecord> = {},
     admit?: Admit,
-  ): Promise<Core> {
+  ): Promise<SpaceCore> {
     const { foundSpace } = await loadBeginnings();
     const { tag, record } = await foundSpace(this.#host.device, identity, kind, name);
     await admit?.(this.#host.device, record);
@@ -96,7 +96,7 @@ export class SpaceEntry<Core extends EngineCore> {
   }
 
   /** Opens a space that is new to this device, and tells the other tabs once it is ready. */
-  async #enter(tag: SpaceTag, record: SpaceRecord): Promise<Core> {
+  async #enter(tag: SpaceTag, record: SpaceRecord): Promise<SpaceCore> {
     const core = await this.#host.open(tag, record);
     await core.ready;
     this.#host.device.tabs.post({ kind: "records" });

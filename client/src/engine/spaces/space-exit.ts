@@ -5,23 +5,23 @@
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { after, type Parting } from "@skein/shared/space/parting.ts";
 import { type Observable, until } from "../../platform/observable.ts";
-import { type EngineDevice, storageTask } from "../core/engine-device.ts";
+import { storageTask, type Device } from "../core/device.ts";
 import type { PersonalSettings } from "../core/settings.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import type { SpaceRecords } from "../core/space-records.ts";
 import type { LeaderStatus } from "../core/status.ts";
 
 interface ExitHost {
-  readonly device: EngineDevice;
+  readonly device: Device;
   readonly records: SpaceRecords;
   readonly status: Observable<LeaderStatus>;
   readonly personal: Observable<PersonalSettings | undefined>;
-  readonly cores: Observable<readonly EngineCore[]>;
+  readonly cores: Observable<readonly SpaceCore[]>;
   isClosed(): boolean;
   /** Opens those conversations of a space that are not loaded yet. */
   openWithin(tag: SpaceTag): Promise<void>;
-  opening(tag: SpaceTag): Promise<EngineCore> | undefined;
-  close(core: EngineCore): Promise<void>;
+  opening(tag: SpaceTag): Promise<SpaceCore> | undefined;
+  close(core: SpaceCore): Promise<void>;
   onRecordsChanged(): Promise<void>;
 }
 
@@ -45,7 +45,7 @@ export class SpaceExit {
     const isChanged = after(itself.value, event).left !== itself.value.left;
     const inner = isChanged ? records.filter(({ value }) => value.within === tag) : [];
     const events = new Map<SpaceTag, Parting>();
-    const parting: EngineCore[] = [];
+    const parting: SpaceCore[] = [];
     for (const { key, value } of [...inner, itself]) {
       // "listed as left" means that the list of spaces that the user's devices share says so. Each
       // conversation has its own entry there, which may not say so yet.
@@ -73,7 +73,7 @@ export class SpaceExit {
     device.tabs.post({ kind: "records" });
   }
 
-  finish(core: EngineCore): void {
+  finish(core: SpaceCore): void {
     const { left } = core.record.get();
     let isGone = false;
     storageTask(this.#host.device, `leaving ${core.tag}`, async () => {
@@ -92,7 +92,7 @@ export class SpaceExit {
    * Delays putting a conversation away until its space is gone. Until then the user may choose to
    * leave instead, which needs the conversation's keys. Returns false if they did.
    */
-  async #mayFinish({ record }: EngineCore): Promise<boolean> {
+  async #mayFinish({ record }: SpaceCore): Promise<boolean> {
     const { within, left } = record.get();
     if (within === undefined || left !== "putting away") return true;
     const parent = await this.#host.opening(within);

@@ -3,7 +3,7 @@ import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { t } from "../../language/t.ts";
 import type { Network } from "../api/sync.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import type { HoleFact, SpaceStatus } from "../core/status.ts";
 
 /**
@@ -11,7 +11,7 @@ import type { HoleFact, SpaceStatus } from "../core/status.ts";
  * user.
  */
 export function reportSpaceProblems(
-  core: EngineCore,
+  core: SpaceCore,
   status: SpaceStatus,
   isSeen: boolean,
   isRevoked = false,
@@ -49,7 +49,7 @@ export function reportSpaceProblems(
 }
 
 function reportRefusal(
-  core: EngineCore,
+  core: SpaceCore,
   network: Network,
   isSeen: boolean,
   isRevoked: boolean,
@@ -87,7 +87,7 @@ function reportRefusal(
   if (kind === "token needed" && isOwn) troubles.raise({ kind, atMs, space, relay });
 }
 
-function reportDamage(core: EngineCore, holes: readonly HoleFact[]): void {
+function reportDamage(core: SpaceCore, holes: readonly HoleFact[]): void {
   const { troubles, env } = core.device;
   const { tag: space } = core;
   troubles.over(
@@ -114,7 +114,7 @@ function reportDamage(core: EngineCore, holes: readonly HoleFact[]): void {
 }
 
 /** The name of a replica's member, or undefined for this device. */
-function othersName(core: EngineCore, replica: ReplicaId): string | undefined {
+function othersName(core: SpaceCore, replica: ReplicaId): string | undefined {
   if (replica === core.replica) return undefined;
   const member = core.membership.get().memberByReplica.get(replica);
   return member === undefined ? t("somebody unknown") : core.nameOf(member);

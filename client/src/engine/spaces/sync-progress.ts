@@ -1,12 +1,12 @@
 /** Reports how far the leader tab's replica is in sync with its connected relays and peers. */
 import type { Replica } from "@skein/shared/replica.ts";
-import type { EngineCore } from "../core/engine-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 export class SyncProgress {
-  readonly #core: EngineCore;
+  readonly #core: SpaceCore;
   readonly #replica: Replica;
 
-  constructor(core: EngineCore, replica: Replica) {
+  constructor(core: SpaceCore, replica: Replica) {
     this.#core = core;
     this.#replica = replica;
   }

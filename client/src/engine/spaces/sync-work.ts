@@ -1,14 +1,14 @@
 /** Reports the unfinished saving and sync work of a tab (see core/pending-work.ts). */
-import type { EngineDevice } from "../core/engine-device.ts";
-import type { EngineLink } from "../core/engine-link.ts";
+import type { Device } from "../core/device.ts";
+import type { LeaderLink } from "../core/leader-link.ts";
 import { namesWhere, type WorkReport } from "../core/pending-work.ts";
 import type { EngineDirectory } from "../core/space-directory.ts";
 
 /** The work that any tab can report, whether or not it is the leader. */
 export function tabWork(
-  device: EngineDevice,
+  device: Device,
   held: EngineDirectory,
-  link: EngineLink,
+  link: LeaderLink,
 ): Partial<WorkReport> {
   const ofSpaces = held.cores.get().flatMap((core) => {
     const status = link.status.get().spaces.get(core.tag);

@@ -2,9 +2,9 @@
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { DatabaseEnd } from "../../storage/idb-kv.ts";
 import type { DeviceSettingsRecord } from "../core/device-settings.ts";
-import type { EngineDevice } from "../core/engine-device.ts";
+import type { Device } from "../core/device.ts";
 import type { OwnIdentity } from "../core/identity.ts";
-import type { EngineLink } from "../core/engine-link.ts";
+import type { LeaderLink } from "../core/leader-link.ts";
 import type { NetworkSettings } from "../core/network-settings.ts";
 import type { EngineDirectory } from "../core/space-directory.ts";
 import type { StorageWatch } from "../core/storage-state.ts";
@@ -15,14 +15,13 @@ import { followTabs, applyStatus } from "./tab-updates.ts";
 const checkStorageEveryMs = 60_000;
 
 interface TabServices {
-  readonly device: EngineDevice;
+  readonly device: Device;
   readonly held: EngineDirectory;
-  readonly link: EngineLink;
+  readonly link: LeaderLink;
   readonly account: Account;
   readonly settingsRecord: DeviceSettingsRecord;
-  readonly network: NetworkSettings;
-  readonly storage: StorageWatch;
-  readonly backups?: { backedUp(): void };
+  readonly networkSettings: NetworkSettings;
+  readonly storageWatch: StorageWatch;
   readonly role: {
     readonly isLeading: boolean;
     begin(durable: boolean): void;
@@ -46,7 +45,8 @@ export class TabLifecycle {
 
   /** @param isFirst whether a conversation must be open for the first paint. */
   async begin(isFirst: (conversation: SpaceTag) => boolean): Promise<void> {
-    const { device, held, link, account, settingsRecord, network, storage } = this.#services;
+    const { device, held, link, account, settingsRecord } = this.#services;
+    const { networkSettings: network, storageWatch: storage } = this.#services;
     // Another tab may change the records after they are read and before this tab starts listening.
     let isChanged = false;
     const stopNoting = device.tabs.on("records", () => (isChanged = true));
@@ -96,7 +96,7 @@ export class TabLifecycle {
   }
 
   async #joinLeaderElection(identity: OwnIdentity | undefined): Promise<void> {
-    const { device, held, storage, role } = this.#services;
+    const { device, held, storageWatch: storage, role } = this.#services;
     const { platform } = device;
     if (this.#closed) return;
     const { isPrivate, persistent } = await storage.look();
@@ -118,13 +118,12 @@ export class TabLifecycle {
   }
 
   #listen(): void {
-    const { device, held, link, backups, role } = this.#services;
+    const { device, held, link, role } = this.#services;
     const { visible } = device.platform.page;
     this.#unsubscribers.push(
       visible.subscribe(() => {
         if (visible.get()) link.wish({ kind: "check connection" });
       }),
-      device.tabs.on("backed up", () => backups?.backedUp()),
       device.tabs.on("records", () => this.#recordsChanged()),
       link.status.subscribe(() => {
         void role.endSpaces();

@@ -1,7 +1,7 @@
 /** Applies what other tabs and the leader report to the spaces open in this tab. */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import type { EngineDevice } from "../core/engine-device.ts";
-import type { EngineLink } from "../core/engine-link.ts";
+import type { Device } from "../core/device.ts";
+import type { LeaderLink } from "../core/leader-link.ts";
 import type { NetworkSettings } from "../core/network-settings.ts";
 import type { EngineDirectory } from "../core/space-directory.ts";
 import type { LeaderStatus } from "../core/status.ts";
@@ -11,9 +11,9 @@ import { kindOf } from "../core/space-kind.ts";
 
 /** Returns the functions that unsubscribe. */
 export function followTabs(
-  device: EngineDevice,
+  device: Device,
   held: EngineDirectory,
-  link: EngineLink,
+  link: LeaderLink,
   { offline, relayOnly }: NetworkSettings,
 ): (() => void)[] {
   const { tabs } = device;

@@ -6,7 +6,7 @@ import { t } from "../../language/t.ts";
 import { ownZone } from "../../model/events/event-time.ts";
 import { readableDay } from "../../model/text/date-text.ts";
 import { Cell, derived } from "../../platform/observable.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Space } from "../../engine/space.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { Button } from "../../ui/button.tsx";
 import { later, Meanwhile } from "../../ui/later.tsx";

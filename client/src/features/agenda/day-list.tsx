@@ -25,7 +25,7 @@ interface DayListProps {
 }
 
 const noteTitle = ({ audience, note }: AgendaRow): string =>
-  shownTitle(audience.space.tree.get().get(note)?.title);
+  shownTitle(audience.space.catalog.tree.get().get(note)?.title);
 
 export const titleOf = (row: AgendaRow): string =>
   row.task

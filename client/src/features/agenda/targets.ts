@@ -1,18 +1,18 @@
 /** The places that the agenda can add events to. Those of the current space come first. */
 import { t } from "../../language/t.ts";
-import type { App } from "../../runtime/api/app.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Engine } from "../../engine/engine.ts";
+import type { Space } from "../../engine/space.ts";
 import { destinationsIn } from "../chat/destinations.ts";
 import type { EventTarget } from "../events/event-target.tsx";
 
 /** Readers and removed members can still write their private notes. A revoked device cannot. */
-const onlyMe = (app: App, { tag }: Space): EventTarget[] =>
+const onlyMe = (app: Engine, { tag }: Space): EventTarget[] =>
   app.isRevoked.get()
     ? []
     : [{ value: `me/${tag}`, label: t("Only me"), space: tag, isOnlyMe: true }];
 
 /** The chats that the user can post in, and their private notes. */
-export function chatTargets(app: App, current: Space): EventTarget[] {
+export function chatTargets(app: Engine, current: Space): EventTarget[] {
   const guests = app.spaces.get().filter(({ tag }) => app.space(tag)?.guestNote.get());
   const chats = destinationsIn(app)
     .filter(({ space }) => !guests.some(({ tag }) => tag === space))
@@ -23,7 +23,7 @@ export function chatTargets(app: App, current: Space): EventTarget[] {
 }
 
 /** One for each group of readers. A calendar file is often personal, so the default is private. */
-export function audienceTargets(app: App, current: Space): EventTarget[] {
+export function audienceTargets(app: Engine, current: Space): EventTarget[] {
   const names = new Map(app.spaces.get().map(({ tag, name }) => [tag, name]));
   const shared = chatTargets(app, current)
     .filter(({ isOnlyMe }) => !isOnlyMe)

@@ -9,7 +9,7 @@ import { callProblems, phaseText } from "./call-words.ts";
 export function useCallName(place: CallPlace | undefined): string {
   const app = useApp();
   const space = place && app.space(place.space);
-  const row = useMaybeObservable(space?.channels)?.find(({ id }) => id === place?.channel);
+  const row = useMaybeObservable(space?.chat.channels)?.find(({ id }) => id === place?.channel);
   const { kind, isDirect, name = "" } = useMaybeObservable(space?.description) ?? {};
   return isDirect ? name : `#${kind === "conversation" ? name : (row?.name ?? "")}`;
 }

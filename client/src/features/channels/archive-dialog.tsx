@@ -16,7 +16,7 @@ interface ArchiveDialogProps {
 export function ArchiveDialog({ channel, isCurrent, onClose }: ArchiveDialogProps): ReactNode {
   const space = useSpace();
   const navigation = useAppNavigation();
-  const row = useObservable(space.channels).find(({ id }) => id === channel);
+  const row = useObservable(space.chat.channels).find(({ id }) => id === channel);
   if (row === undefined) return null;
   return (
     <ConfirmDialog

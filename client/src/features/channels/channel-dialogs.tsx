@@ -30,14 +30,18 @@ export function NewChannelDialog({ onClose }: CloseProps) {
   });
   const { isPrivate, chosen } = audience.values;
   const create = async (name: string, topic: string): Promise<[SpaceTag, DocumentId]> => {
-    if (!isPrivate) return [space.tag, await space.createChannel(name, topic || undefined)];
-    const tag = await app.converse(space.tag, { kind: "private", name, others: [...chosen] });
+    if (!isPrivate) return [space.tag, await space.catalog.createChannel(name, topic || undefined)];
+    const tag = await app.conversations.start(space.tag, {
+      kind: "private",
+      name,
+      others: [...chosen],
+    });
     const opened = app.space(tag);
-    const channel = opened?.channels.get().find(({ general }) => general)?.id;
+    const channel = opened?.chat.channels.get().find(({ general }) => general)?.id;
     // Untranslated: for developers.
     if (opened === undefined || channel === undefined)
       throw new Error(`The new conversation ${tag} could not be opened.`);
-    if (topic !== "") await opened.describeChannel(channel, { topic });
+    if (topic !== "") await opened.chat.describe(channel, { topic });
     return [tag, channel];
   };
   return (
@@ -79,7 +83,7 @@ export function DescribeChannelDialog({
   const space = useSpace();
   const isDirect = useObservable(space.conversation)?.kind === "direct";
   // The values at opening. Only edited fields are saved, so concurrent changes survive.
-  const [row] = useState(() => space.channels.get().find(({ id }) => id === channel));
+  const [row] = useState(() => space.chat.channels.get().find(({ id }) => id === channel));
   if (row === undefined) return null;
   const { name: before, topic: topicBefore = "" } = row;
   return (
@@ -95,7 +99,7 @@ export function DescribeChannelDialog({
         topic={topicBefore}
         submit={t("Save")}
         onSubmit={async (name, topic) => {
-          await space.describeChannel(channel, {
+          await space.chat.describe(channel, {
             ...(name !== before && !isDirect && { name }),
             ...(topic !== topicBefore && { topic }),
           });
@@ -133,7 +137,7 @@ function ChannelForm({
   const [busy, setBusy] = useState(false);
   const [problem, setProblem] = useState<string>();
   const trimmed = name.trim().replace(/^#+\s*/u, "");
-  const channels = useObservable(useSpace().channels);
+  const channels = useObservable(useSpace().chat.channels);
   return (
     <Form
       className="dialog-content"

@@ -3,7 +3,7 @@ import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { levelKey, levelValue, type NotifyLevel } from "../../model/settings/notify-settings.ts";
 import type { ChannelRow } from "../../runtime/chat/api.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Space } from "../../engine/space.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { showNotice } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";
@@ -62,7 +62,7 @@ export function channelActions(
   const setLevel = (level: NotifyLevel) =>
     attempt(app.setSetting(levelKey(tag, id), levelValue(level)), t("That could not be saved."));
   const setArchived = (isArchived: boolean) =>
-    attempt(space.archiveChannel(id, isArchived), t("The channel could not be moved. Try again."));
+    attempt(space.chat.archive(id, isArchived), t("The channel could not be moved. Try again."));
   const mayWrite = space.myRole.get() !== "reader" && !isLockedFor(space, channel);
   const mayMove = mayMoveIn(space) && !isLockedFor(space, channel);
   const isGeneral = general && within === undefined;
@@ -71,7 +71,7 @@ export function channelActions(
       if (mayWrite) show({ kind: "channel", space: tag, channel: id });
     },
     pin: () =>
-      attempt(space.pinChannel(id, !pinned), t("The channel could not be moved. Try again.")),
+      attempt(space.chat.pin(id, !pinned), t("The channel could not be moved. Try again.")),
     bringBack: () =>
       attempt(restoreChannel(app, space, id), t("The channel could not be restored. Try again.")),
     archive:

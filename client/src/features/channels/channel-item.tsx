@@ -95,7 +95,7 @@ export const ChatItem = memo(function ChatItem({
   const act = async (gesture: "describe" | "archive"): Promise<void> => {
     const { channelActions } = await import("./channel-gestures.ts");
     const space = ways.app.space(tag);
-    const channel = space?.channels.get().find((each) => each.id === id);
+    const channel = space?.chat.channels.get().find((each) => each.id === id);
     if (space && channel) channelActions(ways, space, channel, isCurrent)[gesture]?.();
   };
   return (

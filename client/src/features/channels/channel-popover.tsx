@@ -42,7 +42,7 @@ interface PopoverProps extends Opened {
 
 export function ChannelPopover({ tag, id, ...popover }: ChannelTarget & PopoverProps): ReactNode {
   const space = useApp().space(tag);
-  const channel = useMaybeObservable(space?.channels)?.find((each) => each.id === id);
+  const channel = useMaybeObservable(space?.chat.channels)?.find((each) => each.id === id);
   return (
     <SpaceContext value={space}>
       {channel && <Entries channel={channel} {...popover} />}

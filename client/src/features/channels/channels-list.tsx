@@ -16,8 +16,8 @@ import type { ListProps } from "../common/list-props.ts";
 export function ChannelsList({ place, heading = false }: ListProps) {
   const space = useSpace();
   const { show } = useAppNavigation();
-  const channels = useObservable(space.channels);
-  const conversations = useObservable(space.conversations).filter((row) => !row.isDuplicate);
+  const channels = useObservable(space.chat.channels);
+  const conversations = useObservable(space.conversations.rows).filter((row) => !row.isDuplicate);
   const listed = [
     ...channels.map((channel) => ({
       ...channel,
@@ -60,8 +60,10 @@ export function ArchivedChats({
   children,
 }: ListProps & { readonly children?: ReactNode }): ReactNode {
   const space = useSpace();
-  const conversations = useObservable(space.conversations).filter((row) => !row.isDuplicate);
-  const archived = [...useObservable(space.channels), ...conversations].filter(isArchivedOrLeft);
+  const conversations = useObservable(space.conversations.rows).filter((row) => !row.isDuplicate);
+  const archived = [...useObservable(space.chat.channels), ...conversations].filter(
+    isArchivedOrLeft,
+  );
   if (archived.length === 0) return null;
   return (
     <li className="row">

@@ -4,7 +4,7 @@ import { Plus, SquarePen } from "lucide-react";
 import { t } from "../../language/t.ts";
 import type { Place } from "../../model/places/place.ts";
 import type { ChatList as OpenChatList } from "../../runtime/conversations/chat-list-api.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Space } from "../../engine/space.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { useMaybeObservable, useNow, useObservable, useShown } from "../../ui/observable.ts";
 import { useOpen } from "../../ui/use-open.ts";
@@ -34,7 +34,7 @@ export function ChatList({ place, children }: ChatListProps): ReactNode {
   const spaces = isFiltered ? [space] : inbox;
   const scope = isFiltered ? "space" : "inbox";
   const opening = useOpen(
-    useCallback(() => app.openChatList(space.tag, scope), [app, space, scope]),
+    useCallback(() => app.conversations.openList(space.tag, scope), [app, space, scope]),
     close,
   );
   const list = opening.kind === "open" ? opening.value : undefined;

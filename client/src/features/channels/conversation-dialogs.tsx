@@ -30,9 +30,9 @@ export function ConverseDialog({
   const { app, go } = useAppNavigation();
   const space = useSpace();
   const [chosen, setChosen] = useState<ReadonlySet<MemberId>>(new Set());
-  const known = useObservable(space.conversations).find((row) => row.space === conversation);
-  const removed = useMaybeObservable(known && app.space(known.space)?.removedMembers) ?? [];
-  const notes = useMaybeObservable(known && app.space(known.space)?.notes) ?? [];
+  const known = useObservable(space.conversations.rows).find((row) => row.space === conversation);
+  const removed = useMaybeObservable(known && app.space(known.space)?.people.removed) ?? [];
+  const notes = useMaybeObservable(known && app.space(known.space)?.catalog.notes) ?? [];
   const titles = notes.map(
     ({ title, trashed }) =>
       t("“{name}”", { name: shownTitle(title) }) + (trashed ? ` ${t("(in the trash)")}` : ""),
@@ -44,15 +44,15 @@ export function ConverseDialog({
   const submit = async () => {
     const others = [...chosen];
     if (known === undefined) {
-      const tag = await app.converse(space.tag, { kind: "direct", others });
+      const tag = await app.conversations.start(space.tag, { kind: "direct", others });
       const channel = app
         .space(tag)
-        ?.channels.get()
+        ?.chat.channels.get()
         .find(({ general }) => general)?.id;
       onClose();
       if (channel !== undefined) go({ kind: "channel", space: tag, channel });
     } else {
-      await app.space(known.space)?.admit(others);
+      await app.space(known.space)?.people.admit(others);
       onClose();
     }
   };
@@ -117,13 +117,15 @@ export function LeaveDialog({
 }: CloseProps & { readonly conversation: SpaceTag }) {
   const { app, go } = useAppNavigation();
   const space = useSpace();
-  const listed = useObservable(space.conversations).find((each) => each.space === conversation);
+  const listed = useObservable(space.conversations.rows).find(
+    (each) => each.space === conversation,
+  );
   // Remember the row, because leaving removes it from the list before the dialog closes.
   const [opened] = useState(listed);
   const row = listed ?? opened;
   const isLoading = useMaybeObservable(app.space(conversation)?.isLoaded) === false;
   const noteCount = (row?.parts ?? [{ space: conversation }]).flatMap(
-    (part) => app.space(part.space)?.notes.get() ?? [],
+    (part) => app.space(part.space)?.catalog.notes.get() ?? [],
   ).length;
   const { busy, failed, error, run } = useAction(async () => {
     for (const part of row?.parts ?? [{ space: conversation }]) await app.leave(part.space);

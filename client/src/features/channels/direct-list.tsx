@@ -15,7 +15,7 @@ const RequestList = later(async () => (await import("./request-list.tsx")).Reque
 export function DirectList({ place }: { readonly place: Place }) {
   const space = useSpace();
   const { show } = useAppNavigation();
-  const rows = useObservable(space.conversations).filter(
+  const rows = useObservable(space.conversations.rows).filter(
     ({ kind, archived, isDuplicate }) => kind === "direct" && !archived && !isDuplicate,
   );
   const senders = useObservable(space.requests.senders);

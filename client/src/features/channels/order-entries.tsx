@@ -12,7 +12,7 @@ import { isArchivedOrLeft } from "../common/archived-or-left.ts";
 export function useOrderEntries({ id, pinned }: ChannelRow): MenuEntry[] {
   const space = useSpace();
   const isOwner = useObservable(space.myRole) === "owner";
-  const movable = useObservable(space.channels).filter(
+  const movable = useObservable(space.chat.channels).filter(
     (each) =>
       each.pinned === pinned && !each.isPinnedForMe && !each.general && !isArchivedOrLeft(each),
   );
@@ -24,7 +24,7 @@ export function useOrderEntries({ id, pinned }: ChannelRow): MenuEntry[] {
     label,
     icon,
     onAction: () => {
-      const moving = space.moveChannel(id, after ? { after: after.id } : "first");
+      const moving = space.catalog.moveChannel(id, after ? { after: after.id } : "first");
       attempt(moving, t("The channel could not be moved. Try again."));
     },
   });

@@ -9,7 +9,7 @@ import { useObservable } from "../../ui/observable.ts";
 import { useSpace } from "../common/app-context.ts";
 
 export function RequestList({ requests }: { readonly requests: ConversationRequests }): ReactNode {
-  const authors = useSpace().authors();
+  const authors = useSpace().people.authors();
   const bySender = Map.groupBy(useObservable(requests.senders), (sender) => sender);
   return (
     <section aria-label={t("Requests")}>

@@ -32,7 +32,7 @@ export function RetentionDialog({ channel, onClose }: RetentionDialogProps) {
   const space = useSpace();
   const parts = useParts(channel);
   const [before] = useState(
-    () => space.channels.get().find(({ id }) => id === channel)?.stays?.days ?? 0,
+    () => space.chat.channels.get().find(({ id }) => id === channel)?.stays?.days ?? 0,
   );
   const [isFromHint] = useState(() => document.activeElement?.matches(".stays-hint") === true);
   const [choice, setChoice] = useState(presetDays.includes(before) ? `${before}` : custom);
@@ -54,7 +54,7 @@ export function RetentionDialog({ channel, onClose }: RetentionDialogProps) {
         focusWhenFree(() => document.querySelector(".composer-field"));
       }
     };
-    Promise.all(parts.map((part) => part.space.setStays(part.id, days))).then(saved, () => {
+    Promise.all(parts.map((part) => part.space.catalog.setStays(part.id, days))).then(saved, () => {
       setBusy(false);
       setProblem(t("That could not be saved. Please try again."));
     });

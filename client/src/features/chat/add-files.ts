@@ -1,7 +1,7 @@
 /** Adds files to a draft under the user's settings. It is loaded with the first attachment. */
 import { t } from "../../language/t.ts";
 import { photoLocationSetting } from "../../model/settings/photo-location.ts";
-import type { App } from "../../runtime/api/app.ts";
+import type { Engine } from "../../engine/engine.ts";
 import type { Work } from "../../engine/api/work.ts";
 import { ChosenFiles } from "../files/chosen-files.ts";
 import { largestOf, largestSetting } from "../files/sizes.ts";
@@ -17,7 +17,7 @@ interface Reporting {
 }
 
 export function addFiles(
-  app: App,
+  app: Engine,
   chosen: ChosenFiles,
   files: readonly File[],
   { work, title, notAttached, isShown }: Reporting,

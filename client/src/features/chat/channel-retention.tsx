@@ -11,7 +11,7 @@ import { retentionChangeText } from "../common/retention-text.ts";
 import "./channel-stays.css";
 
 export function useChannelRetention(channel: DocumentId): ChannelStays | undefined {
-  return useShown(useSpace().channels, (all) => all.find(({ id }) => id === channel)?.stays);
+  return useShown(useSpace().chat.channels, (all) => all.find(({ id }) => id === channel)?.stays);
 }
 
 /** Stands in for a missing parent message, which may have expired or not have synced yet. */

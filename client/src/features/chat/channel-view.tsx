@@ -56,7 +56,7 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
   const { app, show, side, setSide } = useAppNavigation();
   const phone = usePhone();
   const mayChange = useMayPost(id);
-  const channels = useObservable(space.channels);
+  const channels = useObservable(space.chat.channels);
   const members = useShown(space.members, ({ length }) => length);
   // A phone has no sidebar to tell two spaces' #general apart.
   const workspace = useShown(app.spaces, (spaces) =>
@@ -64,7 +64,7 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
   );
   const row = channels.find((channel) => channel.id === id);
   const name = row?.name;
-  const isUnlisted = useIsUnlisted(space.channels, id);
+  const isUnlisted = useIsUnlisted(space.chat.channels, id);
   const conversation = useObservable(space.conversation);
   const parts = useParts(id);
   const open = useCallback(() => openTimeline(parts).then(restorePosition), [parts]);

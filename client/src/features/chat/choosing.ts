@@ -2,8 +2,8 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import type { ChosenFiles } from "../files/chosen-files.ts";
-import type { App } from "../../runtime/api/app.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Engine } from "../../engine/engine.ts";
+import type { Space } from "../../engine/space.ts";
 import { Cell } from "../../platform/observable.ts";
 import { attempt } from "../../ui/attempt.ts";
 import type { Work } from "../../engine/api/work.ts";
@@ -20,7 +20,7 @@ export function chosenIn(channel: DocumentId): Cell<ChosenFiles | undefined> {
 }
 
 export async function choose(
-  app: App,
+  app: Engine,
   space: Space,
   channel: DocumentId,
   files: Iterable<File>,
@@ -53,9 +53,9 @@ const isShown = (channel: DocumentId): boolean =>
   openChannels.get().some(({ id }) => id === channel);
 
 const channelTitle = (space: Space, channel: DocumentId): string =>
-  space.channels.get().find(({ id }) => id === channel)?.name ?? t("a channel");
+  space.chat.channels.get().find(({ id }) => id === channel)?.name ?? t("a channel");
 
-export const beginRecording = (app: App, space: Space, channel: DocumentId): Work =>
+export const beginRecording = (app: Engine, space: Space, channel: DocumentId): Work =>
   beginWork(
     app,
     space,
@@ -66,7 +66,7 @@ export const beginRecording = (app: App, space: Space, channel: DocumentId): Wor
 
 /** Tracks a message that waits for its files. Call the result when the wait is over. */
 export function beginSending(
-  app: App,
+  app: Engine,
   space: Space,
   channel: DocumentId,
 ): (isPosted: boolean) => void {

@@ -10,11 +10,12 @@ import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";
 import { deviceStores } from "@skein/shared/device/stores.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { StorageDialog } from "../files/storage-dialog.tsx";
-import { type LiveApp, openApp } from "../../runtime/compose/app.ts";
+import type { Engine } from "../../engine/engine.ts";
+import { openApp } from "../../runtime/open-app.ts";
 import { decodeParts, draftOf, encodeParts } from "../../runtime/chat/draft-form.ts";
 import { Cell } from "../../platform/observable.ts";
-import { browserPlatform } from "../../runtime/compose/platform.ts";
-import type { LiveSpace } from "../../runtime/compose/space.ts";
+import { browserPlatform } from "../../runtime/browser-platform.ts";
+import type { Space } from "../../engine/space.ts";
 import { Outbox } from "../sync/outbox.tsx";
 import { SpaceContext, AppNavigationContext } from "../common/app-context.ts";
 import { Notices } from "../../ui/notices.tsx";
@@ -36,8 +37,8 @@ const eventually = { timeout: 15_000 };
 const composer = page.getByRole("textbox", { name: /^Message to/ });
 const edited = page.getByRole("textbox", { name: "Edited message" });
 
-let app: LiveApp;
-let space: LiveSpace;
+let app: Engine;
+let space: Space;
 let general: DocumentId;
 let root: Root;
 let aheadMs = 0;
@@ -152,7 +153,7 @@ it("reopening a draft puts the caret at its end", async () => {
 });
 
 it("returning to a channel restores the scroll position, unless it was at the bottom", async () => {
-  const channel = await space.openChannel(general);
+  const channel = await space.chat.open(general);
   await Promise.all(Array.from({ length: 150 }, (_, number) => channel.post(`plum ${number}.`)));
   await vi.waitUntil(() => channel.messages.get().every(({ pending }) => !pending), eventually);
   await space.core.untilApplied(space.core.head.get());
@@ -232,16 +233,16 @@ it("deleting a message ends its edit and restores the earlier draft", async () =
 
 it("a message keeps its “disappears” label after disappearing messages are turned off, and read-only members see the time limit", async () => {
   await say("Quinces");
-  await space.setStays(general, 7);
+  await space.catalog.setStays(general, 7);
   await expect.element(page.getByText(/Disappears after 7 days/), eventually).toBeVisible();
   await say("Plums");
-  await space.setStays(general, 0);
+  await space.catalog.setStays(general, 0);
   await expect
     .element(page.getByText(/turned off disappearing messages/), eventually)
     .toBeVisible();
   await expect.element(message("Plums").getByText("disappears")).toBeVisible();
   expect(message("Quinces").getByText("disappears").elements()).toEqual([]);
-  await space.setStays(general, 1);
+  await space.catalog.setStays(general, 1);
   await show(undefined);
   vi.spyOn(space.myRole, "get").mockReturnValue("reader");
   await show(general, <textarea />);
@@ -250,7 +251,7 @@ it("a message keeps its “disappears” label after disappearing messages are t
 });
 
 it("an unfinished edit is discarded when its message expires", async () => {
-  await space.setStays(general, 7);
+  await space.catalog.setStays(general, 7);
   await expect.element(page.getByText(/Disappears after 7 days/), eventually).toBeVisible();
   await say("Plums");
   await pressAt("Plums", "e");
@@ -601,7 +602,7 @@ it("a file is saved once it has downloaded, even after the user navigates away",
 
 it("when another tab starts editing a message, this tab's edit field shows that message's text", async () => {
   await say("Plums");
-  const other = await space.openChannel(general);
+  const other = await space.chat.open(general);
   const message = other.nameOf(other.messages.get()[0]?.key ?? "") ?? "";
   other.close();
   await expect.poll(onDisk, eventually).toBe("");
@@ -618,7 +619,7 @@ it("a pinned file is labelled with its file name", async () => {
   await composer.click();
   await userEvent.keyboard("{Enter}");
   await expect.element(waiting("letter.txt"), eventually).toBeInTheDocument();
-  const other = await space.openChannel(general);
+  const other = await space.chat.open(general);
   await other.pin(other.messages.get()[0]?.key ?? "", true);
   other.close();
   await page.getByRole("button", { name: "Pinned messages (1)" }).click();
@@ -629,7 +630,7 @@ it("a thread has its own stored draft, and leaves the channel's text and files a
   await say("Plums");
   await composer.fill("For the channel");
   (await chooseSlowFile())();
-  const open = await space.openChannel(general);
+  const open = await space.chat.open(general);
   await expect.poll(() => open.messages.get(), eventually).toHaveLength(1);
   const name = open.nameOf(open.messages.get()[0]!.key)!;
   await show(general, <ThreadPanel channel={general} message={name} />);
@@ -662,7 +663,7 @@ const inThread = (text: string) =>
 /** Posts a message, a reply to it and `later` other messages, and shows the thread. */
 async function showThread(later: number): Promise<void> {
   await show(undefined);
-  const open = await space.openChannel(general);
+  const open = await space.chat.open(general);
   const isStored = () => open.messages.get().every(({ pending }) => !pending);
   await open.post("Plums");
   await expect.poll(isStored, eventually).toBe(true);

@@ -17,7 +17,7 @@ export function copyWarning(
   { place, from, message }: Omit<MessageFormProps, "onClose">,
   { audience, expiry }: Warnings,
 ): string {
-  const channel = from.channels.get().find(({ id }) => id === place.channel);
+  const channel = from.chat.channels.get().find(({ id }) => id === place.channel);
   const disappears = message.expiresMs !== undefined || Boolean(channel?.stays?.days);
   return [audience, disappears && expiry].filter(Boolean).join(" ");
 }

@@ -13,13 +13,13 @@ export function DesertedLine({ channel }: { readonly channel: DocumentId }): Rea
   const parts = useParts(channel);
   const [app, space] = [useApp(), useSpace()];
   const members = useMaybeObservable(space.within && app.space(space.within)?.members) ?? [];
-  const former = new Set(space.authors().map(({ id }) => id));
+  const former = new Set(space.people.authors().map(({ id }) => id));
   const returning = members.filter(({ id, isMe }) => !isMe && former.has(id));
-  const hasNotes = parts.some((part) => part.space.notes.get().length > 0);
+  const hasNotes = parts.some((part) => part.space.catalog.notes.get().length > 0);
   const add = (): void => {
     const ids = returning.map(({ id }) => id);
     attempt(
-      Promise.all(parts.map((part) => part.space.admit(ids))),
+      Promise.all(parts.map((part) => part.space.people.admit(ids))),
       t("They could not be added. Please try again."),
     );
   };

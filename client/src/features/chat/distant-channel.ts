@@ -6,7 +6,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { Cell } from "../../platform/observable.ts";
 import type { MessageChannel, OpenChannel, OpenThread, Receipt } from "../../runtime/chat/api.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Space } from "../../engine/space.ts";
 import { attempt } from "../../ui/attempt.ts";
 
 /** Only a channel's loaded messages have receipts. */
@@ -31,7 +31,7 @@ export interface DistantChannel extends MessageChannel {
 /** The result takes the thread's keys. */
 export function distantChannel(space: Space, id: DocumentId, thread: OpenThread): DistantChannel {
   const withMessage: DistantChannel["withMessage"] = async (key, act) => {
-    const channel = await space.openChannel(id);
+    const channel = await space.chat.open(id);
     try {
       const loaded = await channel.reach(thread.nameOf(key) ?? key);
       // Untranslated: for developers.

@@ -4,7 +4,7 @@ import { t } from "../../language/t.ts";
 import { placeEvents, type SpaceEvent } from "../../model/chat/space-events.ts";
 import { formatNames } from "../../language/formatting.ts";
 import { type OpenChannel, stampOfName } from "../../runtime/chat/api.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Space } from "../../engine/space.ts";
 import { useObservable, useShown } from "../../ui/observable.ts";
 import { formatDay, sameDay } from "../../ui/time-text.ts";
 import { useApp, useSpace } from "../common/app-context.ts";
@@ -14,7 +14,7 @@ import { dayKey } from "./rows.ts";
 const lastRead = new WeakMap<Space, readonly SpaceEvent[]>();
 
 async function readEvents(space: Space): Promise<readonly SpaceEvent[]> {
-  const { events, people } = await space.memberHistory();
+  const { events, people } = await space.people.history();
   const joins = events.filter(({ kind }) => kind === "joined" || kind === "let in");
   const renames = space.renames.get().map((rename) => ({
     ...rename,
@@ -30,7 +30,7 @@ async function readEvents(space: Space): Promise<readonly SpaceEvent[]> {
 export function useSpaceEvents(channel: OpenChannel): ReturnType<typeof placeEvents> | undefined {
   const [app, space] = [useApp(), useSpace()];
   const isFirst = useShown(
-    space.channels,
+    space.chat.channels,
     (rows) =>
       space.within === undefined && rows.some(({ id, general }) => general && id === channel.id),
   );

@@ -4,7 +4,7 @@
  */
 import { t } from "../../language/t.ts";
 import type { Place } from "../../model/places/place.ts";
-import type { App } from "../../runtime/api/app.ts";
+import type { Engine } from "../../engine/engine.ts";
 import type { OpenChannel } from "../../runtime/chat/api.ts";
 import { showNotice } from "../../ui/notices.tsx";
 
@@ -23,7 +23,7 @@ export const reach = (channel: OpenChannel, message: string): Promise<string | u
   poll(() => channel.reach(message));
 
 export async function goWhenOpen(
-  app: App,
+  app: Engine,
   place: Exclude<Place, { kind: "start" }>,
   go: (place: Place) => void,
 ): Promise<void> {

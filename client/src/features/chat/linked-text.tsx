@@ -9,10 +9,10 @@ import { OrderedDigits } from "../common/ordered-digits.tsx";
 export function LinkedText({ text }: { readonly text: string }): ReactNode {
   const [app, shown] = [useApp(), useSpace()];
   const workspace = (shown.within && app.space(shown.within)) ?? shown;
-  const open = useShown(workspace.channels, (rows) =>
+  const open = useShown(workspace.chat.channels, (rows) =>
     rows.map(({ name, id }) => ({ name, space: workspace.tag, channel: id })),
   );
-  const joined = useShown(workspace.conversations, (rows) =>
+  const joined = useShown(workspace.conversations.rows, (rows) =>
     rows.flatMap(({ kind, name, space, channel }) =>
       kind === "private" ? { name, space, channel } : [],
     ),

@@ -3,7 +3,7 @@ import { type ComponentType, type ReactNode, useCallback } from "react";
 import { t } from "../../language/t.ts";
 import type { MessagePlace } from "../../model/settings/bookmarks.ts";
 import type { Message, OpenThread } from "../../runtime/chat/api.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Space } from "../../engine/space.ts";
 import { Dialog } from "../../ui/dialog.tsx";
 import { useMaybeObservable } from "../../ui/observable.ts";
 import { useOpen } from "../../ui/use-open.ts";
@@ -30,7 +30,7 @@ export function MessageDialog({ place, onClose, title, form: MessageForm }: Prop
   const from = useAppNavigation().app.space(place.space);
   // The thread is live, so a message that is deleted or expires meanwhile is not copied.
   const open = useCallback(
-    async () => from?.openThread(place.channel, place.message),
+    async () => from?.chat.openThread(place.channel, place.message),
     [from, place],
   );
   const opening = useOpen(open, close);

@@ -163,7 +163,7 @@ function Members({ info }: { readonly info: MessageInfo }) {
 
 /** Explains that read receipts are off. Without this, it would look as if nobody reads anything. */
 function ReceiptsOffNotice() {
-  const shares = useObservable(useSpace().sharesReads);
+  const shares = useObservable(useSpace().people.sharesReads);
   if (shares) return null;
   return (
     <p className="panel-quiet">

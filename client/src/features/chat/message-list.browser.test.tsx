@@ -6,9 +6,9 @@ import { createRoot, type Root } from "react-dom/client";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { userEvent } from "vitest/browser";
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
-import type { App } from "../../runtime/api/app.ts";
+import type { Engine } from "../../engine/engine.ts";
 import type { ChannelRow, Message, OpenChannel, Receipt } from "../../runtime/chat/api.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Space } from "../../engine/space.ts";
 import { Cell } from "../../platform/observable.ts";
 import {
   type Side,
@@ -181,7 +181,7 @@ function show(channel: OpenChannel): HTMLElement {
 
 function draw(channel: OpenChannel, wanted?: MessageJump, sentCount = 0): void {
   const ways: AppNavigation = {
-    app: { setting: () => new Cell(undefined) } as unknown as App,
+    app: { setting: () => new Cell(undefined) } as unknown as Engine,
     go: () => {},
     show: () => {},
     side: undefined,

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { OpenChannel } from "../../runtime/chat/api.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Space } from "../../engine/space.ts";
 import { openAhead, takeAhead } from "./opened-ahead.ts";
 
 beforeEach(() => vi.useFakeTimers());
@@ -11,7 +11,7 @@ const [space, id] = ["ab".repeat(16) as SpaceTag, "cd".repeat(8) as DocumentId];
 const path = `/s/${space}/c/${id}`;
 
 function appThatOpens(channel: Promise<OpenChannel>) {
-  const open = { openChannel: () => channel } as unknown as Space;
+  const open = { chat: { open: () => channel } } as unknown as Space;
   return { space: (tag: SpaceTag) => (tag === space ? open : undefined) };
 }
 function newChannel() {

@@ -2,7 +2,7 @@
  * Opens the channel in the page's URL before the first render. The first paint then includes its
  * messages, and the app renders once instead of twice.
  */
-import type { App } from "../../runtime/api/app.ts";
+import type { Engine } from "../../engine/engine.ts";
 import type { OpenChannel } from "../../runtime/chat/api.ts";
 import { placeOf } from "../../model/places/place.ts";
 
@@ -11,12 +11,12 @@ const waitMsMax = 300;
 
 let ahead: OpenChannel | undefined;
 
-export async function openAhead(app: Pick<App, "space">, path: string): Promise<void> {
+export async function openAhead(app: Pick<Engine, "space">, path: string): Promise<void> {
   const place = placeOf(path);
   const space = place.kind === "channel" ? app.space(place.space) : undefined;
   if (space === undefined || place.kind !== "channel") return;
   let isLate = false;
-  const opening = space.openChannel(place.channel).then(
+  const opening = space.chat.open(place.channel).then(
     (channel) => {
       if (isLate) channel.close();
       else ahead = channel;

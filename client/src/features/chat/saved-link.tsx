@@ -7,7 +7,10 @@ import { useObservable, useShown } from "../../ui/observable.ts";
 import { useApp, useSpace } from "../common/app-context.ts";
 
 export function SavedLink({ place }: { readonly place: Place }): ReactNode {
-  const { tag, conversations } = useSpace();
+  const {
+    tag,
+    conversations: { rows: conversations },
+  } = useSpace();
   const tags = useShown(conversations, (rows) => [tag, ...rows.map(({ space }) => space)]);
   const hasAny = useObservable(useApp().bookmarks).some(({ space }) => tags.includes(space));
   const isCurrent = place.kind === "space" && place.list === "saved";

@@ -24,8 +24,8 @@ const close = (list: SavedList | undefined): void => list?.close();
 export function SavedView(): ReactNode {
   const { app, go } = useAppNavigation();
   const space = useSpace();
-  const channels = useObservable(space.channels);
-  const conversations = useObservable(space.conversations);
+  const channels = useObservable(space.chat.channels);
+  const conversations = useObservable(space.conversations.rows);
   const nowMs = useNow(60_000);
   const open = useCallback(async () => app.openSaved(space.tag), [app, space]);
   const list = useOpen(open, close);

@@ -50,7 +50,7 @@ function Chooser({
       return showNotice(t("You can no longer write there."));
     setBusy(true);
     await choose(app, space, id, files);
-    const channel = await space.openChannel(id);
+    const channel = await space.chat.open(id);
     channel.changeDraft({ text: [channel.draft.get().text, text].filter(Boolean).join("\n") });
     channel.close();
     onClose();

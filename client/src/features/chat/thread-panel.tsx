@@ -44,7 +44,7 @@ export interface ThreadPanelProps {
 export function ThreadPanel({ channel, message }: ThreadPanelProps) {
   const space = useSpace();
   const open = useCallback(
-    async () => (await space.openThread(channel, message)) ?? notFound,
+    async () => (await space.chat.openThread(channel, message)) ?? notFound,
     [space, channel, message],
   );
   const thread = useOpen(open, close);

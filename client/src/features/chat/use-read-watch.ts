@@ -16,7 +16,9 @@ export function useReadWatch(
   attention: Observable<boolean>,
   jumpedTo: string | undefined,
 ): ReadWatch {
-  const { news } = useSpace();
+  const {
+    chat: { news },
+  } = useSpace();
   const [{ watch, lead, end }] = useState(() => createReadTracker(channel, news, attention));
   useEffect(() => {
     if (jumpedTo !== undefined) lead(jumpedTo);

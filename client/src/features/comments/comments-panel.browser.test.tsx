@@ -2,7 +2,7 @@ import { createRoot } from "react-dom/client";
 import { expect, it, onTestFinished } from "vitest";
 import { page } from "vitest/browser";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Space } from "../../engine/space.ts";
 import { Cell } from "../../platform/observable.ts";
 import { SpaceContext, type AppNavigation, AppNavigationContext } from "../common/app-context.ts";
 import { CommentsPanel } from "./comments-panel.tsx";

@@ -41,9 +41,9 @@ const close = (comments: NoteComments) => comments.close();
 export function CommentsPanel({ note }: { readonly note: DocumentId }) {
   const space = useSpace();
   const mayWrite = useMayWrite();
-  const rewinds = useObservable(space.rewinds);
+  const rewinds = useObservable(space.notes.rewinds);
   // oxlint-disable-next-line react/exhaustive-deps -- a new role or a rewind needs a new document
-  const open = useCallback(() => space.openComments(note), [space, note, mayWrite, rewinds]);
+  const open = useCallback(() => space.comments.open(note), [space, note, mayWrite, rewinds]);
   const comments = useOpen(open, close);
   const mentionable = useMentionable();
   return (
@@ -67,7 +67,7 @@ function Threads({ comments }: { readonly comments: NoteComments }) {
   const hasOlder = useObservable(channel.hasOlder);
   const places = useObservable(threadPlaces);
   const sought = useObservable(threadInList);
-  const news = useObservable(useSpace().news).find((each) => each.note === note);
+  const news = useObservable(useSpace().chat.news).find((each) => each.note === note);
   const mayWrite = useMayWrite();
   const links = useEditLinks(note);
   const [showsResolved, setShowsResolved] = useState(false);

@@ -9,7 +9,7 @@ import { guestNoteId } from "../../model/note/derived-ids.ts";
 import { formatNames } from "../../language/formatting.ts";
 import type { NoteComments } from "../../runtime/comments/api.ts";
 import type { GuestLink } from "../../runtime/audiences/sharing-api.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Space } from "../../engine/space.ts";
 import { Button } from "../../ui/button.tsx";
 import { useMaybeObservable } from "../../ui/observable.ts";
 import { useOpen } from "../../ui/use-open.ts";
@@ -36,7 +36,7 @@ function CommentsOnCopy({ copy }: { readonly copy: Space }): ReactNode {
   const { go, setSide } = useAppNavigation();
   const note = guestNoteId(copy.tag);
   const opening = useOpen(
-    useCallback(() => copy.openComments(note), [copy, note]),
+    useCallback(() => copy.comments.open(note), [copy, note]),
     close,
   );
   const threads = useMaybeObservable(opening.kind === "open" ? opening.value.threads : undefined);

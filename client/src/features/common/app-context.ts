@@ -1,9 +1,9 @@
 /** React contexts for every view: the app, the current space, navigation, dialogs and panels. */
 import { createContext, useContext } from "react";
 import type { BlobId, DeviceId, DocumentId, MemberId, SpaceTag } from "@skein/shared/id/id.ts";
-import type { App } from "../../runtime/api/app.ts";
+import type { Engine } from "../../engine/engine.ts";
 import type { OwnDevice } from "../../engine/api/devices.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Space } from "../../engine/space.ts";
 import type { Place } from "../../model/places/place.ts";
 import type { MessagePlace } from "../../model/settings/bookmarks.ts";
 
@@ -116,7 +116,7 @@ export type Side =
   | { readonly kind: "thread"; readonly channel: DocumentId; readonly message: string };
 
 export interface AppNavigation {
-  readonly app: App;
+  readonly app: Engine;
   readonly go: (place: Place, options?: { readonly replace?: boolean }) => void;
   readonly show: (overlay: Overlay | undefined) => void;
   readonly side: Side | undefined;
@@ -133,7 +133,7 @@ export function useAppNavigation(): AppNavigation {
   return navigation;
 }
 
-export function useApp(): App {
+export function useApp(): Engine {
   return useAppNavigation().app;
 }
 

@@ -5,19 +5,19 @@
 import { t } from "../../language/t.ts";
 import { install } from "./install.ts";
 import { oncePerDevice } from "../../platform/once.ts";
-import type { App } from "../../runtime/api/app.ts";
+import type { Engine } from "../../engine/engine.ts";
 import { showNotice } from "../../ui/notices.tsx";
 
 const asking = oncePerDevice("skein.first-edit");
 
-export function firstEdit(app: App): void {
+export function firstEdit(app: Engine): void {
   if (asking.isDone()) return;
   asking.setDone();
   void ask(app);
 }
 
-async function ask(app: App): Promise<void> {
-  if (!app.storage.get().persistent) await app.askToPersist().catch(() => false);
+async function ask(app: Engine): Promise<void> {
+  if (!app.storage.get().persistent) await app.storageWatch.askToPersist().catch(() => false);
   const offer = install.get();
   if (offer === undefined) return;
   showNotice(t("Install Skein to open it in its own window."), {

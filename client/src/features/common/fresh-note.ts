@@ -16,8 +16,8 @@ export function takeFresh(note: DocumentId): boolean {
 /** Creates and opens a note in a conversation or, with "me", among the user's private notes. */
 export function newNoteFor({ app, go }: AppNavigation, tag: SpaceTag, audience?: "me"): void {
   const create = async (): Promise<void> => {
-    const space = audience === "me" ? await app.onlyMe(tag) : tag;
-    const note = await app.space(space)?.createNote("");
+    const space = audience === "me" ? await app.conversations.onlyMe(tag) : tag;
+    const note = await app.space(space)?.catalog.createNote("");
     if (space && note) openFresh(go, space, note);
   };
   create().catch(() => showNotice(t("The note could not be created. Please try again.")));

@@ -10,7 +10,7 @@ export function MessageLine(props: {
 }): ReactNode {
   const space = useContext(SpaceContext);
   const text = typeof props.children === "string" ? props.children : "";
-  const dir = messageDirection(text, () => space?.authors().map(({ name }) => name) ?? []);
+  const dir = messageDirection(text, () => space?.people.authors().map(({ name }) => name) ?? []);
   return (
     <bdi className={props.className} dir={dir}>
       {withOrderedDigits(text) || props.children}

@@ -3,7 +3,7 @@ import { type ReactNode, useState } from "react";
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import type { Message } from "../../runtime/chat/api.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Space } from "../../engine/space.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { useObservable, useShown } from "../../ui/observable.ts";
 import { useSpace } from "./app-context.ts";
@@ -17,14 +17,14 @@ export function useMayModerate(): boolean {
 export function useMayPost(channel: DocumentId): boolean {
   const space = useSpace();
   const role = useObservable(space.myRole);
-  const isRestricted = useShown(space.channels, (rows) =>
+  const isRestricted = useShown(space.chat.channels, (rows) =>
     rows.some(({ id, isAnnouncementOnly }) => id === channel && isAnnouncementOnly === true),
   );
   return role === "owner" || (role === "editor" && !isRestricted);
 }
 
 export const useBlocked = (space: Space): ReadonlyMap<MemberId, unknown> =>
-  useObservable(space.blocked);
+  useObservable(space.people.blocked);
 
 export function deletedText({ isRemovedByOwner }: Message, noun?: "Message" | "Comment"): string {
   if (noun === "Comment")

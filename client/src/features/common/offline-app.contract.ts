@@ -4,8 +4,8 @@ import { createRoot } from "react-dom/client";
 import { onTestFinished } from "vitest";
 import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";
 import { deviceStores } from "@skein/shared/device/stores.ts";
-import { openApp } from "../../runtime/compose/app.ts";
-import { browserPlatform } from "../../runtime/compose/platform.ts";
+import { openApp } from "../../runtime/open-app.ts";
+import { browserPlatform } from "../../runtime/browser-platform.ts";
 import { AppNavigationContext, SpaceContext } from "./app-context.ts";
 
 const ignore = (): void => {};

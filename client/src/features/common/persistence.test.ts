@@ -13,7 +13,7 @@ function start(stored: Map<string, string>, { isInstalled = false, permission = 
     setItem: stored.set.bind(stored),
   });
   const askToPersist = vi.fn<() => Promise<boolean>>(async () => false);
-  watchPersistence({ askToPersist });
+  watchPersistence({ storageWatch: { askToPersist } });
   return { page, askToPersist };
 }
 
@@ -22,7 +22,7 @@ it("requests persistent storage after installation, and again after notification
   expect(askToPersist).not.toHaveBeenCalled();
   page.dispatchEvent(new Event("appinstalled"));
   expect(askToPersist).toHaveBeenCalledOnce();
-  askToPersistAfter({ askToPersist }, "notifications");
+  askToPersistAfter({ storageWatch: { askToPersist } }, "notifications");
   expect(askToPersist).toHaveBeenCalledTimes(2);
 });
 

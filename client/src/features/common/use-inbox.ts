@@ -1,7 +1,7 @@
 /** Hooks for the views that cover all of the user's spaces. */
 import { useMemo } from "react";
 import { inboxNews, inboxSpaces, type SpaceNews } from "../../runtime/api/inbox.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Space } from "../../engine/space.ts";
 import { useObservable } from "../../ui/observable.ts";
 import { useApp, useSpace } from "./app-context.ts";
 

@@ -1,5 +1,5 @@
-import type { App } from "../../runtime/api/app.ts";
+import type { Engine } from "../../engine/engine.ts";
 import type { Profiles } from "../../runtime/profiles/api.ts";
 import { laterOf } from "../../ui/later.tsx";
 
-export const useProfiles = laterOf((app: App): Promise<Profiles> => app.profiles());
+export const useProfiles = laterOf((app: Engine): Promise<Profiles> => app.profiles());

@@ -8,7 +8,9 @@ export function useRoster(): Roster {
   const space = useSpace();
   const members = useShown(space.members, (rows) => {
     const current = new Set(rows.map(({ id }) => id));
-    return space.authors().map((author) => ({ ...author, hasLeft: !current.has(author.id) }));
+    return space.people
+      .authors()
+      .map((author) => ({ ...author, hasLeft: !current.has(author.id) }));
   });
   return useMemo(() => new Roster(members), [members]);
 }

@@ -17,7 +17,7 @@ export function Arriving({ onSkip }: ArrivingProps) {
   const [first] = useObservable(app.spaces);
   const [source, setSource] = useState<Observable<Arrival>>();
   useEffect(() => {
-    app.arrival().then(
+    app.devices.arrival().then(
       (arrival) => setSource(arrival),
       () => {},
     );

@@ -31,14 +31,14 @@ export function BackupDialog({ onClose }: { readonly onClose: () => void }) {
   const isWriting = state.kind === "writing";
   const make = async (secret: string | undefined) => {
     setState({ kind: "writing" });
-    if ((await app.recoveryWords(secret)) === undefined) {
+    if ((await app.account.recoveryWords(secret)) === undefined) {
       const problem = t(
         "Your identity was created before Skein supported backups. Link a second device or export your spaces instead.",
       );
       return setState({ kind: "asking", problem });
     }
     const onSpace = (what: string) => setState({ kind: "writing", what });
-    const backup = await app.backUp({ passphrase, onSpace }, secret);
+    const backup = await app.backups.backUp({ passphrase, onSpace }, secret);
     saveBlob(backup.file, fileName());
     setState({ kind: "done", damage: backupDamageText(backup) });
   };

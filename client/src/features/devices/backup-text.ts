@@ -1,7 +1,7 @@
 /** Interface text that explains why a backup cannot be opened or is incomplete. */
 import type { SpaceKind } from "@skein/shared/space/membership-operation.ts";
 import { t } from "../../language/t.ts";
-import type { SealedFault } from "@skein/shared/crypto/sealed-file.ts";
+import type { SealedFault } from "../../engine/api/sealed-file.ts";
 import { formatNames } from "../../language/formatting.ts";
 import type { Backup } from "../../runtime/api/transfer.ts";
 

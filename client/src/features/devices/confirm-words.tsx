@@ -19,8 +19,8 @@ export function ConfirmWords({ onBack, onConfirmed }: ConfirmWordsProps): ReactN
   const confirm = (): void => {
     if (state === "busy" || words === "") return;
     setState("busy");
-    app
-      .deviceManager()
+    app.devices
+      .manager()
       .then((manager) => manager.protect(words, { here: { kind: "none" }, removesElsewhere: true }))
       .then((isSaved) => (isSaved ? onConfirmed() : setState("wrong")))
       .catch(() => setState("failed"));

@@ -24,7 +24,7 @@ export function DataLossWarning() {
   const isToSave = useAreWordsUnsaved() && areWordsDue;
   const [source, setSource] = useState<Observable<readonly OwnDevice[]>>();
   useEffect(() => {
-    if (isToSave) app.ownDevices().then(setSource, () => {});
+    if (isToSave) app.devices.own().then(setSource, () => {});
   }, [app, isToSave]);
   const devices = useMaybeObservable(source)?.filter(({ isTold }) => !isTold) ?? [];
   const isOnlyDevice = devices.length === 1;

@@ -13,7 +13,7 @@ export function FormerDevices(): ReactNode {
   const app = useApp();
   const [manager, setManager] = useState<DeviceManager>();
   useEffect(() => {
-    attempt(app.deviceManager().then(setManager), t("Your devices could not be listed."));
+    attempt(app.devices.manager().then(setManager), t("Your devices could not be listed."));
   }, [app]);
   const devices = useMaybeObservable(manager?.former) ?? [];
   if (manager === undefined || devices.length === 0) return null;

@@ -6,7 +6,7 @@
 import { useCallback, useEffect, useRef, useState } from "react";
 import { Copy } from "lucide-react";
 import { t } from "../../language/t.ts";
-import type { App } from "../../runtime/api/app.ts";
+import type { Engine } from "../../engine/engine.ts";
 import { rich } from "../../ui/rich.tsx";
 import { QrCode } from "../../ui/qr-code.tsx";
 import { useApp } from "../common/app-context.ts";
@@ -62,7 +62,7 @@ function LinkingFlow({
   const open = useRef<Linking>(undefined);
   const isUnmounted = useRef(false);
 
-  const follow = useCallback((beginning: ReturnType<App["link"]>) => {
+  const follow = useCallback((beginning: ReturnType<Engine["account"]["link"]>) => {
     beginning
       .then((result) => {
         if (result === "restored") return;
@@ -77,7 +77,7 @@ function LinkingFlow({
   const begin = (linkOrWords: string | undefined) => {
     setBusy(true);
     setProblem(undefined);
-    follow(app.link(linkOrWords, { secret }));
+    follow(app.account.link(linkOrWords, { secret }));
   };
   useEffect(() => {
     isUnmounted.current = false;
@@ -88,7 +88,7 @@ function LinkingFlow({
   }, []);
   const shows = !isNew && link === undefined;
   useEffect(() => {
-    if (shows) follow(app.link(undefined, { secret }));
+    if (shows) follow(app.account.link(undefined, { secret }));
   }, [shows, follow, app, secret]);
 
   if (linking !== undefined) {

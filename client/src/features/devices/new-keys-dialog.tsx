@@ -4,7 +4,7 @@
  */
 import { useState } from "react";
 import { t } from "../../language/t.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Space } from "../../engine/space.ts";
 import { useAppNavigation } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { copyText } from "../../ui/clipboard.ts";
@@ -89,7 +89,7 @@ export function NewKeysDialog({ onClose }: { readonly onClose: () => void }) {
 }
 
 /** Returns undefined if the user has already been removed from the space. */
-function resetStepOf({ name, removers, members }: Space): ResetStep | undefined {
+function resetStepOf({ name, members, people: { removers } }: Space): ResetStep | undefined {
   const names = removers.get();
   const count = members.get().length;
   return (
@@ -100,7 +100,7 @@ function resetStepOf({ name, removers, members }: Space): ResetStep | undefined 
 function ResetStepItem({ space }: { readonly space: Space }) {
   const { go, show } = useAppNavigation();
   const name = useObservable(space.name);
-  useObservable(space.removers);
+  useObservable(space.people.removers);
   useObservable(space.members);
   const hasPrivate = useObservable(space.allAudiences).length > 1;
   const step = resetStepOf(space);

@@ -25,12 +25,12 @@ export function OwnDevices({ children }: { readonly children?: ReactNode }): Rea
   const [source, setSource] = useState<Observable<readonly OwnDevice[]>>();
   useEffect(() => {
     attempt(
-      app.ownDevices().then((devices) => setSource(devices)),
+      app.devices.own().then((devices) => setSource(devices)),
       t("Your devices could not be listed."),
     );
   }, [app]);
   const devices = useMaybeObservable(source) ?? [];
-  const custody = useObservable(app.custody);
+  const custody = useObservable(app.account.custody);
   const isRevoked = useIsRevoked();
   if (isRevoked) return <RevokedHere />;
   return (

@@ -23,7 +23,7 @@ const options = [
 
 export function ProtectDialog({ onClose }: { readonly onClose: () => void }): ReactNode {
   const { app, show } = useAppNavigation();
-  const custody = useObservable(app.custody);
+  const custody = useObservable(app.account.custody);
   const [words, setWords] = useState("");
   const [kind, setKind] = useState<Protection["here"]["kind"]>(
     custody === "none" ? "none" : "passphrase",
@@ -38,8 +38,8 @@ export function ProtectDialog({ onClose }: { readonly onClose: () => void }): Re
     if (state === "busy" || !isComplete) return;
     setState("busy");
     const here = kind === "passphrase" ? { kind, passphrase } : { kind };
-    app
-      .deviceManager()
+    app.devices
+      .manager()
       .then((manager) => manager.protect(words, { here, removesElsewhere }))
       .then(async (isSaved) => {
         if (isSaved && kind === "words") await endWordsReminder(app);

@@ -24,12 +24,12 @@ export function RecoveryWords({ onClose }: { readonly onClose: () => void }) {
   const app = useApp();
   const [shown, setShown] = useState<Shown>({ kind: "asking" });
   const [isConfirming, setConfirming] = useState(false);
-  const custody = useObservable(app.custody);
+  const custody = useObservable(app.account.custody);
   const isToConfirm = useAreWordsUnsaved() && shown.kind === "words";
   const show = (secret: string | undefined) => {
     // If this is not saved, the reminder just appears again.
     if (custody === "keys") endWordsReminder(app).catch(() => {});
-    app.recoveryWords(secret).then(
+    app.account.recoveryWords(secret).then(
       (words) =>
         setShown(
           words === undefined ? { kind: "none" } : { kind: "words", words: words.split(" ") },
@@ -68,7 +68,7 @@ export function RecoveryWords({ onClose }: { readonly onClose: () => void }) {
                 "If you lose all your devices, these twelve words restore your identity and every space your relay still has. Write them on paper. Anyone who has them can read and write as you.",
               )}
             </p>
-            {shown.kind === "words" && app.isRecoveryRefused() && (
+            {shown.kind === "words" && app.account.isRecoveryRefused() && (
               <FormError>
                 {t(
                   "The relay does not store your list of spaces yet, so these words would restore only your identity. Join a space on this relay, or make a backup.",

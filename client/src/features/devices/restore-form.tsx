@@ -22,7 +22,7 @@ export function RestoreForm({ onClose }: { readonly onClose: () => void }) {
         setProblem(undefined);
         setDoing(t("Restoring the keys …"));
         const onSpace = (space: string): void => setDoing(t("Restoring {space} …", { space }));
-        app.restore(file, { passphrase, onSpace }).catch((error: unknown) => {
+        app.backups.restore(file, { passphrase, onSpace }).catch((error: unknown) => {
           setDoing(undefined);
           setProblem(
             faultOf(error) ??

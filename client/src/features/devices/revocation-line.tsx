@@ -3,7 +3,7 @@ import { type ReactNode, useMemo, useState } from "react";
 import { X } from "lucide-react";
 import { t } from "../../language/t.ts";
 import { formatNames } from "../../language/formatting.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Space } from "../../engine/space.ts";
 import { rich } from "../../ui/rich.tsx";
 import { IconButton } from "../../ui/button.tsx";
 import { useLate, useMaybeObservable } from "../../ui/observable.ts";

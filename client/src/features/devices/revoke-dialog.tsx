@@ -26,8 +26,8 @@ export function RevokeDialog({ device, name, custody, onClose }: RevokeDialogPro
   const back = (): void => show({ kind: "settings", section: "devices" });
   const revoke = (secret: string | undefined): void => {
     setState("busy");
-    app
-      .deviceManager()
+    app.devices
+      .manager()
       .then((manager) => manager.revoke(device, secret))
       .then((outcome) => (outcome === "revoked" ? back() : setState(outcome)))
       .catch(() => setState("failed"));

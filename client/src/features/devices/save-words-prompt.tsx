@@ -8,7 +8,7 @@ import { useAreWordsUnsaved } from "./words-reminder.ts";
 
 export function SaveWordsPrompt(): ReactNode {
   const { app, show } = useAppNavigation();
-  const custody = useObservable(app.custody);
+  const custody = useObservable(app.account.custody);
   if (!useAreWordsUnsaved() || custody !== "words") return null;
   return (
     <>

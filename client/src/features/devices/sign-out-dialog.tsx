@@ -16,8 +16,8 @@ export function SignOutDialog({ device, name, onClose }: SignOutDialogProps) {
   const [state, setState] = useState<"asking" | "busy" | "failed">("asking");
   const signOut = (secret: string | undefined) => {
     setState("busy");
-    app
-      .deviceManager()
+    app.devices
+      .manager()
       .then((manager) => manager.signOut(device, secret))
       .then(
         () => show({ kind: "settings", section: "devices" }),

@@ -69,7 +69,7 @@ interface UnlockedProps {
 
 export function Unlocked({ to, onClose, children }: UnlockedProps): ReactNode {
   const app = useApp();
-  const custody = useObservable(app.custody);
+  const custody = useObservable(app.account.custody);
   const [secret, setSecret] = useState<string>();
   const [text, setText] = useState("");
   const [isBusy, setBusy] = useState(false);
@@ -79,7 +79,7 @@ export function Unlocked({ to, onClose, children }: UnlockedProps): ReactNode {
   const unlock = (): void => {
     if (isBusy || text === "") return;
     setBusy(true);
-    app
+    app.account
       .recoveryWords(text)
       .then((words) => {
         setSecret(words);

@@ -9,7 +9,10 @@ export function useRevocations(): Revocations | undefined {
   const app = useApp();
   const [revocations, setRevocations] = useState<Revocations>();
   useEffect(() => {
-    attempt(app.revocations().then(setRevocations), t("Revoked devices could not be checked."));
+    attempt(
+      app.devices.revocations().then(setRevocations),
+      t("Revoked devices could not be checked."),
+    );
   }, [app]);
   return revocations;
 }

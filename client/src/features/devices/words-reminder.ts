@@ -1,16 +1,17 @@
 /** Decides whether this device still asks the user to save their recovery words. */
-import type { App } from "../../runtime/api/app.ts";
+import type { Engine } from "../../engine/engine.ts";
 import { useObservable } from "../../ui/observable.ts";
 import { useApp } from "../common/app-context.ts";
 
-const settledKey = ({ me }: App): string => `device/${me.get()?.device}/words-settled`;
+const settledKey = ({ me }: Engine): string => `device/${me.get()?.device}/words-settled`;
 
 /** For a device that keeps its secret: by the user's choice, or because the identity has no words. */
-export const endWordsReminder = (app: App): Promise<void> => app.setSetting(settledKey(app), "1");
+export const endWordsReminder = (app: Engine): Promise<void> =>
+  app.setSetting(settledKey(app), "1");
 
 export function useAreWordsUnsaved(): boolean {
   const app = useApp();
-  const custody = useObservable(app.custody);
+  const custody = useObservable(app.account.custody);
   const isSettled = useObservable(app.setting(settledKey(app))) === "1";
   return (custody === "words" || custody === "keys") && !isSettled;
 }

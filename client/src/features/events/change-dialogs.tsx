@@ -47,7 +47,7 @@ export function EditDialog(props: DialogProps & { readonly scope: Scope }): Reac
   const space = useSpace();
   const current = {
     ...valuesOf(event, occurrence, scope),
-    title: space.tree.get().get(note)?.title ?? "",
+    title: space.catalog.tree.get().get(note)?.title ?? "",
   };
   const [initial] = useState(current);
   const [key] = useState(occurrence.key);
@@ -58,7 +58,7 @@ export function EditDialog(props: DialogProps & { readonly scope: Scope }): Reac
     const fields = { when: edited("when"), repeat: edited("repeat"), place: edited("place") };
     const problem = await saveChange(space, note, { kind: "move", key, scope, ...fields });
     if (problem !== undefined) return problem;
-    if (edited("title") !== current.title) await space.renameNote(note, values.title);
+    if (edited("title") !== current.title) await space.notes.rename(note, values.title);
     wantedOccurrence.set({ note, key: scope === "following" ? dayOf(fields.when.start) : key });
     return undefined;
   };

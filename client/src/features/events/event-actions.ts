@@ -6,7 +6,7 @@ import { plainName } from "../../model/files/file-label.ts";
 import { shownTitle } from "../../model/note/note-labels.ts";
 import { clock } from "../../platform/clock.ts";
 import { Cell } from "../../platform/observable.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Space } from "../../engine/space.ts";
 import { showNotice } from "../../ui/notices.tsx";
 
 /** The occurrence that the user chose last, which its note then shows. */
@@ -56,7 +56,7 @@ export async function saveCalendar(
   ]);
   const entries = [];
   for (const [note, event] of events) {
-    const title = shownTitle(space.tree.get().get(note)?.title);
+    const title = shownTitle(space.catalog.tree.get().get(note)?.title);
     entries.push({ note, title, event, description: await source.description(note) });
   }
   const file = new Blob([writeCalendar(entries, clock.now())], { type: "text/calendar" });

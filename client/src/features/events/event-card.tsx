@@ -18,7 +18,7 @@ import { shownTitle } from "../../model/note/note-labels.ts";
 import { pathOf } from "../../model/places/place.ts";
 import { formatNames } from "../../language/formatting.ts";
 import type { Message, MessageChannel } from "../../runtime/chat/api.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Space } from "../../engine/space.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { showNotice } from "../../ui/notices.tsx";

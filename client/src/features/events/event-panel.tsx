@@ -103,7 +103,7 @@ function Actions({ readOnly, ...subject }: ActionsProps): ReactNode {
   const [open, setOpen] = useState<
     { kind: "edit" | "cancel"; scope: Scope } | { kind: "invite" }
   >();
-  const channels = useObservable(space.channels);
+  const channels = useObservable(space.chat.channels);
   const isOwner = useObservable(space.myRole) === "owner";
   const hasChats = ["workspace", "conversation"].includes(useObservable(space.kind));
   const chats = channels.filter((row) => !row.archived && (isOwner || !row.isAnnouncementOnly));
@@ -124,7 +124,7 @@ function Actions({ readOnly, ...subject }: ActionsProps): ReactNode {
     );
   };
   const download = (): void => {
-    const name = shownTitle(space.tree.get().get(note)?.title);
+    const name = shownTitle(space.catalog.tree.get().get(note)?.title);
     attempt(saveCalendar(space, [[note, event]], name), notExported);
   };
   return (

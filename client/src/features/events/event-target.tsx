@@ -2,8 +2,8 @@
 import type { ReactNode } from "react";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
-import type { App } from "../../runtime/api/app.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Engine } from "../../engine/engine.ts";
+import type { Space } from "../../engine/space.ts";
 import { readersInWords } from "../../engine/api/space-text.ts";
 import { useMaybeObservable } from "../../ui/observable.ts";
 import { useApp } from "../common/app-context.ts";
@@ -18,8 +18,8 @@ export interface EventTarget {
   readonly isOnlyMe?: boolean;
 }
 
-export async function spaceOf(app: App, { space, isOnlyMe }: EventTarget): Promise<Space> {
-  const tag = isOnlyMe ? await app.onlyMe(space) : space;
+export async function spaceOf(app: Engine, { space, isOnlyMe }: EventTarget): Promise<Space> {
+  const tag = isOnlyMe ? await app.conversations.onlyMe(space) : space;
   const found = app.space(tag);
   // Untranslated: an error for developers.
   if (found === undefined) throw new Error("The space is no longer on this device.");
@@ -29,7 +29,7 @@ export async function spaceOf(app: App, { space, isOnlyMe }: EventTarget): Promi
 export function Readers({ target }: { readonly target: EventTarget }): ReactNode {
   const space = useApp().space(target.space);
   const description = useMaybeObservable(space?.description);
-  const row = useMaybeObservable(space?.channels)?.find(({ id }) => id === target.channel);
+  const row = useMaybeObservable(space?.chat.channels)?.find(({ id }) => id === target.channel);
   if (description === undefined) return null;
   const readers = target.isOnlyMe ? t("only you") : readersInWords(description);
   return (

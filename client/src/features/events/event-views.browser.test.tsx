@@ -25,7 +25,7 @@ function render(view: ReactNode): void {
 it("search shows a match in an event's title or text with an event's label and icon", async () => {
   const { space, show } = await openOfflineApp();
   await (await space.events()).create(choir);
-  await space.createNote("Choir songs");
+  await space.catalog.createNote("Choir songs");
   show(<FindDialog typed="Choir" onClose={ignore} />);
   const rows = () =>
     [...document.querySelectorAll(".find-option")].map((row) => [

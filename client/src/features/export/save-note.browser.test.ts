@@ -5,7 +5,7 @@ import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
 import { readChosen } from "../import/read-archive.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Space } from "../../engine/space.ts";
 import { copiedMarkdown, savedMarkdown, savedPage, savedText } from "./save-note.ts";
 import { contentOf, type SavedNode } from "../../model/export/space-file.ts";
 

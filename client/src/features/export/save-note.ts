@@ -7,7 +7,7 @@ import type { Content } from "../../model/content/content.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
 import { readPictureKind } from "../../model/files/picture-format.ts";
 import { textColours, markerColours } from "../../model/note/colour-marks.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Space } from "../../engine/space.ts";
 import { pathOf } from "../../model/places/place.ts";
 import { exportArchive } from "./export-archive.ts";
 import { fileNames, splitName } from "../../model/export/file-names.ts";
@@ -36,7 +36,7 @@ interface Read {
 
 /** Reads the live document, so the latest keystrokes are included. */
 async function read(space: Space, id: DocumentId): Promise<Read> {
-  const note = await space.openNote(id);
+  const note = await space.notes.open(id);
   try {
     const live = new LiveContent(note.doc.getXmlFragment(note.fragment));
     const content = withPlainMentions(
@@ -50,7 +50,7 @@ async function read(space: Space, id: DocumentId): Promise<Read> {
       const file = await note.files.find(name);
       if (file !== undefined) files.set(name, file);
     }
-    return { title: space.tree.get().get(id)?.title ?? "", content, files };
+    return { title: space.catalog.tree.get().get(id)?.title ?? "", content, files };
   } finally {
     await note.close();
   }
@@ -88,14 +88,14 @@ export async function savedMarkdown(space: Space, id: DocumentId): Promise<Saved
   }
   const addresses: Addresses = {
     self: id,
-    wikiName: (other) => space.tree.get().get(other as DocumentId)?.title,
+    wikiName: (other) => space.catalog.tree.get().get(other as DocumentId)?.title,
     note: (other) => addressOfNote(space, other),
     file: (key) => {
       const path = localFiles.get(key)?.path;
       return path === undefined ? undefined : addressIn(path);
     },
   };
-  const note = space.tree.get().get(id);
+  const note = space.catalog.tree.get().get(id);
   const text = note
     ? noteFileText(note, content, addresses)
     : noteMarkdown(title, content, addresses);

@@ -24,14 +24,15 @@ export function FilesPanel({ channel }: { readonly channel: DocumentId }) {
   const parts = useParts(channel);
   const mayWrite = useMayWrite();
   const blocked = useBlocked(space);
-  const hasBlocked = space.authors().some(({ id }) => blocked.has(id));
+  const hasBlocked = space.people.authors().some(({ id }) => blocked.has(id));
   const { show } = useAppNavigation();
   const [isEmpty, setEmpty] = useState<Readonly<Record<DocumentId, boolean>>>({});
   const onListed = useCallback(
     (id: DocumentId, count: number) => setEmpty((before) => ({ ...before, [id]: count === 0 })),
     [],
   );
-  const name = useObservable(space.channels).find(({ id }) => id === channel)?.name ?? t("channel");
+  const name =
+    useObservable(space.chat.channels).find(({ id }) => id === channel)?.name ?? t("channel");
   return (
     <>
       <PanelHead title={t("Files")}>

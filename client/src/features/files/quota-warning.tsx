@@ -3,7 +3,7 @@ import { type ReactNode, useState } from "react";
 import { X } from "lucide-react";
 import { t } from "../../language/t.ts";
 import { percentUsed, quotaKinds, warningLevel } from "../../model/files/quota.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Space } from "../../engine/space.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { Shape } from "../../ui/shape.tsx";
 import { useAppNavigation } from "../common/app-context.ts";

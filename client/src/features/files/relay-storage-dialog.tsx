@@ -13,7 +13,7 @@ import {
 } from "../../model/files/quota.ts";
 import { formatBytes } from "../../language/formatting.ts";
 import type { ListedFile } from "../../runtime/files/api.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Space } from "../../engine/space.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";

@@ -4,7 +4,7 @@ import { X } from "lucide-react";
 import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Space } from "../../engine/space.ts";
 import { useApp, useSpace } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button, IconButton } from "../../ui/button.tsx";

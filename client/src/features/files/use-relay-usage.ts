@@ -1,7 +1,7 @@
 /** Follows a space's storage usage at its relay. */
 import { useEffect, useState } from "react";
 import type { RelayUsage } from "../../engine/api/relay.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Space } from "../../engine/space.ts";
 import { useNow, useShown } from "../../ui/observable.ts";
 
 const refreshMs = 600_000;

@@ -2,10 +2,10 @@
 import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import type { BlobId, DocumentId } from "@skein/shared/id/id.ts";
 import { derived, type Observable } from "../../platform/observable.ts";
-import type { App } from "../../runtime/api/app.ts";
+import type { Engine } from "../../engine/engine.ts";
 import { isOnDevice } from "../../runtime/audiences/api.ts";
 import type { FilePage, SpaceFiles } from "../../runtime/files/api.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Space } from "../../engine/space.ts";
 
 export interface VoiceSource {
   readonly files: SpaceFiles;
@@ -16,7 +16,7 @@ export interface VoiceSource {
 }
 
 /** False once the user has left, or is removed from the space or from the one around it. */
-export function accessTo(app: App, space: Space): Observable<boolean> {
+export function accessTo(app: Engine, space: Space): Observable<boolean> {
   const outer = (space.within && app.space(space.within)) ?? space;
   return derived(
     [isOnDevice(app, space), space.isRemoved, outer.isRemoved],

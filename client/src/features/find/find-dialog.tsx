@@ -330,7 +330,7 @@ function useEntries(listsMembers: boolean): Entry[] {
     command(t("Sync"), RefreshCw, () => setSide({ kind: "sync" }), "devices outbox storage"),
     command(t("Sync now"), RefreshCw, () => {
       app.connectNow();
-      space.syncNow();
+      space.network.syncNow();
     }),
     command(
       offline ? t("Work online") : t("Work offline"),

@@ -9,7 +9,7 @@ import type { Findable } from "../../model/search/palette-search.ts";
 import { derived, each, type Observable } from "../../platform/observable.ts";
 import { audienceWith, everyNote } from "../../runtime/audiences/api.ts";
 import type { SpacesSearch, TextInSpace } from "../../runtime/api/search-spaces.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Space } from "../../engine/space.ts";
 import { useNow, useObservable } from "../../ui/observable.ts";
 import { formatTimeAgo } from "../../ui/time-text.ts";
 import { useOpen } from "../../ui/use-open.ts";
@@ -119,8 +119,8 @@ const listsOf = (space: Space): Observable<unknown> =>
   derived(
     [
       space.name,
-      space.channels,
-      space.conversations,
+      space.chat.channels,
+      space.conversations.rows,
       space.members,
       space.audiences,
       everyNote(space),
@@ -131,7 +131,7 @@ const listsOf = (space: Space): Observable<unknown> =>
 
 const documentsOf = (space: Space, events: EventNotes, open: Open): Entry[] => [
   ...space.audiences.get().flatMap((audience) =>
-    audience.space.notes
+    audience.space.catalog.notes
       .get()
       .filter(({ trashed }) => !trashed)
       .map(({ id, tags }): Entry => {
@@ -139,14 +139,14 @@ const documentsOf = (space: Space, events: EventNotes, open: Open): Entry[] => [
         return {
           id,
           tags,
-          label: noteLabel(audience.space.tree.get(), id),
+          label: noteLabel(audience.space.catalog.tree.get(), id),
           kind: kind + audienceSuffix(audience, outsidersOf(audience.space, id)),
           icon: <Icon aria-hidden />,
           run: () => open({ kind: "note", space: audience.space.tag, note: id }),
         };
       }),
   ),
-  ...space.channels.get().map(({ id, name, topic = "", archived }): Entry => ({
+  ...space.chat.channels.get().map(({ id, name, topic = "", archived }): Entry => ({
     id,
     label: name,
     words: topic,
@@ -154,7 +154,7 @@ const documentsOf = (space: Space, events: EventNotes, open: Open): Entry[] => [
     icon: <Hash aria-hidden />,
     run: () => open({ kind: "channel", space: space.tag, channel: id }),
   })),
-  ...space.conversations
+  ...space.conversations.rows
     .get()
     .filter((row) => !row.isDuplicate)
     .map((row): Entry => ({
@@ -183,11 +183,11 @@ function sourceOf(
   const { space, document } = text;
   const holder = audienceWith(space, document)?.space ?? space;
   if (text.kind === "note") {
-    const note = holder.notes.get().find(({ id, trashed }) => id === document && !trashed);
+    const note = holder.catalog.notes.get().find(({ id, trashed }) => id === document && !trashed);
     if (note === undefined) return undefined;
     const { Icon, textKind } = lookOf(note.id, events);
     return {
-      where: noteLabel(holder.tree.get(), note.id),
+      where: noteLabel(holder.catalog.tree.get(), note.id),
       who: space.members.get().find(({ id }) => id === note.createdBy)?.name ?? "",
       atMs: note.createdMs,
       kind: textKind,
@@ -196,11 +196,11 @@ function sourceOf(
     };
   }
   const message = { who: text.authorName, atMs: text.atMs, icon: <MessageSquare aria-hidden /> };
-  const note = holder.noteCommentedIn(document);
+  const note = holder.comments.noteOf(document);
   if (note !== undefined && !note.trashed) {
     return {
       ...message,
-      where: t("Comments on {title}", { title: noteLabel(holder.tree.get(), note.id) }),
+      where: t("Comments on {title}", { title: noteLabel(holder.catalog.tree.get(), note.id) }),
       kind: t("Comment", { context: "noun" }),
       run: () => {
         threadInList.set({ note: note.id, name: text.message });
@@ -209,8 +209,8 @@ function sourceOf(
       },
     };
   }
-  const conversation = space.conversations.get().find(({ channel }) => channel === document);
-  const channel = conversation ?? space.channels.get().find(({ id }) => id === document);
+  const conversation = space.conversations.rows.get().find(({ channel }) => channel === document);
+  const channel = conversation ?? space.chat.channels.get().find(({ id }) => id === document);
   if (channel === undefined) return undefined;
   return {
     ...message,

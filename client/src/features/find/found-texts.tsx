@@ -3,7 +3,7 @@ import { type ReactNode, useEffect, useMemo, useState } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { shownTitle } from "../../model/note/note-labels.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Space } from "../../engine/space.ts";
 import type { FoundTexts } from "../../runtime/search/api.ts";
 import { searchSpaces, type SpacesSearch } from "../../runtime/api/search-spaces.ts";
 import { marked } from "../../model/text/words.ts";
@@ -96,7 +96,8 @@ export function SearchLimits({ found, spaces }: SearchLimitsProps): ReactNode {
     ...(found.failed ?? []).flatMap(nameOf),
   ];
   const hasBlocked =
-    blocked.size > 0 && searched.some((space) => space.authors().some(({ id }) => blocked.has(id)));
+    blocked.size > 0 &&
+    searched.some((space) => space.people.authors().some(({ id }) => blocked.has(id)));
   return (
     <>
       {found.isCut && (
@@ -136,10 +137,10 @@ export function SearchLimits({ found, spaces }: SearchLimitsProps): ReactNode {
 }
 
 function nameIn(space: Space, document: DocumentId): string | undefined {
-  const conversation = space.conversations.get().find((each) => each.channel === document);
+  const conversation = space.conversations.rows.get().find((each) => each.channel === document);
   if (conversation !== undefined) return conversation.name;
-  const channel = space.channels.get().find(({ id }) => id === document);
+  const channel = space.chat.channels.get().find(({ id }) => id === document);
   if (channel !== undefined) return `#${channel.name}`;
-  const note = space.notes.get().find(({ id, trashed }) => id === document && !trashed);
+  const note = space.catalog.notes.get().find(({ id, trashed }) => id === document && !trashed);
   return note && shownTitle(note.title);
 }

@@ -27,7 +27,7 @@ const close = (history: NoteHistory) => history.close();
 
 export function HistoryPanel({ note, startsAway }: HistoryPanelProps) {
   const space = useSpace();
-  const open = useCallback(() => space.openHistory(note), [space, note]);
+  const open = useCallback(() => space.history.open(note), [space, note]);
   const history = useOpen(open, close);
   return (
     <>

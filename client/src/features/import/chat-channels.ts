@@ -5,8 +5,8 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import type { SavedMessage } from "../../model/export/space-file.ts";
 import type { ImportedChat } from "../../model/import/chats/chat-export.ts";
-import type { App } from "../../runtime/api/app.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Engine } from "../../engine/engine.ts";
+import type { Space } from "../../engine/space.ts";
 
 export interface ChatChannel {
   /** The space that holds the channel. A private channel has its own. */
@@ -21,7 +21,7 @@ export interface ChatChannel {
  * candidate creates a new channel.
  */
 export async function* channelsFor(
-  app: App,
+  app: Engine,
   space: Space,
   chat: ImportedChat,
   messages: readonly SavedMessage[],
@@ -45,14 +45,14 @@ export async function* channelsFor(
   });
   const remembered = keys.map((key) => app.setting(key).get());
   const base = chat.name.slice(0, 60).toWellFormed().trim() || chat.source;
-  const open = space.channels
+  const open = space.chat.channels
     .get()
     .map(({ id, name }) => ({ space: space.tag, channel: id, name }));
-  const closed = space.conversations.get().filter(({ kind }) => kind === "private");
+  const closed = space.conversations.rows.get().filter(({ kind }) => kind === "private");
   for (const { space: tag, channel, name } of chat.isPrivate ? closed : open) {
     const target = app.space(tag);
     if (target === undefined || target.myRole.get() === "reader") continue;
-    const row = target.channels.get().find(({ id }) => id === channel);
+    const row = target.chat.channels.get().find(({ id }) => id === channel);
     if (row?.isAnnouncementOnly && target.myRole.get() !== "owner") continue;
     const isRemembered = remembered.includes(`${tag}/${channel}`);
     if (isRemembered || name === base || name.replace(/-\d+$| \(\d+\)$/u, "") === base)
@@ -63,15 +63,21 @@ export async function* channelsFor(
   for (let number = 2; taken.has(name); number++) name = `${base}-${number}`;
   const [target, channel] = chat.isPrivate
     ? await privateChannel(app, space, name)
-    : [space, await space.createChannel(name)];
+    : [space, await space.catalog.createChannel(name)];
   for (const key of keys) await app.setSetting(key, `${target.tag}/${channel}`);
-  if (chat.topic) await target.describeChannel(channel, { topic: chat.topic });
+  if (chat.topic) await target.chat.describe(channel, { topic: chat.topic });
   yield { space: target, channel, isCertain: true };
 }
 
-async function privateChannel(app: App, space: Space, name: string): Promise<[Space, DocumentId]> {
-  const own = app.space(await app.converse(space.tag, { kind: "private", name, others: [] }));
-  const channel = own?.channels.get().find(({ general }) => general)?.id;
+async function privateChannel(
+  app: Engine,
+  space: Space,
+  name: string,
+): Promise<[Space, DocumentId]> {
+  const own = app.space(
+    await app.conversations.start(space.tag, { kind: "private", name, others: [] }),
+  );
+  const channel = own?.chat.channels.get().find(({ general }) => general)?.id;
   if (own === undefined || channel === undefined)
     throw new Error(t("The private channel could not be created."));
   return [own, channel];

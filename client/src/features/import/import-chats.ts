@@ -6,8 +6,8 @@ import type { DateOrder, ImportedChat } from "../../model/import/chats/chat-expo
 import { readSelection } from "../../model/import/chats/selection.ts";
 import type { Vault } from "../../model/import/vault-file.ts";
 import { removeMetadata } from "../../model/metadata/remove-metadata.ts";
-import type { App } from "../../runtime/api/app.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Engine } from "../../engine/engine.ts";
+import type { Space } from "../../engine/space.ts";
 import type { ImportOptions } from "../../runtime/api/transfer.ts";
 import { channelsFor } from "./chat-channels.ts";
 
@@ -32,7 +32,7 @@ export interface ChatReport {
 
 /** If cancelled, rejects with the signal's reason. Messages that were already imported remain. */
 export async function importChats(
-  app: App,
+  app: Engine,
   space: Space,
   { vault, chats }: FoundChats,
   {
@@ -89,7 +89,7 @@ export async function importChats(
         },
       });
       if (added === undefined) continue;
-      if (chat.isArchived && added > 0) await target.archiveChannel(channel, true);
+      if (chat.isArchived && added > 0) await target.chat.archive(channel, true);
       count += added;
       skipped += messages.length - added;
       break;

@@ -3,8 +3,8 @@ import { createRoot } from "react-dom/client";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { page } from "vitest/browser";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import type { App } from "../../runtime/api/app.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Engine } from "../../engine/engine.ts";
+import type { Space } from "../../engine/space.ts";
 import { Cell } from "../../platform/observable.ts";
 import { SpaceContext, type AppNavigation, AppNavigationContext } from "../common/app-context.ts";
 import { ImportDialog } from "./import-dialog.tsx";
@@ -28,7 +28,7 @@ beforeEach(async () => {
       running = { ...options, vault, end };
       options.signal.addEventListener("abort", () => stop(options.signal.reason as Error));
     });
-  const app = { storage: new Cell({}), setting: () => new Cell(undefined) } as unknown as App;
+  const app = { storage: new Cell({}), setting: () => new Cell(undefined) } as unknown as Engine;
   root.render(
     <AppNavigationContext value={{ app } as AppNavigation}>
       <SpaceContext

@@ -13,8 +13,8 @@ import { Unreadable, type Vault } from "../../model/import/vault-file.ts";
 import { formatBytes } from "../../language/formatting.ts";
 import { Cell } from "../../platform/observable.ts";
 import { photoLocationSetting } from "../../model/settings/photo-location.ts";
-import type { App } from "../../runtime/api/app.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Engine } from "../../engine/engine.ts";
+import type { Space } from "../../engine/space.ts";
 import type { ImportOptions, ImportProgress, ImportReport } from "../../runtime/api/transfer.ts";
 import { showNotice } from "../../ui/notices.tsx";
 import { beginWork } from "../common/work.ts";
@@ -45,17 +45,17 @@ const jobs = new WeakMap<Space, ImportJob>();
 export class ImportJob {
   readonly state = new Cell<State>({ kind: "asking" });
   readonly space: Space;
-  readonly #app: App;
+  readonly #app: Engine;
   #abort: AbortController | undefined;
   #isShown = false;
 
-  static of(app: App, space: Space): ImportJob {
+  static of(app: Engine, space: Space): ImportJob {
     const job = jobs.get(space) ?? new ImportJob(app, space);
     jobs.set(space, job);
     return job;
   }
 
-  private constructor(app: App, space: Space) {
+  private constructor(app: Engine, space: Space) {
     this.#app = app;
     this.space = space;
   }
@@ -146,7 +146,7 @@ export class ImportJob {
     options: ImportOptions,
   ): Promise<number | undefined> {
     if (parts.length === 0) return undefined;
-    const tag = await this.#app.onlyMe(this.space.within ?? this.space.tag);
+    const tag = await this.#app.conversations.onlyMe(this.space.within ?? this.space.tag);
     const mine = this.#app.space(tag);
     if (mine === undefined) return undefined;
     let count = 0;

@@ -53,7 +53,7 @@ export function InviteDialog({ onClose }: { readonly onClose: () => void }) {
   const name = useObservable(space.name);
   const myRole = useObservable(space.myRole);
   const { invitableRole } = useObservable(space.ownership);
-  const invites = useObservable(space.invites);
+  const invites = useObservable(space.invites.rows);
   const [role, setRole] = useState<Role>("editor");
   const [lifetime, setLifetime] = useState<(typeof lifetimes)[number]["value"]>("week");
   const [count, setCount] = useState<(typeof uses)[number]["value"]>("10");
@@ -79,7 +79,7 @@ export function InviteDialog({ onClose }: { readonly onClose: () => void }) {
   const [origins, setOrigins] = useState<ReadonlyMap<string, InviteOrigin>>();
   useEffect(() => {
     if (showsOptions)
-      space.memberHistory().then(
+      space.people.history().then(
         (history) => setOrigins(history.invites),
         () => {},
       );
@@ -305,8 +305,8 @@ function InviteLine({ invite, origin, isMissing, nowMs, onShow }: InviteLineProp
             setBusy(true);
             const failed = () =>
               showNotice(t("The invite could not be revoked. Try again when you are connected."));
-            space
-              .revokeInvite(id)
+            space.invites
+              .revoke(id)
               .then((result) => result.kind === "failed" && failed(), failed)
               .finally(() => setBusy(false));
           }}

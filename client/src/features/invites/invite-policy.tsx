@@ -10,7 +10,7 @@ export function InvitePolicy(): ReactNode {
   const space = useSpace();
   const { onlyOwnersInvite } = useObservable(space.ownership);
   const change = (isOn: boolean): void => {
-    space
+    space.people
       .restrictInvites(isOn)
       .catch((error: unknown) =>
         showNotice(

@@ -80,7 +80,7 @@ export function JoinForm({
     const enter = (space: SpaceTag): void => {
       const channel = app
         .space(space)
-        ?.channels.get()
+        ?.chat.channels.get()
         .find(({ general }) => general)?.id;
       const opensChat = channel && !preview.isNote && (isPhone || opened !== undefined);
       onJoined(
@@ -106,7 +106,7 @@ export function JoinForm({
             if (!retrying.signal.aborted) setStep({ kind: "link", refusal });
           };
           if (preview.asks) {
-            retryWhileBusy(() => app.ask(link.trim()), retrying)
+            retryWhileBusy(() => app.joining.ask(link.trim()), retrying)
               .catch(unreadable)
               .then((result) => {
                 if (result !== "asked") return refuse(result);

@@ -27,7 +27,10 @@ export function JoinRequestList() {
                 : t("Remove {name}", { name: row.space })
             }
             onPress={() =>
-              attempt(app.forgetAsked(row.id), t("That could not be saved. Please try again."))
+              attempt(
+                app.joining.forgetAsked(row.id),
+                t("That could not be saved. Please try again."),
+              )
             }
           >
             {isOpen(row) ? t("Cancel request") : t("Remove")}

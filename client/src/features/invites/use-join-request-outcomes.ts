@@ -2,13 +2,13 @@
 import { useEffect, useRef } from "react";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
-import type { App } from "../../runtime/api/app.ts";
+import type { Engine } from "../../engine/engine.ts";
 import type { AskedRow } from "../../engine/api/invites.ts";
 import { showNotice } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";
 
 export function useJoinRequestOutcomes(
-  app: App,
+  app: Engine,
   isOnboarding: boolean,
   open: (space: SpaceTag) => void,
 ): void {

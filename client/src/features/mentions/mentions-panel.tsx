@@ -58,7 +58,7 @@ function FromAudience({
   readonly name: string;
 }): ReactNode {
   const space = useSpace();
-  const tree = useObservable(space.tree);
+  const tree = useObservable(space.catalog.tree);
   const opening = useOpen(
     useCallback(() => space.openMentions(note), [space, note]),
     close,
@@ -106,8 +106,8 @@ type Shown = NoteMention & { readonly name: string };
 
 function Found({ note, mentions, hasOthers }: FoundProps) {
   const result = useObservable(mentions.mentions);
-  const rows = useObservable(useSpace().notes);
-  const tree = useObservable(useSpace().tree);
+  const rows = useObservable(useSpace().catalog.notes);
+  const tree = useObservable(useSpace().catalog.tree);
   const mayWrite = useMayWrite();
   const isLate = useLate();
   /** The note that was just linked. Its row gets the focus when it moves to the list of links. */

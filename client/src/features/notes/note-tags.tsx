@@ -22,7 +22,7 @@ export function NoteTags({
 }) {
   const space = useSpace();
   const { show } = useAppNavigation();
-  const tree = useObservable(space.tree);
+  const tree = useObservable(space.catalog.tree);
   const tags = tree.get(note)?.tags ?? [];
   const [isAdding, setAdding] = useState(false);
   if (readOnly && tags.length === 0) return null;
@@ -31,7 +31,7 @@ export function NoteTags({
     : [];
   const add = (written: string) => {
     const add = written.split(",").flatMap((each) => tagOf(each) ?? []);
-    if (add.length > 0) attempt(space.tagNote(note, { add }), failed);
+    if (add.length > 0) attempt(space.catalog.tagNote(note, { add }), failed);
   };
   return (
     <ul className="note-tags" aria-label={t("Tags")}>
@@ -47,7 +47,7 @@ export function NoteTags({
             <BareButton
               className="note-tag-remove"
               aria-label={t("Remove the tag {tag}", { tag })}
-              onPress={() => attempt(space.tagNote(note, { remove: [tag] }), failed)}
+              onPress={() => attempt(space.catalog.tagNote(note, { remove: [tag] }), failed)}
             >
               <X aria-hidden />
             </BareButton>

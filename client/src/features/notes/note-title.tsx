@@ -48,7 +48,7 @@ export function Title({ onReady, note, title, readOnly, onEnter, onLeave }: Titl
     if (name === undefined) return;
     saved.current = name.trim();
     const edit = unsavedTitle.get();
-    const saving = space.renameNote(note, saved.current);
+    const saving = space.notes.rename(note, saved.current);
     const settle = (hasFailed: boolean): void => {
       if (unsavedTitle.get() !== edit) return;
       // After a failure, the next save retries as long as the field is mounted.

@@ -58,7 +58,7 @@ const MoveNews = later(async () => (await loadSharing()).MoveNews);
 const EditorView = later(async () => (await import("./editor/editor-view.tsx")).EditorView);
 
 export function NoteView({ id }: { readonly id: DocumentId }) {
-  return useObservable(useSpace().deletedNotes).has(id) ? (
+  return useObservable(useSpace().catalog.deleted).has(id) ? (
     <DeletedNote id={id} />
   ) : (
     <ExistingNote id={id} />
@@ -96,11 +96,11 @@ function ExistingNote({ id }: { readonly id: DocumentId }) {
   const space = useSpace();
   const { app } = useAppNavigation();
   const me = useObservable(app.me);
-  const row = useObservable(space.notes).find((note) => note.id === id);
+  const row = useObservable(space.catalog.notes).find((note) => note.id === id);
   const mayWrite = useMayWrite();
-  const rewinds = useObservable(space.rewinds);
+  const rewinds = useObservable(space.notes.rewinds);
   // oxlint-disable-next-line react/exhaustive-deps -- a new role or a rewind needs a new document
-  const open = useCallback(() => space.openNote(id), [space, id, mayWrite, rewinds]);
+  const open = useCallback(() => space.notes.open(id), [space, id, mayWrite, rewinds]);
   const opening = useOpen(open, close);
   const note = opening.kind === "open" ? opening.value : undefined;
   const isLooking = useObservable(attention);
@@ -169,7 +169,7 @@ function NoteBar({ id, row, note }: NoteBarProps) {
     const { kind } = side;
     setSide(kind === "history" ? { kind, note: id, isAway: false } : { kind, note: id });
   }, [side, id, setSide]);
-  const newComments = useObservable(useMemo(() => space.newComments(id), [space, id]));
+  const newComments = useObservable(useMemo(() => space.comments.unreadCount(id), [space, id]));
   const commentWords =
     newComments === 0
       ? t("Comments")
@@ -428,7 +428,7 @@ function Opened({ note, row, me }: OpenedProps) {
   const isJustRead = useObservable(inReadingView).has(note.id);
   // A member who shared the note by guest link edits the original, which overwrites this copy.
   const isHost = isGuest && space.within !== undefined;
-  const isUnlisted = useIsUnlisted(space.notes, note.id);
+  const isUnlisted = useIsUnlisted(space.catalog.notes, note.id);
   const readOnly =
     isUnlisted || isHost || newer || hasUnknownContent || trashed || !mayWrite || isJustRead;
   const onStranger = useCallback(() => setHasUnknownContent(true), []);

@@ -5,8 +5,8 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import type * as Language from "../../language/t.ts";
 import { Roster } from "../../model/chat/roster.ts";
 import { Cell } from "../../platform/observable.ts";
-import type { App } from "../../runtime/api/app.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Engine } from "../../engine/engine.ts";
+import type { Space } from "../../engine/space.ts";
 
 beforeAll(() => {
   vi.resetModules();
@@ -31,17 +31,15 @@ const tree = new NoteTree([
   noteOf(list, { title: "To do" }),
 ]);
 const space = {
-  tree: new Cell(tree),
-  notes: new Cell(tree.notes),
+  catalog: { tree: new Cell(tree), notes: new Cell(tree.notes) },
   myRole: new Cell("editor"),
-  guestLinks: new Cell([]),
-  readGuestLinks: async () => [],
+  guestLinks: Object.assign(new Cell([]), { read: async () => [] }),
   audiences: { get: (): unknown => [{ kind: "space", name: "Garden", space }] },
 } as unknown as Space;
 
 it("after a switch from English to another language, the existing “To do” note is still suggested first for a new task", async () => {
   const { taskTargets } = await import("../tasks/message-task.ts");
-  const [first] = await taskTargets({ isRevoked: new Cell(false) } as unknown as App, space);
+  const [first] = await taskTargets({ isRevoked: new Cell(false) } as unknown as Engine, space);
   expect(first).toMatchObject({ note: list, label: "«To do»" });
 });
 
@@ -50,8 +48,8 @@ it("a note label such as “Budget (top level)” is translated for display, whi
   const { byTitle } = await import("./source/named-links.ts");
   expect(noteLabel(tree, outer)).toBe("Budget («top level»)");
   expect(noteLabel(tree, inner)).toBe("Budget («Untitled»)");
-  expect(byTitle(space, "Budget (top level)")).toBe(outer);
-  expect(byTitle(space, "Budget (Untitled)")).toBe(inner);
+  expect(byTitle(space.catalog, "Budget (top level)")).toBe(outer);
+  expect(byTitle(space.catalog, "Budget (Untitled)")).toBe(inner);
 });
 
 it("the due date in a task assignment message is stored in English and translated for display", async () => {

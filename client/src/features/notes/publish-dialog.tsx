@@ -33,7 +33,9 @@ export interface PublishDialogProps {
 const notSaved = t("That could not be saved. Please try again.");
 
 export function PublishDialog({ note, onClose }: PublishDialogProps) {
-  const published = useObservable(useSpace().notes).find(({ id }) => id === note)?.published;
+  const published = useObservable(useSpace().catalog.notes).find(
+    ({ id }) => id === note,
+  )?.published;
   const [stopping, setStopping] = useState(false);
   if (published === undefined) {
     return (

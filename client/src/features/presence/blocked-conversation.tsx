@@ -61,7 +61,7 @@ export function BlockedConversation(): ReactNode {
 }
 
 function SharedNote({ note }: { readonly note: DocumentId }): ReactNode {
-  const title = shownTitle(useObservable(useSpace().tree).get(note)?.title);
+  const title = shownTitle(useObservable(useSpace().catalog.tree).get(note)?.title);
   const sharing = useSharing(note);
   return (
     <section className="stack-loose">

@@ -3,7 +3,7 @@ import { Ban } from "lucide-react";
 import type { ReactNode } from "react";
 import { t } from "../../language/t.ts";
 import type { MemberRow } from "../../engine/api/members.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Space } from "../../engine/space.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
 import type { MenuEntry } from "../../ui/menu.tsx";
@@ -48,7 +48,7 @@ export function useBlockEntry(member: MemberRow): MenuEntry {
 export function BlockedMembers(): ReactNode {
   const space = useSpace();
   const blocked = useBlocked(space);
-  const members = space.authors().filter(({ id }) => blocked.has(id));
+  const members = space.people.authors().filter(({ id }) => blocked.has(id));
   if (members.length === 0) return null;
   return (
     <section className="panel-section" aria-label={t("Blocked by you")}>

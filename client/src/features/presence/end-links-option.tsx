@@ -14,7 +14,9 @@ export function EndLinksOption({ isOn, onChange }: EndLinksOptionProps): ReactNo
   const space = useSpace();
   // Even an empty list of invites may lack those that have not synced.
   const hasInvites = useObservable(space.conversation) === undefined;
-  const hasPublished = useObservable(space.notes).some(({ published }) => published !== undefined);
+  const hasPublished = useObservable(space.catalog.notes).some(
+    ({ published }) => published !== undefined,
+  );
   const hasGuestLinks =
     useObservable(space.guestLinks)?.some(({ state }) => state === "open") === true;
   const { kind } = useObservable(space.sync).network;

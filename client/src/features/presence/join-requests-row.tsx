@@ -8,7 +8,7 @@ import { useObservable } from "../../ui/observable.ts";
 
 export function JoinRequestsRow() {
   const { setSide } = useAppNavigation();
-  const askers = useObservable(useSpace().askers);
+  const askers = useObservable(useSpace().invites.askers);
   const [first] = askers;
   if (first === undefined) return null;
   return (

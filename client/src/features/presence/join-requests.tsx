@@ -10,7 +10,7 @@ import { useNow, useObservable } from "../../ui/observable.ts";
 import { formatTimeAgo } from "../../ui/time-text.ts";
 
 export function JoinRequests() {
-  const askers = useObservable(useSpace().askers);
+  const askers = useObservable(useSpace().invites.askers);
   const nowMs = useNow(30_000);
   return (
     <section className="panel-section" aria-label={t("Join requests")}>
@@ -32,8 +32,8 @@ function JoinRequestItem({ asker, nowMs }: { readonly asker: AskerRow; readonly 
     setBusy(approves ? "in" : "out");
     const failed = () =>
       showNotice(t("The relay is not responding. Try again when you are connected."));
-    space
-      .answerAsker(id, approves)
+    space.invites
+      .answer(id, approves)
       .then((isDelivered) => {
         if (!isDelivered) failed();
         else

@@ -70,7 +70,7 @@ export function useManaging({ id, name, role }: MemberRow): readonly (readonly M
 /** Lists removed members, so that an owner can undo a mistake. */
 export function RemovedMembers() {
   const space = useSpace();
-  const removed = useObservable(space.removedMembers);
+  const removed = useObservable(space.people.removed);
   const isOwner = useObservable(space.myRole) === "owner";
   const [chosen, setChosen] = useState<Pick<MemberRow, "id" | "name">>();
   if (!isOwner || removed.length === 0) return null;
@@ -140,7 +140,7 @@ export function RemoveMemberDialog({
   const isLoading = useObservable(space.sync).coming > 0;
   const remove = async (): Promise<void> => {
     // On a retry, the member may already be removed, with only the messages left to delete.
-    if (!space.removedMembers.get().some(({ id }) => id === member))
+    if (!space.people.removed.get().some(({ id }) => id === member))
       await space.removeMember(member, { endInvites });
     if (deletes) await (await space.moderation()).deleteMessagesOf(member);
     const removed = t("{name} was removed.", { name });

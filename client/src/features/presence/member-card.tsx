@@ -24,7 +24,7 @@ export function MemberCard({ id, onClose }: MemberCardProps): ReactNode {
   const { show } = useAppNavigation();
   const space = useSpace();
   const member = useObservable(space.members).find((each) => each.id === id);
-  const name = space.authors().find((each) => each.id === id)?.name || t("Somebody");
+  const name = space.people.authors().find((each) => each.id === id)?.name || t("Somebody");
   const isBlocked = useBlocked(space).has(id);
   const message = useDirectMessage(id, onClose);
   const nowMs = useNow(15_000);

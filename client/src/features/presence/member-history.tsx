@@ -29,7 +29,7 @@ export function MemberHistoryDialog({ onClose }: { readonly onClose: () => void 
   const [countMax, setCountMax] = useState(eventsAtOnce);
   useEffect(() => {
     let isOpen = true;
-    space.memberHistory().then(
+    space.people.history().then(
       (read) => isOpen && setHistory(read),
       () => isOpen && setHistory("failed"),
     );
@@ -153,7 +153,7 @@ function Places({ what: { replica, changes }, nowMs }: ItemProps<TracedDevice>) 
   const [trace, setTrace] = useState<DeviceTrace | "failed">();
   useEffect(() => {
     let isOpen = true;
-    space.deviceTrace(replica).then(
+    space.people.deviceTrace(replica).then(
       (read) => isOpen && setTrace(read),
       () => isOpen && setTrace("failed"),
     );

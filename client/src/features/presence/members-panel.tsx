@@ -31,11 +31,11 @@ export function MembersPanel() {
   const { show } = useAppNavigation();
   const role = useObservable(space.myRole);
   const members = inOrder(useObservable(space.members));
-  const notes = useObservable(space.notes);
-  const channels = useObservable(space.channels);
+  const notes = useObservable(space.catalog.notes);
+  const channels = useObservable(space.chat.channels);
   const conversation = useObservable(space.conversation);
   const { primary } = useObservable(space.ownership);
-  const askers = useObservable(space.askers);
+  const askers = useObservable(space.invites.askers);
   const kind = useObservable(space.kind);
   const showsRoles = kind === "workspace" || kind === "guest copy";
   const nowMs = useNow(15_000);
@@ -134,7 +134,7 @@ function OnlyThese({ row }: { readonly row: ConversationRow }) {
   const mayWrite = useMayWrite();
   const space = useSpace();
   const links = useObservable(space.guestLinks);
-  const isAnyShared = useObservable(space.notes).some(
+  const isAnyShared = useObservable(space.catalog.notes).some(
     ({ id, published }) => published !== undefined || hasGuests(links, id),
   );
   return (

@@ -25,7 +25,7 @@ export function PrimaryOwnerDialog({ member, onClose }: PrimaryOwnerDialogProps)
   const hasOtherOwners = members.some((each) => each.role === "owner" && !each.isMe);
   const confirm = (secret: string | undefined): void => {
     setBusy(true);
-    space.namePrimary(member, secret).then(onClose, (error: unknown) => {
+    space.people.namePrimary(member, secret).then(onClose, (error: unknown) => {
       setBusy(false);
       setProblem(`${t("That could not be saved.")} ${reasonOf(error)}`);
     });

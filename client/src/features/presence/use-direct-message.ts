@@ -17,10 +17,13 @@ export function useDirectMessage(
   const isBlocked = useBlocked(space).has(member);
   if (useIsGuestSpace() || isRemoved === true || isBlocked) return undefined;
   const open = async (): Promise<void> => {
-    const tag = await app.converse(space.within ?? space.tag, { kind: "direct", others: [member] });
+    const tag = await app.conversations.start(space.within ?? space.tag, {
+      kind: "direct",
+      others: [member],
+    });
     const channel = app
       .space(tag)
-      ?.channels.get()
+      ?.chat.channels.get()
       .find(({ general }) => general)?.id;
     onOpened?.();
     if (channel !== undefined) go({ kind: "channel", space: tag, channel });

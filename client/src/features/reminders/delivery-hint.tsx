@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { t } from "../../language/t.ts";
 import { pushKey } from "../../model/settings/push-preferences.ts";
 import type { ReminderDelivery } from "../../runtime/reminders/api.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Space } from "../../engine/space.ts";
 import { useMaybeObservable, useObservable, useShown } from "../../ui/observable.ts";
 import { useApp } from "../common/app-context.ts";
 import { useReminders } from "./use-reminders.ts";

@@ -4,15 +4,15 @@ import {
   leadTimeValue,
   silencedKey,
 } from "../../model/reminders/reminder-settings.ts";
-import type { App } from "../../runtime/api/app.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Engine } from "../../engine/engine.ts";
+import type { Space } from "../../engine/space.ts";
 
 /**
  * Going or Maybe turns on the series' reminder, unless the user has made a choice. Not going
  * silences the occurrence `key` until that answer is changed or withdrawn.
  */
 export async function remindAfterAnswer(
-  app: App,
+  app: Engine,
   space: Space,
   note: DocumentId,
   key: string,

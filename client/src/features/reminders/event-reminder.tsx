@@ -8,7 +8,7 @@ import {
   leadTimeOf,
   leadTimeValue,
 } from "../../model/reminders/reminder-settings.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Space } from "../../engine/space.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Choice, type ChoiceProps } from "../../ui/field.tsx";
 import { useObservable } from "../../ui/observable.ts";

@@ -7,7 +7,7 @@ import { ShieldCheck } from "lucide-react";
 import type { MemberId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import type { MemberRow } from "../../engine/api/members.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Space } from "../../engine/space.ts";
 import { rich } from "../../ui/rich.tsx";
 import { QrCode } from "../../ui/qr-code.tsx";
 import { useApp, useSpace } from "../common/app-context.ts";
@@ -34,7 +34,7 @@ export function CompareDialog({
 }: CloseProps & { readonly member: MemberId | undefined }) {
   const space = useSpace();
   const row = useObservable(space.members).find(({ id }) => id === member);
-  const ask = useCallback(() => space.safetyNumber(member), [space, member]);
+  const ask = useCallback(() => space.people.safetyNumber(member), [space, member]);
   const asked = useOpen(ask, noop);
   if (asked.kind === "failed") throw asked.error;
   const digits = asked.kind === "open" ? asked.value : undefined;
@@ -134,7 +134,7 @@ function Digits({ digits }: { readonly digits: string | undefined }) {
 function Verdict({ space, member }: { readonly space: Space; readonly member: MemberRow }) {
   const { id, name, isVerified } = member;
   const set = (to: boolean) =>
-    attempt(space.setVerified(id, to), t("That could not be saved. Please try again."));
+    attempt(space.people.setVerified(id, to), t("That could not be saved. Please try again."));
   return (
     <>
       {isVerified && (
@@ -198,7 +198,9 @@ function Outcome({ compared, onClose }: CloseProps & { readonly compared: Compar
                 look="primary"
                 startsFocused
                 onPress={() => {
-                  const keeping = space.setVerified(member.id, true).then(() => setSaved(true));
+                  const keeping = space.people
+                    .setVerified(member.id, true)
+                    .then(() => setSaved(true));
                   attempt(keeping, t("That could not be saved. Please try again."));
                 }}
               >

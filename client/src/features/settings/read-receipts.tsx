@@ -1,7 +1,7 @@
 /** The read receipt setting, with one switch for each space. */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Space } from "../../engine/space.ts";
 import { useApp } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Switch } from "../../ui/field.tsx";
@@ -31,11 +31,13 @@ function InSpace({ tag, name }: { readonly tag: SpaceTag; readonly name: string 
 }
 
 function SpaceSwitch({ space, name }: { readonly space: Space; readonly name: string }) {
-  const shares = useObservable(space.sharesReads);
+  const shares = useObservable(space.people.sharesReads);
   return (
     <Switch
       isOn={shares}
-      onChange={(on) => attempt(space.setSharesReads(on), t("The setting could not be saved."))}
+      onChange={(on) =>
+        attempt(space.people.setSharesReads(on), t("The setting could not be saved."))
+      }
     >
       <bdi>{name}</bdi>
     </Switch>

@@ -24,12 +24,12 @@ const notesAtOnce = 200;
 
 export function ArchiveView() {
   const { within } = useSpace();
-  const channels = useObservable(useSpace().channels).filter(
+  const channels = useObservable(useSpace().chat.channels).filter(
     (row) => !within && isArchivedOrLeft(row),
   );
-  const notes = flaggedRows(useObservable(useSpace().tree), "archived");
+  const notes = flaggedRows(useObservable(useSpace().catalog.tree), "archived");
   const [countMax, setCountMax] = useState(notesAtOnce);
-  const conversations = useObservable(useSpace().conversations).filter(
+  const conversations = useObservable(useSpace().conversations.rows).filter(
     (row) => row.archived && !row.isDuplicate,
   );
   return (
@@ -71,7 +71,7 @@ export function ArchiveView() {
 function ArchivedNote({ note: { id, kind }, depth }: FlaggedRow) {
   const space = useSpace();
   const mayWrite = useMayWrite();
-  const name = noteLabel(useObservable(space.tree), id);
+  const name = noteLabel(useObservable(space.catalog.tree), id);
   const place: Place = { kind: "note", space: space.tag, note: id };
   const label = <bdi className="row-label">{name}</bdi>;
   return (
@@ -93,7 +93,10 @@ function ArchivedNote({ note: { id, kind }, depth }: FlaggedRow) {
           icon={<ArchiveRestore aria-hidden />}
           label={t("Restore {name}", { name })}
           onPress={() =>
-            attempt(space.archiveNote(id, false), t("The note could not be restored. Try again."))
+            attempt(
+              space.catalog.archiveNote(id, false),
+              t("The note could not be restored. Try again."),
+            )
           }
         >
           {t("Restore")}

@@ -4,7 +4,7 @@
  */
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
-import type { App } from "../../runtime/api/app.ts";
+import type { Engine } from "../../engine/engine.ts";
 
 export interface CreatedSpace {
   readonly space: SpaceTag;
@@ -12,12 +12,12 @@ export interface CreatedSpace {
   readonly welcome: DocumentId | undefined;
 }
 
-export async function createSpaceWithWelcome(app: App, name: string): Promise<CreatedSpace> {
+export async function createSpaceWithWelcome(app: Engine, name: string): Promise<CreatedSpace> {
   const tag = await app.createSpace(name);
   const space = app.space(tag);
   if (space === undefined) return { space: tag, welcome: undefined };
-  const welcome = await space.createNote(t("Welcome"));
-  const open = await space.openNote(welcome);
+  const welcome = await space.catalog.createNote(t("Welcome"));
+  const open = await space.notes.open(welcome);
   try {
     // Import lazily to keep Yjs out of the initial bundle.
     const { writeWelcome } = await import("./welcome-note.ts");

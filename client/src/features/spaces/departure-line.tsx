@@ -1,7 +1,7 @@
 /** The warnings about a space that is being deleted, or that the user has left on another device. */
 import { type ReactNode, useState } from "react";
 import { t } from "../../language/t.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Space } from "../../engine/space.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";

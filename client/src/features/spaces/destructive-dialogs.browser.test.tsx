@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { page } from "vitest/browser";
 import { Cell } from "../../platform/observable.ts";
 import type { MemberRow } from "../../engine/api/members.ts";
-import type { LiveSpace } from "../../runtime/compose/space.ts";
+import type { Space } from "../../engine/space.ts";
 import "../../ui/theme.css";
 import "../../ui/base.css";
 import { LeaveDialog } from "../channels/conversation-dialogs.tsx";
@@ -17,7 +17,7 @@ const leave = page.getByRole("button", { name: "Leave", exact: true });
 const onlyMember = page.getByText(/only member|no other member/);
 
 /** Makes the space look as it does at its first paint. Returns a function that loads it. */
-async function unload(space: LiveSpace): Promise<() => void> {
+async function unload(space: Space): Promise<() => void> {
   await expect.poll(() => space.isLoaded.get() && space.members.get().length, startup).toBe(1);
   const rows = space.members.get();
   const members = new Cell<readonly MemberRow[]>([]);
@@ -44,8 +44,12 @@ it("the Leave button of a space is disabled until local data has loaded, but doe
 
 it("leaving a private channel waits for its member list to load", async () => {
   const { app, space, show } = await openOfflineApp();
-  const tag = await app.converse(space.tag, { kind: "private", name: "seeds", others: [] });
-  await expect.poll(() => space.conversations.get(), startup).toHaveLength(1);
+  const tag = await app.conversations.start(space.tag, {
+    kind: "private",
+    name: "seeds",
+    others: [],
+  });
+  await expect.poll(() => space.conversations.rows.get(), startup).toHaveLength(1);
   const load = await unload(app.space(tag)!);
   show(<LeaveDialog conversation={tag} onClose={ignore} />);
   await expect.element(leave).toBeDisabled();

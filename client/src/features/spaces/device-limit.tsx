@@ -7,7 +7,7 @@ import { X } from "lucide-react";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import { t } from "../../language/t.ts";
 import { type CopiedSpace, ExportRefused } from "../../runtime/api/transfer.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Space } from "../../engine/space.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { TextField } from "../../ui/field.tsx";

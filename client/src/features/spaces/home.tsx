@@ -18,8 +18,8 @@ export function Home() {
   const space = useSpace();
   const { go } = useAppNavigation();
   const name = useObservable(space.name);
-  const channels = useObservable(space.channels);
-  const news = useObservable(space.news);
+  const channels = useObservable(space.chat.channels);
+  const news = useObservable(space.chat.news);
   const waiting = useObservable(space.waitingForFirst);
   const { make, busy } = useNewNote();
   const mayWrite = useMayWrite();

@@ -52,7 +52,7 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
     setBusy(where);
     // Discard a reader's unsent changes, including cancelled ones. Otherwise the deletion would
     // wait for them forever.
-    if (where === "here" && isReader) space.giveUpUnsent();
+    if (where === "here" && isReader) space.outbox.giveUp();
     const leaving = where === "here" ? app.putAway(space.tag) : app.leave(space.tag);
     leaving.then(
       () => {

@@ -15,7 +15,7 @@ import { BarLine } from "../common/bar-line.tsx";
 export function NewDevicesLine(): ReactNode {
   const { show } = useAppNavigation();
   const space = useSpace();
-  const members = useObservable(space.furtherDevices);
+  const members = useObservable(space.people.furtherDevices);
   if (members.length === 0) return null;
   const { title, advice } = furtherDevicesWords(members);
   return (
@@ -31,7 +31,7 @@ export function NewDevicesLine(): ReactNode {
       )}
       <IconButton
         label={t("Close")}
-        onPress={() => attempt(space.knowDevices(), t("That could not be saved."))}
+        onPress={() => attempt(space.people.knowDevices(), t("That could not be saved."))}
       >
         <X aria-hidden />
       </IconButton>

@@ -3,7 +3,7 @@ import { useEffect, useState, type ReactNode } from "react";
 import { X } from "lucide-react";
 import { t } from "../../language/t.ts";
 import type { Trouble } from "../../engine/api/trouble.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Space } from "../../engine/space.ts";
 import { mayOfferNotifications } from "../common/notification-offer.ts";
 import { useApp, useSpace, useAppNavigation } from "../common/app-context.ts";
 import { isElsewhere } from "../../ui/attention.ts";
@@ -33,12 +33,12 @@ export function ProblemsBar({
   const isRemoved = useObservable(useSpace().isRemoved);
   const isRefused = useShown(useSpace().sync, (sync) => sync.network.kind === "refused");
   const logsUsed = useShown(useSpace().sync, (sync) => sync.logsUsed);
-  const hasRevoked = useMaybeObservable(open?.hasRevokedDevices) === true;
+  const hasRevoked = useMaybeObservable(open?.people.hasRevokedDevices) === true;
   const space = useSpace();
   const isLeft = useObservable(space.isLeftElsewhere);
   const isOpenLeft = useMaybeObservable(open?.isLeftElsewhere);
   const left = isLeft ? space : isOpenLeft ? open : undefined;
-  const hasNewDevices = useObservable(space.furtherDevices).length > 0;
+  const hasNewDevices = useObservable(space.people.furtherDevices).length > 0;
   const ending = useObservable(space.ending);
   const departure = <Meanwhile>{(left || ending) && <DepartureLine left={left} />}</Meanwhile>;
   // The other notices are for members, and would crowd the one that says who removed the user.
@@ -154,7 +154,7 @@ const RevocationLine = later<{ readonly space: Space }>(() =>
 
 function NotifyLine() {
   const unread = useShown(useApp().spaces, (all) => all.reduce((sum, one) => sum + one.unread, 0));
-  const isMentioned = useShown(useSpace().news, (all) =>
+  const isMentioned = useShown(useSpace().chat.news, (all) =>
     all.some((one) => one.mentions.length > 0),
   );
   useEffect(() => {

@@ -47,7 +47,7 @@ export function SpacesPopover(opened: Opened): ReactNode {
     onAction: () => go({ kind: "space", space: entry.tag, list: undefined }),
   }));
   const bringBack = async ({ tag }: SpacePutAway) => {
-    if (await app.bringBack(tag)) go({ kind: "space", space: tag, list: undefined });
+    if (await app.joining.bringBack(tag)) go({ kind: "space", space: tag, list: undefined });
     else showNotice(t("You left that space on another device."));
   };
   for (const removedSpace of away) {

@@ -23,7 +23,7 @@ export function StorageActions({ isErased }: { readonly isErased: boolean }) {
     else use(text);
   };
   const restore = async (): Promise<void> => {
-    await app.restoreErased();
+    await app.backups.restoreErased();
     setRestored(true);
     showNotice(t("Device restored. Copy anything that had not synced, then reload."));
   };

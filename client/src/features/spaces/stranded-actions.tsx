@@ -17,7 +17,7 @@ export function StrandedActions({ tag }: { readonly tag: SpaceTag }): ReactNode 
   const space = app.space(tag);
   if (space === undefined) return null;
   const deleteCopy = (): void => {
-    space.giveUpUnsent();
+    space.outbox.giveUp();
     attempt(app.putAway(tag), t("It could not be deleted. Try again."));
     setOpen(false);
   };

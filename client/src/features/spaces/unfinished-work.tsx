@@ -17,7 +17,7 @@ export function UnfinishedWorkLines(): ReactNode {
   const app = useApp();
   const [journal, setJournal] = useState<WorkJournal>();
   // If the journal fails to load, its notices stay stored for the next page load.
-  useEffect(() => void app.workJournal().then(setJournal, () => {}), [app]);
+  useEffect(() => void app.devices.workJournal().then(setJournal, () => {}), [app]);
   const unfinished = useMaybeObservable(journal?.unfinished) ?? [];
   return unfinished.slice(0, shownMax).map(({ id, message, text }) => (
     <BarLine key={id} weight="serious">

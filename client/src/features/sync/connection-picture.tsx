@@ -23,9 +23,9 @@ import "./connection-picture.css";
 export function ConnectionPicture() {
   const space = useSpace();
   const members = useObservable(space.members);
-  const connections = useObservable(space.connections);
+  const connections = useObservable(space.network.connections);
   const { devicesOnline } = useObservable(space.sync);
-  useEffect(() => space.watchConnections(), [space]);
+  useEffect(() => space.network.watchConnections(), [space]);
   const { width, height, nameWidth, relay, devices, lines } = connectionGraph(
     members,
     connections.length > 0 ? connections : expectedConnections(members),

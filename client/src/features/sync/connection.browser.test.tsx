@@ -2,8 +2,8 @@
 import { createRoot, type Root } from "react-dom/client";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { page } from "vitest/browser";
-import type { App } from "../../runtime/api/app.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Engine } from "../../engine/engine.ts";
+import type { Space } from "../../engine/space.ts";
 import type { Network } from "../../engine/api/sync.ts";
 import { Cell } from "../../platform/observable.ts";
 import { SpaceContext, type AppNavigation, AppNavigationContext } from "../common/app-context.ts";
@@ -18,7 +18,7 @@ afterEach(() => root.unmount());
 
 function draw(ofDevice: Network, ofSpace: Network): void {
   const sync = new Cell({ network: ofSpace, coming: 0, devicesDirect: 0 });
-  const app = { network: new Cell(ofDevice), relayOnly: new Cell(false) } as unknown as App;
+  const app = { network: new Cell(ofDevice), relayOnly: new Cell(false) } as unknown as Engine;
   root.render(
     <AppNavigationContext value={{ app } as AppNavigation}>
       <SpaceContext value={{ sync } as unknown as Space}>

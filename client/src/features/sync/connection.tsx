@@ -69,7 +69,7 @@ export function Connection() {
         isDisabled={isOff}
         onPress={() => {
           app.connectNow();
-          space.syncNow();
+          space.network.syncNow();
         }}
       >
         {t("Sync now")}

@@ -1,8 +1,8 @@
 /** The devices of a space, as the sync panel lists them. */
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, it } from "vitest";
-import type { App } from "../../runtime/api/app.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Engine } from "../../engine/engine.ts";
+import type { Space } from "../../engine/space.ts";
 import { Cell } from "../../platform/observable.ts";
 import { SpaceContext, type AppNavigation, AppNavigationContext } from "../common/app-context.ts";
 import { Devices } from "./sync-panel.tsx";
@@ -10,7 +10,7 @@ import { Devices } from "./sync-panel.tsx";
 function drawn(unknownDevices: number): string {
   const space = { members: new Cell([]), sync: new Cell({ unknownDevices }) };
   return renderToStaticMarkup(
-    <AppNavigationContext value={{ app: {} as App } as AppNavigation}>
+    <AppNavigationContext value={{ app: {} as Engine } as AppNavigation}>
       <SpaceContext value={space as unknown as Space}>
         <Devices />
       </SpaceContext>

@@ -7,7 +7,7 @@ import { useCallback, useEffect, useRef, useState } from "react";
 import { Copy } from "lucide-react";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Space } from "../../engine/space.ts";
 import type { HandAnswer } from "../../engine/api/sync.ts";
 import { QrCode } from "../../ui/qr-code.tsx";
 import { useApp } from "../common/app-context.ts";
@@ -79,7 +79,7 @@ function Steps({ space, given, onClose }: StepsProps) {
   };
 
   useEffect(() => {
-    if (given !== undefined) follow(space.takeHandCode(given), "answered");
+    if (given !== undefined) follow(space.invites.takeHandCode(given), "answered");
   }, [given, space, follow]);
 
   return (
@@ -90,7 +90,7 @@ function Steps({ space, given, onClose }: StepsProps) {
         {(step.kind === "begin" || step.kind === "offered" || step.kind === "invited") && (
           <Form
             onSubmit={() => {
-              if (text.trim() !== "" && !busy) ask(space.takeHandCode(text), "answered");
+              if (text.trim() !== "" && !busy) ask(space.invites.takeHandCode(text), "answered");
             }}
           >
             <TextField
@@ -114,7 +114,10 @@ function Steps({ space, given, onClose }: StepsProps) {
         {step.kind === "begin" && (
           <div className="dialog-actions">
             {mayWrite && invitableRole !== undefined && (
-              <Button isDisabled={busy} onPress={() => ask(space.inviteByHand(), "invited")}>
+              <Button
+                isDisabled={busy}
+                onPress={() => ask(space.invites.inviteByHand(), "invited")}
+              >
                 {t("Create an invite code")}
               </Button>
             )}
@@ -122,7 +125,7 @@ function Steps({ space, given, onClose }: StepsProps) {
               look="primary"
               isBusy={busy}
               startsFocused
-              onPress={() => ask(space.makeHandCode(), "offered")}
+              onPress={() => ask(space.invites.makeHandCode(), "offered")}
             >
               {t("Create a code")}
             </Button>

@@ -31,11 +31,14 @@ export function useOtherOutboxes(): readonly OtherOutbox[] {
     const others = spaces
       .filter((space) => space.tag !== tag)
       .map((space) =>
-        derived([space.name, space.outbox, space.sync], (name, { length }, sync): OtherOutbox => ({
-          tag: space.tag,
-          name,
-          count: unsentCount(length, sync),
-        })),
+        derived(
+          [space.name, space.outbox.items, space.sync],
+          (name, { length }, sync): OtherOutbox => ({
+            tag: space.tag,
+            name,
+            count: unsentCount(length, sync),
+          }),
+        ),
       );
     return derived(others, (...all) => all.filter(({ count }) => count > 0), sameValue);
   }, [spaces, tag]);

@@ -7,7 +7,7 @@ import { Outbox } from "./outbox.tsx";
 
 it("the outbox promises to send changes only while some of them can still be sent", async () => {
   const { space, show } = await openOfflineApp();
-  await expect.poll(() => space.outbox.get(), { timeout: 30_000 }).not.toHaveLength(0);
+  await expect.poll(() => space.outbox.items.get(), { timeout: 30_000 }).not.toHaveLength(0);
   const sync = new Cell({ ...space.sync.get(), network: { kind: "off" }, waiting: 1 });
   Object.assign(space, { sync });
   show(<Outbox />);

@@ -9,7 +9,7 @@ import type { StallReason } from "@skein/shared/device/file-transfers.ts";
 import { t } from "../../language/t.ts";
 import { describeStall } from "../../model/files/transfer-text.ts";
 import { useTryNow } from "../files/use-try-now.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Space } from "../../engine/space.ts";
 import type { OutboxItem, TakenBack } from "../../runtime/outbox/api.ts";
 import { faultWords, storageCaution } from "../../runtime/api/problem-text.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
@@ -44,7 +44,7 @@ type CancelledItem = Extract<TakenBack, { kind: "taken back" }>;
 export function Outbox() {
   const { app } = useAppNavigation();
   const space = useSpace();
-  const outbox = useObservable(space.outbox);
+  const outbox = useObservable(space.outbox.items);
   const sync = useObservable(space.sync);
   const { sendsFiles, filesStand, hasIgnoredChanges, hasStrandedChanges, isLeftElsewhere } = sync;
   const others = useOtherOutboxes();
@@ -177,7 +177,7 @@ function Reason({ heading }: ReasonProps) {
             size="small"
             onPress={() => {
               app.connectNow();
-              space.syncNow();
+              space.network.syncNow();
             }}
           >
             {t("Try now")}
@@ -227,7 +227,7 @@ function Item({ item, space, onGoing }: ItemProps) {
 
 async function cancelItem(space: Space, { key, document }: OutboxItem): Promise<void> {
   try {
-    const taken = await space.takeBack(key);
+    const taken = await space.outbox.takeBack(key);
     if (taken.kind === "too late") {
       return showNotice(
         t("It may have reached somebody already. You can still delete it for everybody."),
@@ -265,7 +265,7 @@ async function writeAgain(
   const lost = files.length > 0 ? await (await space.files()).say(files) : [];
   // Untranslated: an error for developers.
   if (lost.length > 0) throw new Error("The attachments are no longer on this device.");
-  const channel = await space.openChannel(document);
+  const channel = await space.chat.open(document);
   const writing =
     edits === undefined ? channel.post(text, answers, files) : channel.edit(edits, text);
   await writing.finally(() => channel.close());

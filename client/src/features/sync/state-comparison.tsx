@@ -27,7 +27,7 @@ const shapes: Readonly<Record<ComparedDevice["verdict"], ShapeName>> = {
 
 export function StateComparison() {
   const space = useSpace();
-  const comparison = useObservable(space.comparison);
+  const comparison = useObservable(space.comparison.result);
   const members = useObservable(space.members);
   const titleOf = useTitles(useSpace(), t("space metadata"));
   const stop = useRef<() => void>(undefined);
@@ -37,7 +37,7 @@ export function StateComparison() {
     // Every tab that shows a comparison keeps it running, since the one that started it may close.
     if (!isRunning) return;
     stop.current?.();
-    stop.current = space.compareStates(false);
+    stop.current = space.comparison.start(false);
   }, [isRunning, space]);
   const names = new Map(
     members.flatMap((member) =>
@@ -74,7 +74,7 @@ export function StateComparison() {
         isBusy={isRunning}
         onPress={() => {
           stop.current?.();
-          stop.current = space.compareStates();
+          stop.current = space.comparison.start();
         }}
       >
         {t("Verify convergence")}

@@ -98,7 +98,7 @@ function useTabs(): number {
   const nowMs = useNow(2_000);
   const [tabs, setTabs] = useState(1);
   useEffect(() => {
-    app.countTabs().then(setTabs, () => {});
+    app.role.countTabs().then(setTabs, () => {});
   }, [app, nowMs]);
   return tabs;
 }
@@ -148,7 +148,7 @@ function Storage() {
             <Button
               size="small"
               onPress={() => {
-                app.askToPersist().then(
+                app.storageWatch.askToPersist().then(
                   (agreed) => setRefused(!agreed),
                   () => setRefused(true),
                 );
@@ -198,7 +198,7 @@ function Troubleshooting() {
       <Button
         size="small"
         onPress={() => {
-          copyText(app.diagnostics()).then(
+          copyText(app.devices.diagnostics()).then(
             (copied) =>
               showNotice(
                 copied ? t("Diagnostics copied.") : t("The browser blocked clipboard access."),

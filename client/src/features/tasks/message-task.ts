@@ -10,9 +10,9 @@ import { dueText } from "../../model/tasks/due-date.ts";
 import { repeatText } from "../../model/tasks/repeat-field.ts";
 import { assigneesOf } from "../../model/tasks/task.ts";
 import { formatNames } from "../../language/formatting.ts";
-import type { App } from "../../runtime/api/app.ts";
+import type { Engine } from "../../engine/engine.ts";
 import { hasGuests } from "../../runtime/audiences/api.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Space } from "../../engine/space.ts";
 import { audienceSuffix, outsidersOf } from "../notes/sharing/audience-text.ts";
 
 export interface TaskTarget {
@@ -30,20 +30,20 @@ export interface TaskTarget {
  * Lists the target notes. The first, the default, is private or has the message's own readers.
  * Readers and removed members can still write their private notes. A revoked device has no target.
  */
-export async function taskTargets(app: App, from: Space): Promise<TaskTarget[]> {
+export async function taskTargets(app: Engine, from: Space): Promise<TaskTarget[]> {
   if (app.isRevoked.get()) return [];
   const outer = (from.within && app.space(from.within)) ?? from;
   const isWritable = (space: Space): boolean => space.myRole.get() !== "reader";
   const audiences = outer.audiences.get();
-  await Promise.all(audiences.map(({ space }) => space.readGuestLinks()));
+  await Promise.all(audiences.map(({ space }) => space.guestLinks.read()));
   const notes = audiences.flatMap((audience) => {
     const { kind, space } = audience;
-    const tree = space.tree.get();
+    const tree = space.catalog.tree.get();
     const isInside =
       kind === "me" ||
       space.tag === from.tag ||
       (outer === from && (kind === "private" || kind === "direct"));
-    return (isWritable(space) ? space.notes.get() : [])
+    return (isWritable(space) ? space.catalog.notes.get() : [])
       .filter(({ id }) => tree.isListed(id) && !tree.get(id)?.template)
       .map(({ id, title, published }) => ({
         value: id,
@@ -75,8 +75,8 @@ export async function taskTargets(app: App, from: Space): Promise<TaskTarget[]> 
 export async function hasOutsideReaders({ space, note }: TaskTarget): Promise<boolean> {
   if (space === undefined || note === undefined) return false;
   return (
-    hasGuests(await space.readGuestLinks(), note) ||
-    space.tree.get().get(note)?.published !== undefined
+    hasGuests(await space.guestLinks.read(), note) ||
+    space.catalog.tree.get().get(note)?.published !== undefined
   );
 }
 

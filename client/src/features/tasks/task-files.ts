@@ -1,6 +1,6 @@
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import { copyFiles } from "../../runtime/api/forward.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Space } from "../../engine/space.ts";
 
 /** Copies a message's files for a task, which outlives the message. Undefined if one cannot be downloaded. */
 export async function taskFiles(

@@ -119,7 +119,7 @@ function Fields({ from, source, onCreated, onClose, offered }: FieldsProps): Rea
       setConfirmed(false);
       return setTargets(targets.with(targets.indexOf(target), { ...target, isWider: true }));
     }
-    const tag = target.space?.tag ?? (await app.onlyMe(from.within ?? from.tag));
+    const tag = target.space?.tag ?? (await app.conversations.onlyMe(from.within ?? from.tag));
     const space = app.space(tag);
     if (space === undefined)
       return setProblem(t("That note is no longer available. Choose another."));
@@ -127,7 +127,7 @@ function Fields({ from, source, onCreated, onClose, offered }: FieldsProps): Rea
     if (files === undefined)
       return setProblem(t("A file could not be downloaded. Connect, or leave the files out."));
     const note =
-      target.note ?? created.current.get(chosen) ?? (await space.createNote(taskNoteTitle));
+      target.note ?? created.current.get(chosen) ?? (await space.catalog.createNote(taskNoteTitle));
     created.current.set(chosen, note);
     const path = source && pathOf({ ...source.place, kind: "channel" });
     const href = path ? `${location.origin}${location.pathname}#${path}` : "";

@@ -65,7 +65,7 @@ export function TaskItem({ row, roster, isDone, onTick, onDate }: TaskItemProps)
           href={`#${pathOf({ kind: "note", space: space.tag, note })}`}
           onClick={() => wantedAnchor.set({ note, anchor: "", task: task.position })}
         >
-          <bdi>{noteLabel(space.tree.get(), note)}</bdi>
+          <bdi>{noteLabel(space.catalog.tree.get(), note)}</bdi>
           <bdi>{audienceSuffix(audience, outsiders)}</bdi>
         </a>
       </div>

@@ -12,7 +12,7 @@ const prepareAfterMs = 3_000;
 
 export function TasksLink({ place }: { readonly place: Place }): ReactNode {
   const space = useSpace();
-  const count = useShown(space.notes, ({ length }) => length);
+  const count = useShown(space.catalog.notes, ({ length }) => length);
   useEffect(() => {
     if (count < preparedNotesMin) return undefined;
     // The view reports any failure.

@@ -79,11 +79,11 @@ function useNames({ channel, conversation: tag, note }: ChannelNews): Names {
   const app = useApp();
   const space = useSpace();
   const members = useObservable(space.members);
-  const row = useObservable(space.channels).find(({ id }) => id === channel);
-  const conversation = useObservable(space.conversations).find((each) => each.space === tag);
+  const row = useObservable(space.chat.channels).find(({ id }) => id === channel);
+  const conversation = useObservable(space.conversations.rows).find((each) => each.space === tag);
   // Only comments need their own space. Getting it would load an idle conversation.
   const holder = (note && tag && app.space(tag)) ?? space;
-  const noteTitle = note && shownTitle(holder.noteCommentedIn(channel)?.title);
+  const noteTitle = note && shownTitle(holder.comments.noteOf(channel)?.title);
   const isOfGuests = holder !== space && holder.guestNote.get() !== undefined;
   const chatName = tag === undefined ? `#${row?.name ?? ""}` : (conversation?.name ?? "");
   return {
@@ -91,7 +91,9 @@ function useNames({ channel, conversation: tag, note }: ChannelNews): Names {
     noteTitle,
     channelName: noteTitle === undefined ? chatName : t("comments on {note}", { note: noteTitle }),
     memberName(member) {
-      const name = (isOfGuests ? holder.authors() : members).find(({ id }) => id === member)?.name;
+      const name = (isOfGuests ? holder.people.authors() : members).find(
+        ({ id }) => id === member,
+      )?.name;
       return isOfGuests && name ? t("{name} (guest)", { name }) : (name ?? t("somebody"));
     },
   };

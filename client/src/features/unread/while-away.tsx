@@ -4,7 +4,7 @@
  */
 import { useEffect, useMemo, type ReactNode } from "react";
 import { t } from "../../language/t.ts";
-import type { Space } from "../../runtime/api/space.ts";
+import type { Space } from "../../engine/space.ts";
 import { SpaceContext, useSpace } from "../common/app-context.ts";
 import { useInboxNews } from "../common/use-inbox.ts";
 import { useNow } from "../../ui/observable.ts";
@@ -27,7 +27,7 @@ export function NewsList({ spaces }: { readonly spaces: readonly Space[] }): Rea
   const all = useInboxNews(spaces);
   const nowMs = useNow(60_000);
   useEffect(() => {
-    const stops = spaces.map((space) => space.watchNews());
+    const stops = spaces.map((space) => space.chat.watchNews());
     return () => stops.forEach((stop) => stop());
   }, [spaces]);
   const namesSpace = spaces.length > 1;
@@ -35,7 +35,7 @@ export function NewsList({ spaces }: { readonly spaces: readonly Space[] }): Rea
     all.flatMap(({ space, news }) => news.map((each) => ({ ...each, space }))),
   );
   const summaries = all.flatMap(({ space, news }) =>
-    mergeNews(news, space.conversations.get())
+    mergeNews(news, space.conversations.rows.get())
       // An assignment is stored as a comment, but is listed only as a mention.
       .filter((each) => each.count > each.mentions.filter(({ isTask }) => isTask).length)
       .map((each) => ({ ...each, space })),

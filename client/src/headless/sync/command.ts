@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, realpathSync, statSync } from "node:fs";
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { Command } from "commander";
-import type { LiveSpace } from "../../runtime/compose/space.ts";
+import type { Space } from "../../engine/space.ts";
 import { SkeinError } from "../../sdk/errors.ts";
 import { when } from "../../sdk/lifetime.ts";
 import { runtimeOf, spaceFacade } from "../../sdk/space.ts";
@@ -107,7 +107,7 @@ async function syncSpaces(
   };
   const running = new Map<string, Promise<void>>();
 
-  const start = async (space: LiveSpace, directory: string): Promise<void> => {
+  const start = async (space: Space, directory: string): Promise<void> => {
     const remote = spaceFacade(app, space, life);
     const disk = new Disk(new Disk(root).resolve(directory));
     const removed = new AbortController();
@@ -198,7 +198,7 @@ async function syncSpaces(
   if (failures.length > 0) throw failures[0];
 }
 
-function removalError({ core, name }: LiveSpace, root: string): SkeinError {
+function removalError({ core, name }: Space, root: string): SkeinError {
   const alternative = core.record.get().removed?.by ? "" : ", or this device was revoked";
   return new SkeinError(
     "refused",

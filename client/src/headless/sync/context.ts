@@ -1,15 +1,15 @@
 /** The options and state that the parts of `skein sync` share while syncing one directory. */
 import { KvFailure } from "@skein/shared/device/kv.ts";
-import type { LiveApp } from "../../runtime/compose/app.ts";
-import type { LiveSpace } from "../../runtime/compose/space.ts";
+import type { Engine } from "../../engine/engine.ts";
+import type { Space } from "../../engine/space.ts";
 import type { Disk } from "./disk.ts";
 import type { GitGuard } from "./git.ts";
 import type { AttachmentRecord, Listing, NoteRecord } from "./records.ts";
 import type { Table } from "./state.ts";
 
 export interface SyncOptions {
-  readonly app: Pick<LiveApp, "space" | "openSharing">;
-  readonly space: LiveSpace;
+  readonly app: Pick<Engine, "space" | "sharing">;
+  readonly space: Space;
   readonly disk: Disk;
   readonly isDryRun: boolean;
   /** Sync the git branch that is checked out at the start, whichever was synced before. */

@@ -85,7 +85,9 @@ export class FolderSync {
         records.update(id, { moving: undefined, ...(isMoved && moving) });
       }
       if (gone === "deleting")
-        records.update(id, { gone: space.tree.get().is("trashed", id) ? "deleted" : undefined });
+        records.update(id, {
+          gone: space.catalog.tree.get().is("trashed", id) ? "deleted" : undefined,
+        });
     }
     await commit(this.#context);
     this.#text.relink(new Map());
@@ -134,7 +136,7 @@ export class FolderSync {
       if (!(await new StepRunner(context, observed, this.#text, originals).run(steps))) break;
     }
     this.#text.relink(texts ?? new Map());
-    const tree = space.tree.get();
+    const tree = space.catalog.tree.get();
     const due: DocumentId[] = [];
     for (const record of records.all()) {
       const { id, path, gone, stamp, version } = record;
@@ -181,7 +183,7 @@ export class FolderSync {
     await steadyRead(space.core, async () => {
       await space.catalog.catchUp();
       // A note whose creation was undone reads as empty. The next full pass deals with its file.
-      const listed = [...due].filter((id) => space.tree.get().get(id));
+      const listed = [...due].filter((id) => space.catalog.tree.get().get(id));
       await this.#syncTexts([...new Set([...listed, ...(await this.#text.rescue())])]);
     });
     if (git.hasMoved()) await this.syncAll(false, due);
@@ -225,7 +227,7 @@ export class FolderSync {
         if ((records.get(id)?.unsent ?? 0) > storedTo) continue;
         this.#unsent.delete(id);
         // Any device that trashes the note from now on may have seen the edit.
-        if (!space.tree.get().is("trashed", id)) records.update(id, { unsent: undefined });
+        if (!space.catalog.tree.get().is("trashed", id)) records.update(id, { unsent: undefined });
       }
     }
     await commit(this.#context);

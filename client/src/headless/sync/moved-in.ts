@@ -5,7 +5,7 @@
 import type { Kv } from "@skein/shared/device/kv.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { narrows } from "../../runtime/audiences/successors.ts";
-import type { LiveSpace } from "../../runtime/compose/space.ts";
+import type { Space } from "../../engine/space.ts";
 import { when } from "../../sdk/lifetime.ts";
 import type { Context } from "./context.ts";
 import { Disk } from "./disk.ts";
@@ -14,7 +14,7 @@ import type { NoteRecord } from "./records.ts";
 import { rootsOf } from "./state.ts";
 
 export interface Original {
-  readonly space: LiveSpace;
+  readonly space: Space;
   readonly record: NoteRecord;
 }
 
@@ -62,14 +62,14 @@ export async function untilRetired(
   await when(core.sent, ({ sentTo }) => sentTo >= head, signal);
 }
 
-const lastStep = ({ core }: LiveSpace, id: DocumentId): string | undefined =>
+const lastStep = ({ core }: Space, id: DocumentId): string | undefined =>
   core.rules.deletions.moves.get().findLast(({ original }) => original === id)?.step;
 
 /** Whether the user took the file away, and its note has not moved yet. */
-function hasLeft(space: LiveSpace, disk: Disk, record: NoteRecord): boolean {
+function hasLeft(space: Space, disk: Disk, record: NoteRecord): boolean {
   const { id, path, base, gone, outgoing } = record;
   if (base === undefined || outgoing || gone === "trashed") return false;
-  const tree = space.tree.get();
+  const tree = space.catalog.tree.get();
   if (tree.get(id) === undefined || (lastStep(space, id) ?? "withdraw") !== "withdraw")
     return false;
   return gone ? tree.is("trashed", id) : disk.info(path) === undefined;

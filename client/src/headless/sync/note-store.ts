@@ -16,7 +16,7 @@ import { LiveContent } from "../../model/content/live-content.ts";
 import { mergeWithMoves } from "../../model/content/merge-moves.ts";
 import { bindNewAssignees } from "../../model/tasks/bind-assignees.ts";
 import { rosterOf } from "../../runtime/api/roster.ts";
-import type { LiveSpace } from "../../runtime/compose/space.ts";
+import type { Space } from "../../engine/space.ts";
 import { announceEdit } from "../../runtime/events/announce-edits.ts";
 import { noteEntries } from "../../engine/core/note-entries.ts";
 import type { NotePeer } from "../../engine/core/note-peers.ts";
@@ -39,12 +39,12 @@ export interface StoredNote {
 }
 
 /** Changes with every update of the note. */
-export async function versionOf({ core }: LiveSpace, id: DocumentId): Promise<string> {
+export async function versionOf({ core }: Space, id: DocumentId): Promise<string> {
   const row = await core.device.kv.read([stores.documents], (tx) => documentRow(tx, core.tag, id));
   return `${row.last} ${row.changedMs}`;
 }
 
-export const readNote = (space: LiveSpace, id: DocumentId): Promise<StoredNote> =>
+export const readNote = (space: Space, id: DocumentId): Promise<StoredNote> =>
   withSession(space, id, undefined, ({ doc }) => {
     const content = contentIn(doc);
     const digest = createHash("sha256").update(keyOf(content)).digest("base64");
@@ -54,13 +54,13 @@ export const readNote = (space: LiveSpace, id: DocumentId): Promise<StoredNote> 
 
 /** Undefined if nothing changes. @param respell is called after `change`. */
 export function draftEdit(
-  space: LiveSpace,
+  space: Space,
   id: DocumentId,
   change: (content: Content, doc: Y.Doc) => Content,
   respell?: (shared: Spelling) => SpellingChanges,
 ): Promise<Draft | undefined> {
   const operations: NoteOperation<NotePeer>[] = [];
-  const { core, notePeers } = space;
+  const { core, peers: notePeers } = space;
   return withSession(space, id, operations, (session) => {
     if (schemaOf(session.doc) > noteSchemaVersion)
       throw new SkeinError("read-only", "Update Skein to edit this note.");
@@ -101,7 +101,7 @@ export function draftEdit(
 
 /** Drafts the part of an interrupted edit that did not reach the log. */
 export function draftRest(
-  space: LiveSpace,
+  space: Space,
   id: DocumentId,
   { snapshot, client, updates }: Outgoing,
 ): Promise<Draft | undefined> {
@@ -144,7 +144,7 @@ function contentIn(doc: Y.Doc): Content {
 
 /** @param operations receives the edits. Without it, the note is only read. */
 async function withSession<Result>(
-  { core, notePeers }: LiveSpace,
+  { core, peers: notePeers }: Space,
   id: DocumentId,
   operations: NoteOperation<NotePeer>[] | undefined,
   task: (session: NoteSession<NotePeer>) => Result,

@@ -35,7 +35,7 @@ export async function observe(context: Context, restores: boolean): Promise<Obse
   const located = await listAtRest(context, restores);
   const { listing } = context;
   const undone = await undoneNotes(context);
-  const tree = space.tree.get();
+  const tree = space.catalog.tree.get();
   const notes = new Map<DocumentId, ListedNote>();
   for (const { id, kind, title } of tree.notes.toSorted((a, b) => a.createdMs - b.createdMs)) {
     if (kind === "folder") continue;
@@ -73,7 +73,7 @@ export async function observe(context: Context, restores: boolean): Promise<Obse
   const missing = records.flatMap(({ id, path, base, gone }) =>
     base && !gone && !found.has(id) && !isLeftAlone(listing, path) ? [path] : [],
   );
-  const erased = space.deletedNotes.get();
+  const erased = space.catalog.deleted.get();
   return {
     records,
     notes,
@@ -94,7 +94,7 @@ export async function observe(context: Context, restores: boolean): Promise<Obse
 async function undoneNotes({ space, records }: Context): Promise<Set<DocumentId>> {
   const { device, gate, tag } = space.core;
   const unlisted = (): DocumentId[] =>
-    records.all().flatMap(({ id }) => (space.tree.get().get(id) ? [] : [id]));
+    records.all().flatMap(({ id }) => (space.catalog.tree.get().get(id) ? [] : [id]));
   if (unlisted().length === 0 || (await device.store.isPartial(tag))) return new Set();
   const vector = space.core.vector.get();
   const unapplied = (await device.store.heads(tag)).flatMap(({ replica, to }) => {
@@ -110,7 +110,7 @@ async function undoneNotes({ space, records }: Context): Promise<Set<DocumentId>
 async function listAtRest(context: Context, restores: boolean): Promise<Map<DocumentId, string>> {
   const { disk, space } = context;
   const records = context.records.all();
-  const tree = space.tree.get();
+  const tree = space.catalog.tree.get();
   const written = records.filter(
     ({ id, base, gone }) => base && !gone && tree.get(id) && !tree.is("trashed", id),
   );

@@ -48,7 +48,7 @@ export class StepRunner {
     this.#context = context;
     this.#observed = observed;
     this.#text = text;
-    const tree = context.space.tree.get();
+    const tree = context.space.catalog.tree.get();
     const directoryOf = directoriesFor(observed.records, observed.listing);
     for (const { id, kind } of tree.notes) {
       if (tree.is("trashed", id) || (kind !== "folder" && tree.childrenOf(id).length === 0))
@@ -138,7 +138,7 @@ export class StepRunner {
 
   async #moveHere({ space: source, record: old }: Original, path: string): Promise<boolean> {
     const { app, space, records, listing, write } = this.#context;
-    const sharing = await app.openSharing(source.tag, old.id);
+    const sharing = await app.sharing.open(source.tag, old.id);
     // The other directory's sync may have trashed the note already.
     const move = async (): Promise<void> => {
       const id = await sharing.move(space.tag, { isFromTrash: true });
@@ -175,7 +175,7 @@ export class StepRunner {
   /** A note that leaves the trash also leaves its trashed folders, but a file that was put back stays where it is. */
   async #restoreNote({ id, path, place, gone }: NoteRecord, hasFile: boolean): Promise<void> {
     const { space, records, write } = this.#context;
-    const [tree, directories] = [space.tree.get(), stepsTo(folderOf(path))];
+    const [tree, directories] = [space.catalog.tree.get(), stepsTo(folderOf(path))];
     const isPutBack = hasFile && gone !== undefined && tree.highest("trashed", id) !== undefined;
     const above: DocumentId[] = [];
     for (let at = tree.parentOf(id); isPutBack && at !== undefined; at = tree.parentOf(at))
@@ -237,11 +237,11 @@ export class StepRunner {
     const { records, space, disk, listing, write } = this.#context;
     if (disk.info(path)?.identity !== listing.files.get(path)?.identity) return false;
     // Trashing a note takes along the notes below it, whose files are still there.
-    const tree = space.tree.get();
+    const tree = space.catalog.tree.get();
     const children = tree.childrenOf(id).filter(({ trashed }) => !trashed);
     if (children.length > 0) {
       await write(async () => {
-        const folder = await space.createFolder(place.title, tree.parentOf(id));
+        const folder = await space.catalog.createFolder(place.title, tree.parentOf(id));
         for (const child of children) await space.catalog.moveNote(child.id, folder, "last");
         for (const [directory, each] of this.#folders)
           if (each.id === id) this.#folders.set(directory, { ...each, id: folder });
@@ -275,7 +275,7 @@ export class StepRunner {
   async #trashEmptyFolders(): Promise<void> {
     const { space, listing, write } = this.#context;
     for (const directory of new Set([...this.#left].flatMap(stepsTo).sort().reverse())) {
-      const [id, tree] = [this.#folders.get(directory)?.id, space.tree.get()];
+      const [id, tree] = [this.#folders.get(directory)?.id, space.catalog.tree.get()];
       if (id === undefined || listing.directories.has(directory) || tree.get(id)?.kind !== "folder")
         continue;
       if (tree.childrenOf(id).every(({ trashed }) => trashed))

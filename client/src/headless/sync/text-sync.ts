@@ -96,7 +96,7 @@ export class TextSync {
   async recover(): Promise<void> {
     const { records, space, isDryRun } = this.#context;
     for (const { id, path, outgoing } of isDryRun ? [] : records.all()) {
-      if (outgoing === undefined || !space.tree.get().get(id)) continue;
+      if (outgoing === undefined || !space.catalog.tree.get().get(id)) continue;
       const rest = await attempt(this.#context, path, async () => {
         checkWritable(space);
         return { id, file: undefined, draft: await draftRest(space, id, outgoing) };
@@ -194,7 +194,7 @@ export class TextSync {
     const { records, space, isDryRun } = this.#context;
     if (isDryRun) return;
     const head = space.core.head.get();
-    await space.crossings.settle(id);
+    await space.notes.crossings.settle(id);
     if (space.core.head.get() > head) records.update(id, { unsent: space.core.head.get() });
   }
 
@@ -222,7 +222,7 @@ export class TextSync {
     const context = this.#context;
     const { records, space, disk, isDryRun } = context;
     const { id, path } = record;
-    if (record.outgoing || space.deletedNotes.get().has(id)) return undefined;
+    if (record.outgoing || space.catalog.deleted.get().has(id)) return undefined;
     const file = await disk.read(path, record.base?.text);
     if (file === undefined) return record.base ? undefined : { id, file };
     // The file was renamed into place after the folder was listed.
@@ -276,7 +276,8 @@ export class TextSync {
   async #pushDisplaced(id: DocumentId, from: Displaced, text: string): Promise<boolean> {
     const { records, space } = this.#context;
     const record = records.get(id);
-    if (!record || record.gone || record.outgoing || space.deletedNotes.get().has(id)) return false;
+    if (!record || record.gone || record.outgoing || space.catalog.deleted.get().has(id))
+      return false;
     const earlier = record.earlier?.filter(({ atMs }) => atMs < from.atMs);
     const before = { ...record, base: from.base, isSaved: from.isSaved, earlier };
     const { base, draft } = await this.#draft(before, text, baseOfSave(text, before), "editor");
@@ -320,7 +321,7 @@ export class TextSync {
       space,
       id,
       (content, doc) => {
-        const names = space.authors().map(({ name }) => name);
+        const names = space.people.authors().map(({ name }) => name);
         const [from, note] = [
           { ...record, base },
           { content, spelling: spellingIn(doc) },

@@ -8,7 +8,7 @@ import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import { authoredChanges } from "@skein/shared/read-models/authored-updates.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { NoteGesture } from "@skein/shared/catalog/catalog-history.ts";
-import type { LiveSpace } from "../../runtime/compose/space.ts";
+import type { Space } from "../../engine/space.ts";
 import { Causality } from "../../runtime/notes/causality.ts";
 import type { LastEdit, Position } from "./records.ts";
 
@@ -16,19 +16,19 @@ const recentGestures = 20;
 
 /** Caches what it reads, so create a new one each time the files and notes are compared. */
 export class Trashings {
-  readonly #space: LiveSpace;
+  readonly #space: Space;
   readonly #gestures = new Map<number, Promise<readonly NoteGesture[]>>();
   readonly #causality: Causality;
   #positions: Promise<Map<string, Position>> | undefined;
 
-  constructor(space: LiveSpace) {
+  constructor(space: Space) {
     this.#space = space;
     this.#causality = new Causality(space.core);
   }
 
   /** Whether the note or an ancestor in the tree was trashed by a device that had `edit`. */
   async follow(id: DocumentId, edit: LastEdit): Promise<boolean> {
-    const tree = this.#space.tree.get();
+    const tree = this.#space.catalog.tree.get();
     for (let at: DocumentId | undefined = id; at !== undefined; at = tree.parentOf(at)) {
       if (!tree.get(at)?.trashed) continue;
       const gesture = (await this.#find(at, recentGestures)) ?? (await this.#find(at, Infinity));

@@ -64,7 +64,7 @@ export async function watchFolder(
     core.onApplied.on((entries) => entries.forEach(({ document }) => document && onNote(document))),
     core.onFilled.on(onNote),
     core.onMissed.on(rescan),
-    space.tree.subscribe(rescan),
+    space.catalog.tree.subscribe(rescan),
     core.catchUp.isInSync.subscribe(() => sync.hasHeld && wake()),
     ...[space.sync, core.sent].map((state) => state.subscribe(() => sync.hasUnsent && wake())),
   ];

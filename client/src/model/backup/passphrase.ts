@@ -3,7 +3,7 @@ import { Reader } from "@skein/shared/bytes/reader.ts";
 import { Writer } from "@skein/shared/bytes/writer.ts";
 import { RowSeal } from "@skein/shared/device/sealed-kv.ts";
 import type { Random } from "@skein/shared/env.ts";
-import { type Cost, secretOf, usualCost } from "@skein/shared/crypto/sealed-file.ts";
+import { type Cost, secretOf, usualCost } from "../../engine/api/sealed-file.ts";
 
 export interface KeysUnderPassphrase {
   /** The Argon2id cost and salt: memory in KiB u32, passes u8, lanes u8, salt 16. */

@@ -3,7 +3,7 @@ import { t } from "../../language/t.ts";
 import { assignmentText } from "../../model/chat/assignment.ts";
 import { taskSummary } from "../../model/tasks/task-summary.ts";
 import { rosterOf } from "./roster.ts";
-import type { Space } from "./space.ts";
+import type { Space } from "../../engine/space.ts";
 
 export const notAnnounced = t("The person you assigned the task to could not be notified.");
 
@@ -19,8 +19,8 @@ export async function announceTask(
     const member = roster.get(id);
     return member === undefined || member.isMe || member.hasLeft ? [] : member.label;
   });
-  if (labels.length === 0 || space.tree.get().get(note)?.template !== false) return;
+  if (labels.length === 0 || space.catalog.tree.get().get(note)?.template !== false) return;
   // Untranslated: stored, and translated by `shownSummary`.
   const comment = assignmentText(labels, taskSummary(text, roster) || "Untitled task");
-  await space.postAssignment(note, comment);
+  await space.comments.postAssignment(note, comment);
 }

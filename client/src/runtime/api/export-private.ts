@@ -3,8 +3,8 @@ import { fileNames } from "../../model/export/file-names.ts";
 import { conversationFileName, privateFolder } from "../../model/export/private-layout.ts";
 import { spaceFileName } from "../../model/export/space-file.ts";
 import { until } from "../../platform/observable.ts";
-import type { App } from "./app.ts";
-import type { Space } from "./space.ts";
+import type { Engine } from "../../engine/engine.ts";
+import type { Space } from "../../engine/space.ts";
 import { type Exported, type ExportOptions, ExportRefused, type ExportTarget } from "./transfer.ts";
 import type { KindOfSpace, SpaceDescription } from "../../engine/api/space-kind.ts";
 
@@ -24,14 +24,14 @@ const isExported: Readonly<Record<KindOfSpace, boolean>> = {
 
 /** The space, and the conversations and private notes that this member has in it, even if a block hides them. */
 export async function exportWithPrivate(
-  app: App,
+  app: Engine,
   space: Space,
   target: ExportTarget,
   options: ExportOptions,
 ): Promise<ExportedWithPrivate> {
   const own = await space.exportTo(target, options);
   // Skein 0.2 and earlier import every file as a note unless the export has this folder.
-  if (space.tree.get().notes.every(({ kind }) => kind === "folder"))
+  if (space.catalog.tree.get().notes.every(({ kind }) => kind === "folder"))
     await target.write("notes/.keep", "");
   await until(app.isWhole, () => app.isWhole.get());
   const inner = space.innerSpaces.get().filter(({ kind }) => isExported[kind]);
@@ -46,7 +46,7 @@ export async function exportWithPrivate(
 
 /** Exports one conversation. Duplicates that the app shows as one each get a folder. */
 export async function exportParts(
-  app: App,
+  app: Engine,
   conversation: Space,
   target: ExportTarget,
   options: ExportOptions,
@@ -58,7 +58,7 @@ export async function exportParts(
 }
 
 async function exportEach(
-  app: App,
+  app: Engine,
   rows: readonly Pick<SpaceDescription, "space" | "name">[],
   prefix: string,
   target: ExportTarget,

@@ -9,7 +9,7 @@ import { createFileDownloader } from "./file-downloader.ts";
 import type { Message } from "../chat/api.ts";
 import type { SpaceFiles } from "../files/api.ts";
 import { withoutNoteLinks } from "./note-links.ts";
-import type { Space } from "./space.ts";
+import type { Space } from "../../engine/space.ts";
 
 interface Forwarding {
   readonly from: Space;
@@ -37,12 +37,14 @@ export async function forward({
   const target = await to.files();
   const files = await copyFiles(message.files, await from.files(), target, signal);
   if (files === undefined) return "file missing";
-  const open = await to.openChannel(channel);
+  const open = await to.chat.open(channel);
   try {
     await open.toNewest();
     signal.throwIfAborted();
     if (to.myRole.get() === "reader") throw new Error("the channel is read-only");
-    const isRestricted = to.channels.get().find(({ id }) => id === channel)?.isAnnouncementOnly;
+    const isRestricted = to.chat.channels
+      .get()
+      .find(({ id }) => id === channel)?.isAnnouncementOnly;
     if (isRestricted === true && to.myRole.get() !== "owner")
       throw new Error("only owners can post in the channel");
     if (files.length > 0 && (await target.say(files)).length > 0) return "file missing";

@@ -1,13 +1,11 @@
 /** Decides which spaces and unread chats belong to the inbox: *Chats*, *Unread* and search. */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { derived, each, type Observable } from "../../platform/observable.ts";
-import type { App } from "./app.ts";
+import type { Engine } from "../../engine/engine.ts";
 import type { ChannelNews } from "../chat/api.ts";
-import type { Space } from "./space.ts";
+import type { Space } from "../../engine/space.ts";
 
 /** The parts of a space that tell whether the user still takes part in its chats. */
-export type InboxSpace = Pick<Space, "tag" | "isLeftElsewhere" | "guestNote">;
-
 export interface SpaceNews {
   readonly space: Space;
   readonly news: readonly ChannelNews[];
@@ -17,12 +15,12 @@ const hasSameItems = (a: readonly unknown[], b: readonly unknown[]): boolean =>
   a.length === b.length && a.every((item, at) => item === b[at]);
 
 /**
- * The user's spaces, in the order of `App.spaces`. A guest link's note, and a space that the user
+ * The user's spaces, in the order of `Engine.spaces`. A guest link's note, and a space that the user
  * has left, are included only while they are the `current` space. A space that removed the user
  * stays, because it can have unsent messages and its direct conversations continue.
  */
-export function inboxSpaces<Listed extends InboxSpace>(
-  app: Pick<App, "spaces"> & { space(tag: SpaceTag): Listed | undefined },
+export function inboxSpaces<Listed extends Space>(
+  app: Pick<Engine, "spaces"> & { space(tag: SpaceTag): Listed | undefined },
   current: SpaceTag,
 ): Observable<readonly Listed[]> {
   const all = derived(
@@ -44,14 +42,17 @@ export function inboxSpaces<Listed extends InboxSpace>(
  */
 export function inboxNews(spaces: readonly Space[]): Observable<readonly SpaceNews[]> {
   const newsOf = (space: Space): Observable<SpaceNews> =>
-    derived([space.news, space.channels, space.conversations], (news, channels, conversations) => {
-      const isWanted = ({ channel }: ChannelNews): boolean => {
-        const row =
-          channels.find(({ id }) => id === channel) ??
-          conversations.find((conversation) => conversation.channel === channel);
-        return row?.wanted !== 0;
-      };
-      return { space, news: spaces.length > 1 ? news.filter(isWanted) : news };
-    });
+    derived(
+      [space.chat.news, space.chat.channels, space.conversations.rows],
+      (news, channels, conversations) => {
+        const isWanted = ({ channel }: ChannelNews): boolean => {
+          const row =
+            channels.find(({ id }) => id === channel) ??
+            conversations.find((conversation) => conversation.channel === channel);
+          return row?.wanted !== 0;
+        };
+        return { space, news: spaces.length > 1 ? news.filter(isWanted) : news };
+      },
+    );
   return derived(spaces.map(newsOf), (...all) => all);
 }

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { NoteRow } from "../notes/api.ts";
-import type { Space } from "./space.ts";
+import type { Space } from "../../engine/space.ts";
 import {
   remapNoteLinks,
   noteAt,

@@ -4,16 +4,16 @@
  */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { parseUrl } from "../../platform/parse-url.ts";
-import type { App } from "./app.ts";
+import type { Engine } from "../../engine/engine.ts";
 import type { NoteRow } from "../notes/api.ts";
-import type { Space } from "./space.ts";
+import type { Space } from "../../engine/space.ts";
 import { placeOf } from "../../model/places/place.ts";
 import { notesIn } from "../../model/chat/markdown.ts";
 import { folderPath, labelSuffix } from "../../model/note/note-labels.ts";
 import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 
 /** The space itself, or the one that a conversation belongs to. */
-export const spaceOfNotes = (app: App, space: Space): Space =>
+export const spaceOfNotes = (app: Engine, space: Space): Space =>
   (space.within && app.space(space.within)) ?? space;
 
 /** The title without brackets or line breaks, which would end the link. */

@@ -1,6 +1,6 @@
 /** Runs one full-text search in several spaces, and merges the results. */
 import { foundMax, type Names, textQuery } from "../../model/search/text-query.ts";
-import type { Space } from "./space.ts";
+import type { Space } from "../../engine/space.ts";
 import type { FoundText, FoundTexts } from "../search/api.ts";
 
 export type TextInSpace = FoundText & { readonly space: Space };
@@ -65,13 +65,13 @@ function mergeTexts(lists: readonly (readonly TextInSpace[])[]): readonly TextIn
 }
 
 const namesIn = (spaces: readonly Space[]): Names => ({
-  members: spaces.flatMap((space) => space.authors()),
+  members: spaces.flatMap((space) => space.people.authors()),
   documents: spaces.flatMap((space) => [
-    ...space.channels.get(),
-    ...space.conversations.get().map(({ channel, name }) => ({ id: channel, name })),
+    ...space.chat.channels.get(),
+    ...space.conversations.rows.get().map(({ channel, name }) => ({ id: channel, name })),
     ...space.audiences
       .get()
-      .flatMap((one) => one.space.notes.get())
+      .flatMap((one) => one.space.catalog.notes.get())
       .map(({ id, title, tags }) => ({ id, name: title, tags })),
   ]),
 });

@@ -1,7 +1,7 @@
 /** Backup, export and import, as views and the SDK see them. */
 import type { ChatSource } from "../../model/chat/imported.ts";
 import type { SavedFile, SavedMessage } from "../../model/export/space-file.ts";
-import type { Cost } from "@skein/shared/crypto/sealed-file.ts";
+import type { Cost } from "../../engine/api/sealed-file.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import type { SpaceFiles } from "../files/api.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";

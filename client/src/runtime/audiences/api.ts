@@ -1,7 +1,7 @@
 /** Finds notes across audiences. An audience is a note's set of readers, and has its own space. */
 import { derived, each, type Observable } from "../../platform/observable.ts";
-import type { App } from "../api/app.ts";
-import type { Space } from "../api/space.ts";
+import type { Engine } from "../../engine/engine.ts";
+import type { Space } from "../../engine/space.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import { lineageOf } from "../../model/note/derived-ids.ts";
@@ -17,8 +17,8 @@ export interface NoteAudience {
   readonly isBlocked?: boolean;
 }
 
-/** False once the user has left the space or the workspace around it. `App.spaces` lists no hidden spaces. */
-export function isOnDevice(app: App, space: Space): Observable<boolean> {
+/** False once the user has left the space or the workspace around it. `Engine.spaces` lists no hidden spaces. */
+export function isOnDevice(app: Engine, space: Space): Observable<boolean> {
   const outer = (space.within && app.space(space.within)) ?? space;
   return derived(
     [app.spaces, outer.allAudiences],
@@ -30,8 +30,8 @@ export function isOnDevice(app: App, space: Space): Observable<boolean> {
 export const audienceWith = (space: Space, id: DocumentId): NoteAudience | undefined => {
   const all = space.allAudiences.get();
   return (
-    all.find((one) => one.space.tree.get().get(id)) ??
-    all.find((one) => one.space.noteCommentedIn(id))
+    all.find((one) => one.space.catalog.tree.get().get(id)) ??
+    all.find((one) => one.space.comments.noteOf(id))
   );
 };
 
@@ -42,7 +42,7 @@ export function linkTarget(
 ): { readonly space: SpaceTag; readonly row: NoteRow } | undefined {
   const lineage = lineageOf(id);
   const spaces = space.audiences.get().map((one) => one.space);
-  const found = spaces.flatMap(({ tag, notes }) =>
+  const found = spaces.flatMap(({ tag, catalog: { notes } }) =>
     notes
       .get()
       .filter((row) => row.id.startsWith(lineage))
@@ -58,15 +58,17 @@ export const hasGuests = (links: readonly NoteGuestLink[] | undefined, note: Doc
 
 /** Notifies when the notes of any audience change. */
 export const everyNote = (space: Space): Observable<unknown> =>
-  each(space.audiences, (one) => one.space.notes);
+  each(space.audiences, (one) => one.space.catalog.notes);
+
+export type LinkableNotes = Pick<Space["catalog"], "notes" | "tree">;
 
 /** The notes that can be linked by title in a space: its own, and those of the enclosing space. */
-export function linkableNotes(space: Space, outer: Space): Pick<Space, "notes" | "tree"> {
-  if (space === outer || space.guestNote.get() !== undefined) return space;
+export function linkableNotes(space: Space, outer: Space): LinkableNotes {
+  if (space === outer || space.guestNote.get() !== undefined) return space.catalog;
   return {
-    notes: derived([space.notes, outer.notes], (own, rest) => [...own, ...rest]),
+    notes: derived([space.catalog.notes, outer.catalog.notes], (own, rest) => [...own, ...rest]),
     tree: derived(
-      [space.tree, outer.tree],
+      [space.catalog.tree, outer.catalog.tree],
       (own, rest) => new NoteTree([...own.notes, ...rest.notes]),
     ),
   };

@@ -2,9 +2,12 @@
  * Copies a note's files to another space. The files keep their keys, so the note refers to them by
  * the same names in both spaces.
  */
-import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
+import {
+  nameOfObject,
+  type Blob as Piece,
+  type ObjectRef,
+} from "@skein/shared/crypto/sealed-object.ts";
 import { objectsOf } from "@skein/shared/chat/file.ts";
-import type { Blob as Piece, ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import { filesBefore } from "@skein/shared/read-models/file-rows.ts";
 import { DeviceFileStore, chunksPerPart } from "@skein/shared/device/file-store.ts";
 import { stores } from "@skein/shared/device/stores.ts";
@@ -13,9 +16,10 @@ import { until } from "../../platform/observable.ts";
 import { createFileDownloader } from "../api/file-downloader.ts";
 import type { FileCopyProblems } from "../files/api.ts";
 import type { NotePlace } from "./sharing-api.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { NoteFiles } from "../files/note-files.ts";
-import type { NoteRef, NoteSpaces } from "./note-ref.ts";
+import type { NoteRef } from "./note-ref.ts";
+import type { OpenSpaces } from "../../engine/open-spaces.ts";
 import { untilReadable } from "./records.ts";
 
 const downloadTimeoutMs = 3_000;
@@ -36,7 +40,7 @@ export async function copyFiles(from: NoteRef, to: NoteRef, content: Content): P
 
 /** Implements `App.copyFiles`. */
 export async function copyPastedFiles(
-  held: NoteSpaces,
+  held: OpenSpaces,
   from: NotePlace,
   to: NotePlace,
   names: readonly string[],

@@ -6,7 +6,7 @@ import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { Observable } from "../../platform/observable.ts";
 import { SharingRefused } from "./sharing-api.ts";
 import type { LeaderStatus } from "../../engine/core/status.ts";
-import type { NoteSpace } from "./note-ref.ts";
+import type { Space } from "../../engine/space.ts";
 import { backoffMs } from "../../platform/scheduler.ts";
 
 /** Batches typing, and lets the presence of the user's other devices arrive. */
@@ -17,8 +17,8 @@ const probeAfterMs = 5_000;
 
 interface JobOptions {
   readonly status: Observable<LeaderStatus>;
-  readonly source: NoteSpace;
-  readonly target: NoteSpace;
+  readonly source: Space;
+  readonly target: Space;
   /** Subscribes to the task's inputs. Returns the unsubscribe functions. */
   readonly watch: (onChange: () => void) => readonly (() => void)[];
   /** Whether this device runs the task even if others precede it. */
@@ -85,17 +85,17 @@ export function startCopyJob({
 }
 
 /** A removed member, or a reader with unsent entries. Both may still have guest links to close. */
-const neverCatchesUp = ({ isRemoved, core }: NoteSpace): boolean =>
+const neverCatchesUp = ({ isRemoved, core }: Space): boolean =>
   isRemoved.get() || (core.mayOnlyRead && core.sent.get().storedTo < core.head.get());
 
-const isCurrent = ({ spaces }: LeaderStatus, { tag }: NoteSpace): boolean =>
+const isCurrent = ({ spaces }: LeaderStatus, { tag }: Space): boolean =>
   spaces.get(tag)?.equal === true;
 
 /**
  * If two devices merged the same edit, it would be inserted twice. So only the user's online device
  * with the lowest replica id merges. Returns those with a lower id than this one.
  */
-function preceding({ spaces }: LeaderStatus, { core, tag }: NoteSpace): ReplicaId[] {
+function preceding({ spaces }: LeaderStatus, { core, tag }: Space): ReplicaId[] {
   const present = spaces.get(tag)?.presence.filter(({ presence }) => presence !== "offline") ?? [];
   return (core.membership.get().members.get(core.me)?.replicas ?? [])
     .filter(

@@ -5,15 +5,14 @@
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { type DeletionPlan, type PlannedOriginal, SharingRefused } from "./sharing-api.ts";
-import type { IdleConversations } from "../conversations/idle-conversations.ts";
-import { type NoteRef, type NoteSpace, type NoteSpaces, siblingsOf } from "./note-ref.ts";
+import { type NoteRef, siblingsOf } from "./note-ref.ts";
+import type { Space } from "../../engine/space.ts";
+import type { OpenSpaces } from "../../engine/open-spaces.ts";
 import { type Trace, traceOriginals } from "./originals.ts";
 import { type MoveRecord, readRecords } from "./records.ts";
 
-type Directory = NoteSpaces & { readonly idle: IdleConversations | undefined };
-
 export async function planDeletion(
-  held: Directory,
+  held: OpenSpaces,
   tag: SpaceTag,
   notes: readonly DocumentId[],
 ): Promise<DeletionPlan> {
@@ -39,13 +38,13 @@ export async function planDeletion(
   const affected = [...notes.map((note) => ({ space, note })), ...originals];
   let hadGuests = false;
   for (const [audience, refs] of Map.groupBy(affected, (one) => one.space)) {
-    const shared = new Set((await audience.readGuestLinks()).map(({ note }) => note));
+    const shared = new Set((await audience.guestLinks.read()).map(({ note }) => note));
     hadGuests ||= refs.some(({ note }) => shared.has(note));
   }
   return {
     hadGuests,
     originals: originals.map((one) => ({
-      title: one.space.tree.get().get(one.note)?.title ?? "",
+      title: one.space.catalog.tree.get().get(one.note)?.title ?? "",
       audience: one.space.description.get(),
       fate: fateOf(one),
     })),
@@ -56,26 +55,26 @@ export async function planDeletion(
       const trashed = due.filter((one) => fateOf(one) === "deleted");
       for (const [audience, refs] of Map.groupBy(trashed, (one) => one.space)) {
         const ids = refs.map(({ note }) => note);
-        await audience.deleteNotes(ids, { recursive: false });
+        await audience.deletion.request(ids, { recursive: false });
       }
-      await space.deleteNotes(notes, { recursive: false });
+      await space.deletion.request(notes, { recursive: false });
     },
   };
 }
 
 function fateOf({ space, note }: NoteRef): PlannedOriginal["fate"] {
-  if (!space.tree.get().is("trashed", note)) return "restored";
-  return space.mayDeleteNotes.get() ? "deleted" : "not allowed";
+  if (!space.catalog.tree.get().is("trashed", note)) return "restored";
+  return space.deletion.isAllowed.get() ? "deleted" : "not allowed";
 }
 
 async function traceAll(
-  held: NoteSpaces,
-  space: NoteSpace,
+  held: OpenSpaces,
+  space: Space,
   notes: readonly DocumentId[],
 ): Promise<Trace[]> {
   await Promise.all(siblingsOf(held, space).map(({ core }) => core.ready));
-  const moves = new Map<NoteSpace, Promise<readonly MoveRecord[]>>();
-  const movesOf = (audience: NoteSpace): Promise<readonly MoveRecord[]> =>
+  const moves = new Map<Space, Promise<readonly MoveRecord[]>>();
+  const movesOf = (audience: Space): Promise<readonly MoveRecord[]> =>
     getOrInsert(moves, audience, async () => (await readRecords(audience.core)).moves);
   const traces: Trace[] = [];
   for (const note of notes) {

@@ -5,21 +5,21 @@
 import { dueRelayErasures } from "@skein/shared/read-models/expiry-queue.ts";
 import { guestNoteId } from "../../model/note/derived-ids.ts";
 import { erasedOnDevice } from "../erasure/erase-notes.ts";
-import type { NoteSpace } from "./note-ref.ts";
+import type { Space } from "../../engine/space.ts";
 
 const checkEveryMs = 200;
 const checksMax = 50;
 
 /** Resolves with false if the relay has not erased it after ten seconds. */
-export async function eraseGuestCopy(guests: NoteSpace): Promise<boolean> {
+export async function eraseGuestCopy(guests: Space): Promise<boolean> {
   const { core, catalog, tag } = guests;
   const copy = guestNoteId(tag);
   await catalog.untilCurrent();
-  if (!guests.deletedNotes.get().has(copy)) {
+  if (!guests.catalog.deleted.get().has(copy)) {
     // A guest's modified app can have unlisted it.
     await catalog.createNotes([{ id: copy, title: "" }]);
-    await guests.trashNote(copy, true);
-    await guests.deleteNotes([copy]);
+    await guests.catalog.trashNote(copy, true);
+    await guests.deletion.request([copy]);
   }
   for (let checks = 0; checks < checksMax; checks++) {
     const isErased = (await erasedOnDevice(core)).has(copy);

@@ -15,7 +15,9 @@ import { NoteFiles } from "../files/note-files.ts";
 import { copyFiles, fileNamesIn } from "./copy-files.ts";
 import { awaitsOtherHalf, countMerge } from "./merge-counts.ts";
 import { copyOrigin, withNote, withPair } from "./note-pair.ts";
-import { type NoteRef, type NoteSpace, type NoteSpaces, parentOf } from "./note-ref.ts";
+import { type NoteRef, parentOf } from "./note-ref.ts";
+import type { Space } from "../../engine/space.ts";
+import type { OpenSpaces } from "../../engine/open-spaces.ts";
 import { readThreads } from "../export/comments.ts";
 import { guestHeader } from "../../model/chat/imported.ts";
 import { copyComments } from "./copy-comments.ts";
@@ -40,7 +42,7 @@ interface SyncOptions {
 /** Returns false if it has to run again. */
 export async function syncGuestCopy(
   source: NoteRef,
-  space: NoteSpace,
+  space: Space,
   role: GuestRole,
   { isLast = false, isForced = false }: SyncOptions = {},
 ): Promise<boolean> {
@@ -91,10 +93,10 @@ export async function syncGuestCopy(
   if (content === undefined) return false;
   if (isLast) return (await copyFiles(target, source, content)) || isForced;
   const [row, listed] = [
-    source.space.tree.get().get(source.note),
-    space.tree.get().get(target.note),
+    source.space.catalog.tree.get().get(source.note),
+    space.catalog.tree.get().get(target.note),
   ];
-  if (row && listed && row.title !== listed.title) await space.renameNote(target.note, row.title);
+  if (row && listed && row.title !== listed.title) await space.notes.rename(target.note, row.title);
   const areIn = role === "reader" || (await copyFiles(target, source, content));
   return (await copyFiles(source, target, content)) && areIn;
 }
@@ -105,16 +107,16 @@ export async function syncGuestCopy(
  * else is saved as a private note of the host. Returns false if it has to run again.
  */
 export async function keepGuestWork(
-  held: NoteSpaces,
-  space: NoteSpace,
-  guests: NoteSpace,
+  held: OpenSpaces,
+  space: Space,
+  guests: Space,
   { created, isHostLeaving }: LinkRecord,
   isForced: boolean,
 ): Promise<boolean> {
   if (created === undefined) return true;
   const from = { space: guests, note: guestNoteId(guests.tag) };
   // An earlier attempt has saved it.
-  if (guests.deletedNotes.get().has(from.note)) return true;
+  if (guests.catalog.deleted.get().has(from.note)) return true;
   const original = { space, note: created.note };
   const source = await currentPlace(held, original);
   if (source === "deleted") return true;
@@ -129,7 +131,7 @@ export async function keepGuestWork(
       isEditable &&
       isHostLeaving &&
       source === original &&
-      !space.tree.get().is("trashed", created.note) &&
+      !space.catalog.tree.get().is("trashed", created.note) &&
       !(await syncGuestCopy(source, guests, "editor", { isLast: true, isForced }))
     )
       return false;
@@ -149,14 +151,14 @@ export async function keepGuestWork(
 
 /** Follows the note through its moves. Someone may have moved it to an audience without the host. */
 async function currentPlace(
-  held: NoteSpaces,
+  held: OpenSpaces,
   ref: NoteRef,
   visited: readonly DocumentId[] = [],
 ): Promise<NoteRef | "deleted" | "out of reach"> {
   const { space, note } = ref;
   await space.catalog.catchUp();
-  const isDeleted = space.deletedNotes.get().has(note);
-  if (!isDeleted && !space.tree.get().is("trashed", note)) return ref;
+  const isDeleted = space.catalog.deleted.get().has(note);
+  if (!isDeleted && !space.catalog.tree.get().is("trashed", note)) return ref;
   const next = (await successorsOf(held, ref)).find((each) => !visited.includes(each.note));
   if (next !== undefined) return currentPlace(held, next, [...visited, note]);
   const moves = space.core.rules.deletions.moves.get();
@@ -165,7 +167,7 @@ async function currentPlace(
   return isDeleted ? "deleted" : ref;
 }
 
-function keepCopy(held: NoteSpaces, from: NoteRef): Promise<NoteRef | undefined> {
+function keepCopy(held: OpenSpaces, from: NoteRef): Promise<NoteRef | undefined> {
   const { tag, name } = from.space;
   const title = withoutIsolates(t("{title} (guest edits)", { title: name.get() }));
   return savePrivately(held, { from, id: tag.slice(16, 32) as DocumentId, title });

@@ -13,13 +13,9 @@ import { hostsGuests } from "../../engine/core/space-kind.ts";
 import { awaitRevocations } from "../../engine/devices/await-revocations.ts";
 import { changeMember } from "../../engine/keys/key-change.ts";
 import { nameForTitle } from "./guest-name.ts";
-import {
-  type NoteRef,
-  type NoteSpace,
-  type NoteSpaces,
-  parentOf,
-  requireNote,
-} from "./note-ref.ts";
+import { type NoteRef, parentOf, requireNote } from "./note-ref.ts";
+import type { Space } from "../../engine/space.ts";
+import type { OpenSpaces } from "../../engine/open-spaces.ts";
 import {
   type LinkRecord,
   readCloser,
@@ -48,7 +44,7 @@ const unreadableTimeoutMs = 60_000;
 const linkLifeMs = 365 * 86_400_000;
 
 export async function createGuestLink(
-  held: NoteSpaces,
+  held: OpenSpaces,
   source: NoteRef,
   role: GuestRole,
 ): Promise<string> {
@@ -85,7 +81,7 @@ export async function createGuestLink(
  * guests stay.
  */
 export async function renewGuestLink(
-  held: NoteSpaces,
+  held: OpenSpaces,
   source: NoteRef,
   { space, role }: GuestLink,
 ): Promise<string> {
@@ -99,7 +95,7 @@ export async function renewGuestLink(
 }
 
 /** A pending revocation would end a new link at once. */
-async function untilRevoked(held: NoteSpaces, source: NoteSpace): Promise<void> {
+async function untilRevoked(held: OpenSpaces, source: Space): Promise<void> {
   const spaces = [...new Set([parentOf(held, source), source])];
   const waits = spaces.map(({ core }) => awaitRevocations(core, held.personal.get()));
   if ((await Promise.all(waits)).includes(false))
@@ -111,7 +107,7 @@ async function untilRevoked(held: NoteSpaces, source: NoteSpace): Promise<void> 
 }
 
 /** Ends the invites from before a removal or a device revocation. Guests who have joined stay. */
-export async function endExposedInvites(source: NoteSpace, guests: NoteSpace): Promise<void> {
+export async function endExposedInvites(source: Space, guests: Space): Promise<void> {
   const { core } = guests;
   if (readerEndings(source.core).length === 0) return;
   const count = readerEndings(source.core, (await linkOf(source, guests))?.created?.stamp).length;
@@ -125,17 +121,17 @@ export async function endExposedInvites(source: NoteSpace, guests: NoteSpace): P
 }
 
 /** Returns false if none was left. */
-async function revokeInvites(space: NoteSpace): Promise<boolean> {
+async function revokeInvites(space: Space): Promise<boolean> {
   const { core } = space;
   const invites = core.membership.get().invites.filter(({ revoked }) => !revoked);
   for (const { invite: id } of invites) {
-    if ((await space.revokeInvite(id)).kind === "failed")
+    if ((await space.invites.revoke(id)).kind === "failed")
       await core.appendMembership({ kind: "revoke", publicKey: fromHex(id) });
   }
   return invites.length > 0;
 }
 
-function checkShareable(parent: NoteSpace, { space, note }: NoteRef): CatalogNote {
+function checkShareable(parent: Space, { space, note }: NoteRef): CatalogNote {
   const row = requireNote({ space, note });
   const mayInvite = parent.core.mayWrite && parent.ownership.get().invitableRole !== undefined;
   if (!space.core.mayWrite || !mayInvite)
@@ -148,8 +144,8 @@ function checkShareable(parent: NoteSpace, { space, note }: NoteRef): CatalogNot
 }
 
 async function inviteGuests(
-  sources: readonly NoteSpace[],
-  space: NoteSpace,
+  sources: readonly Space[],
+  space: Space,
   role: GuestRole,
 ): Promise<string> {
   await untilConnected(space);
@@ -164,7 +160,7 @@ async function inviteGuests(
 }
 
 /** A private relay refuses a new space at first, until the parent space has vouched for it. */
-function untilConnected({ core, sync }: NoteSpace): Promise<void> {
+function untilConnected({ core, sync }: Space): Promise<void> {
   const isAnswered = (): boolean => {
     const { network } = sync.get();
     return (
@@ -174,18 +170,14 @@ function untilConnected({ core, sync }: NoteSpace): Promise<void> {
   return core.device.scheduler.within(connectMsMax, until(sync, isAnswered));
 }
 
-const linkOf = async (source: NoteSpace, guests: NoteSpace): Promise<LinkRecord | undefined> =>
+const linkOf = async (source: Space, guests: Space): Promise<LinkRecord | undefined> =>
   (await readRecords(source.core)).links.find(({ space }) => space === guests.tag);
 
 /**
  * Performs the next step of closing a link. The device must be in sync. Returns false if more steps
  * remain.
  */
-export async function closeLink(
-  held: NoteSpaces,
-  source: NoteSpace,
-  guests: NoteSpace,
-): Promise<boolean> {
+export async function closeLink(held: OpenSpaces, source: Space, guests: Space): Promise<boolean> {
   const { core } = guests;
   const closer = await readCloser(core);
   if (closer === undefined) await recordCloser(core);
@@ -220,7 +212,7 @@ export async function closeLink(
  * Accepts entries that guests wrote concurrently with their removal. The guests saw them as sent,
  * but they are valid only if the host lists them.
  */
-async function acceptLastEntries({ core }: NoteSpace, isOverdue: boolean): Promise<boolean> {
+async function acceptLastEntries({ core }: Space, isOverdue: boolean): Promise<boolean> {
   const logs = (await core.device.store.heads(core.tag))
     .filter(({ replica }) => (core.memberOf(replica) ?? core.me) !== core.me)
     .filter(({ replica, to }) => to > (core.vector.get().get(replica) ?? 0))
@@ -236,7 +228,7 @@ async function acceptLastEntries({ core }: NoteSpace, isOverdue: boolean): Promi
  * Revokes the invites and removes all guests with one key rotation. Returns false if that was
  * already done.
  */
-export async function dismissGuests(space: NoteSpace): Promise<boolean> {
+export async function dismissGuests(space: Space): Promise<boolean> {
   const { core } = space;
   const hadInvites = await revokeInvites(space);
   const [last, ...others] = space.members.get().filter(({ isMe }) => !isMe);
@@ -254,9 +246,9 @@ export async function dismissGuests(space: NoteSpace): Promise<boolean> {
  * Closes the user's guest links before they leave a space or conversation, because nobody could
  * close them afterwards.
  */
-export async function dismissGuestsOf(held: NoteSpaces, leaving: SpaceTag): Promise<void> {
+export async function dismissGuestsOf(held: OpenSpaces, leaving: SpaceTag): Promise<void> {
   await held.whole;
-  const sources = new Map<SpaceTag, NoteSpace>();
+  const sources = new Map<SpaceTag, Space>();
   const all = held.all.get();
   if (!all.some(({ core }) => hostsGuests(core))) return;
   for (const source of all) {
@@ -272,10 +264,10 @@ export async function dismissGuestsOf(held: NoteSpaces, leaving: SpaceTag): Prom
 }
 
 /** After leaving, the host could not add the edits and comments that wait at the relay. */
-async function checkReachable(source: NoteSpace | undefined, guests: NoteSpace): Promise<void> {
+async function checkReachable(source: Space | undefined, guests: Space): Promise<void> {
   if (source?.core.mayWrite !== true || source.core.record.get().isLeftElsewhere) return;
   const grant = (await linkOf(source, guests))?.grant;
-  if (grant?.role !== "editor" || source.tree.get().is("trashed", grant.note)) return;
+  if (grant?.role !== "editor" || source.catalog.tree.get().is("trashed", grant.note)) return;
   if (guests.sync.get().network.kind === "connecting") await untilConnected(guests);
   const { kind } = guests.sync.get().network;
   if (kind !== "connected" && kind !== "refused")
@@ -290,11 +282,7 @@ async function checkReachable(source: NoteSpace | undefined, guests: NoteSpace):
  * Waits for `closeLink` to close the link if possible. Otherwise saves the guests' work that this
  * device has received.
  */
-async function closeNow(
-  held: NoteSpaces,
-  source: NoteSpace | undefined,
-  guests: NoteSpace,
-): Promise<void> {
+async function closeNow(held: OpenSpaces, source: Space | undefined, guests: Space): Promise<void> {
   if (source?.core.mayWrite) {
     await recordHostLeaving(source.core, guests.tag);
     if (guests.sync.get().network.kind === "connected") await untilClosed(source, guests);
@@ -310,7 +298,7 @@ async function closeNow(
   await held.part(guests.tag, "leave");
 }
 
-async function untilClosed(source: NoteSpace, guests: NoteSpace): Promise<void> {
+async function untilClosed(source: Space, guests: Space): Promise<void> {
   const { promise, resolve, reject } = Promise.withResolvers<void>();
   const check = (): void => {
     linkOf(source, guests).then((link) => link?.isClosed === true && resolve(), reject);

@@ -4,7 +4,7 @@
  */
 import { guestNoteId } from "../../model/note/derived-ids.ts";
 import { derived, nested, type Observable } from "../../platform/observable.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import { kindOf } from "../../engine/core/space-kind.ts";
 

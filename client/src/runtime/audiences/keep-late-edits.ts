@@ -19,13 +19,14 @@ import { newLateEditsNote } from "./late-edits-note.ts";
 import { lastLabels, lateTitle, lateVersions } from "./late-versions.ts";
 import { storedLabels, storeLateLabels } from "./move-note.ts";
 import { copyOrigin, withNote } from "./note-pair.ts";
-import type { NoteRef, NoteSpaces } from "./note-ref.ts";
+import type { NoteRef } from "./note-ref.ts";
+import type { OpenSpaces } from "../../engine/open-spaces.ts";
 import { recordLateEdits } from "./records.ts";
 import { isDeletedForGood } from "./successors.ts";
 
 /** Of a note that was deleted for good, only this device's own late writing is saved. */
 export async function keepLateEdits(
-  held: NoteSpaces,
+  held: OpenSpaces,
   tag: SpaceTag,
   notes: readonly DocumentId[],
 ): Promise<void> {
@@ -48,7 +49,7 @@ export async function keepLateEdits(
   }
 }
 
-async function keep(held: NoteSpaces, from: NoteRef, move: NoteMove & Stamp): Promise<void> {
+async function keep(held: OpenSpaces, from: NoteRef, move: NoteMove & Stamp): Promise<void> {
   const { core } = from.space;
   const isMover = move.id.replica === core.log;
   const versions = await lateVersions(from, move.edits);

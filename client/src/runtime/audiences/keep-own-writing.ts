@@ -15,11 +15,12 @@ import { copyFiles } from "./copy-files.ts";
 import { newLateEditsNote } from "./late-edits-note.ts";
 import { lastLabels, lateTitle, lateVersions } from "./late-versions.ts";
 import { copyOrigin, withNote } from "./note-pair.ts";
-import type { NoteRef, NoteSpaces } from "./note-ref.ts";
+import type { NoteRef } from "./note-ref.ts";
+import type { OpenSpaces } from "../../engine/open-spaces.ts";
 
 /** @param seen the entries that the owner had. */
 export async function keepOwnWriting(
-  held: NoteSpaces,
+  held: OpenSpaces,
   from: NoteRef,
   seen: VersionVector,
 ): Promise<void> {

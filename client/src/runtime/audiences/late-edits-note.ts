@@ -3,7 +3,8 @@ import { toHex } from "@skein/shared/bytes/bytes.ts";
 import type { Suite } from "@skein/shared/crypto/suite.ts";
 import { bytesOfId, type DocumentId } from "@skein/shared/id/id.ts";
 import { onlyMe } from "../conversations/only-me.ts";
-import { type NoteRef, type NoteSpaces, parentOf } from "./note-ref.ts";
+import { type NoteRef, parentOf } from "./note-ref.ts";
+import type { OpenSpaces } from "../../engine/open-spaces.ts";
 
 /** The id is derived, so that a retry finds the same note. */
 export const lateEditsId = (suite: Suite, note: DocumentId, occasion: Uint8Array): DocumentId =>
@@ -14,7 +15,7 @@ export const lateEditsId = (suite: Suite, note: DocumentId, occasion: Uint8Array
  * @param occasion tells these edits from other late edits of the same note.
  */
 export async function newLateEditsNote(
-  held: NoteSpaces,
+  held: OpenSpaces,
   from: NoteRef,
   occasion: Uint8Array,
 ): Promise<NoteRef | undefined> {
@@ -24,6 +25,7 @@ export async function newLateEditsNote(
   const note = lateEditsId(space.core.device.suite, from.note, occasion);
   await space.core.ready;
   await space.catalog.catchUp();
-  const exists = space.tree.get().get(note) !== undefined || space.deletedNotes.get().has(note);
+  const exists =
+    space.catalog.tree.get().get(note) !== undefined || space.catalog.deleted.get().has(note);
   return exists ? undefined : { space, note };
 }

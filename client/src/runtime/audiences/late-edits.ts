@@ -2,13 +2,15 @@
  * Moving a note copies it to another space and trashes the original. This file merges edits that
  * reach the original afterwards ("late" edits), if that is safe without asking.
  */
-import { canEdit, editsOf, type NoteRef, type NoteSpace, type NoteSpaces } from "./note-ref.ts";
+import { canEdit, editsOf, type NoteRef } from "./note-ref.ts";
+import type { Space } from "../../engine/space.ts";
+import type { OpenSpaces } from "../../engine/open-spaces.ts";
 import type { MoveRecord } from "./records.ts";
 
 export async function forwardLateEdits(
-  held: NoteSpaces,
+  held: OpenSpaces,
   from: NoteRef,
-  space: NoteSpace,
+  space: Space,
   move: MoveRecord,
 ): Promise<void> {
   const { core } = from.space;
@@ -21,7 +23,7 @@ export async function forwardLateEdits(
     const { members } = core.membership.get();
     return (
       late.length > 0 &&
-      space.tree.get().get(move.note) !== undefined &&
+      space.catalog.tree.get().get(move.note) !== undefined &&
       // Every late author must be an editor of the new space, and every reader there must be a
       // member of the old one.
       late.every(([log]) => canEdit(space, core.memberOf(log))) &&

@@ -5,19 +5,14 @@
  */
 import { guestNoteId } from "../../model/note/derived-ids.ts";
 import { Cell, derived, type Observable } from "../../platform/observable.ts";
-import type { Device } from "../app-core/device.ts";
+import type { Device } from "../../engine/core/device.ts";
 import { hostsGuests } from "../../engine/core/space-kind.ts";
 import type { LeaderStatus } from "../../engine/core/status.ts";
 import { startCopyJob } from "./copy-job.ts";
 import { closeLink, dismissGuests, endExposedInvites } from "./guest-links.ts";
-import {
-  findOriginal,
-  type NoteRef,
-  type NoteSpace,
-  type NoteSpaces,
-  parentOf,
-  siblingsOf,
-} from "./note-ref.ts";
+import { findOriginal, type NoteRef, parentOf, siblingsOf } from "./note-ref.ts";
+import type { Space } from "../../engine/space.ts";
+import type { OpenSpaces } from "../../engine/open-spaces.ts";
 import {
   type LinkRecord,
   type MoveRecord,
@@ -38,16 +33,16 @@ const updateAfterMs = 50;
 const undoMs = 60_000;
 
 export class LeaderCopies {
-  readonly #held: NoteSpaces;
+  readonly #held: OpenSpaces;
   readonly #status: Observable<LeaderStatus>;
   readonly #update: CoalescedTask;
-  readonly #records = new WeakMap<NoteSpace, Promise<Records>>();
+  readonly #records = new WeakMap<Space, Promise<Records>>();
   readonly #running = new Map<string, Stop>();
   readonly #stop: Stop;
   #hasMoves = false;
   #isClosed = false;
 
-  constructor(device: Device, held: NoteSpaces, status: Observable<LeaderStatus>) {
+  constructor(device: Device, held: OpenSpaces, status: Observable<LeaderStatus>) {
     this.#held = held;
     this.#status = status;
     const report = (error?: unknown): void => {
@@ -123,14 +118,14 @@ export class LeaderCopies {
     }
   }
 
-  #recordsOf(space: NoteSpace): Promise<Records> {
+  #recordsOf(space: Space): Promise<Records> {
     const reading = this.#records.get(space) ?? readRecords(space.core);
     this.#records.set(space, reading);
     reading.catch(() => this.#records.delete(space));
     return reading;
   }
 
-  #watch(space: NoteSpace): Stop {
+  #watch(space: Space): Stop {
     this.#records.delete(space);
     const stops = [
       watchDocument(space.core, space.core.documents.settings, () => {
@@ -142,9 +137,9 @@ export class LeaderCopies {
     return () => stops.forEach((stop) => stop());
   }
 
-  #forward(from: NoteRef, target: NoteSpace, move: MoveRecord): Stop {
+  #forward(from: NoteRef, target: Space, move: MoveRecord): Stop {
     const audiences = [target, ...siblingsOf(this.#held, target)];
-    let unsent: NoteSpace | undefined;
+    let unsent: Space | undefined;
     return startCopyJob({
       status: this.#status,
       source: from.space,
@@ -164,7 +159,7 @@ export class LeaderCopies {
     });
   }
 
-  #emptyRooms(space: NoteSpace): Stop {
+  #emptyRooms(space: Space): Stop {
     return startCopyJob({
       status: this.#status,
       source: space,
@@ -179,7 +174,7 @@ export class LeaderCopies {
    * A removed member's new device cannot read the record of their link, but must still end it. The
    * copy stays, so that a device with the record can save the guests' work.
    */
-  #dismissIfRemoved(parent: NoteSpace, target: NoteSpace): Stop {
+  #dismissIfRemoved(parent: Space, target: Space): Stop {
     return startCopyJob({
       status: this.#status,
       source: parent,
@@ -196,7 +191,7 @@ export class LeaderCopies {
     });
   }
 
-  #serve(space: NoteSpace, target: NoteSpace, { grant }: LinkRecord): Stop {
+  #serve(space: Space, target: Space, { grant }: LinkRecord): Stop {
     const parent = parentOf(this.#held, space);
     /** When this tab first saw the note in the trash. The clock of whoever trashed it may be wrong. */
     let trashedAtMs: number | undefined;
@@ -243,12 +238,12 @@ export class LeaderCopies {
         await endExposedInvites(space, target);
         await dismissRemovedMembers([space, parent], target);
         await space.catalog.catchUp();
-        const tree = space.tree.get();
+        const tree = space.catalog.tree.get();
         const nowMs = space.core.device.env.clock.now();
         trashedAtMs = tree.is("trashed", grant.note) ? (trashedAtMs ?? nowMs) : undefined;
         if (
           nowMs - (trashedAtMs ?? nowMs) >= undoMs ||
-          space.deletedNotes.get().has(grant.note) ||
+          space.catalog.deleted.get().has(grant.note) ||
           parent.isRemoved.get()
         ) {
           await recordLink(space.core, target.tag, undefined);
@@ -268,4 +263,4 @@ export class LeaderCopies {
 
 /** Changes when the note is listed, renamed, trashed, restored or deleted. */
 const listingOf = ({ space, note }: NoteRef): Observable<string> =>
-  derived([space.tree], (tree) => `${tree.is("trashed", note)} ${tree.get(note)?.title}`);
+  derived([space.catalog.tree], (tree) => `${tree.is("trashed", note)} ${tree.get(note)?.title}`);

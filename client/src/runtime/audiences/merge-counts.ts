@@ -5,7 +5,7 @@
  * in both documents.
  */
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { basesOf, copyOrigin, type PairedNote } from "./note-pair.ts";
 
 /** How long to wait for the other half, which never arrives if its device crashed. */

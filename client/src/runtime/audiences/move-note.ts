@@ -23,12 +23,12 @@ import {
   editsOf,
   isUnambiguous,
   type NoteRef,
-  type NoteSpace,
-  type NoteSpaces,
   parentOf,
   requireNote,
   siblingsOf,
 } from "./note-ref.ts";
+import type { Space } from "../../engine/space.ts";
+import type { OpenSpaces } from "../../engine/open-spaces.ts";
 import { recordMove, untilReadable } from "./records.ts";
 import { narrows } from "./successors.ts";
 import { markInitialText } from "@skein/shared/note/initial-text.ts";
@@ -38,9 +38,9 @@ const fileMissing = t(
 );
 
 export async function moveNote(
-  held: NoteSpaces,
+  held: OpenSpaces,
   from: NoteRef,
-  space: NoteSpace,
+  space: Space,
   isFromTrash = false,
 ): Promise<DocumentId> {
   const { core } = from.space;
@@ -54,7 +54,7 @@ export async function moveNote(
   // Read before the text: an edit that arrives in between then counts as late, and is not missed.
   const [copied, comments] = [await editsOf(from), await lastComments(core, from.note)];
   await withPair(from, to, async (original, copy) => {
-    const row = (isFromTrash && from.space.tree.get().get(from.note)) || requireNote(from);
+    const row = (isFromTrash && from.space.catalog.tree.get().get(from.note)) || requireNote(from);
     if (row.published !== undefined)
       throw new SharingRefused(t("Stop publishing this note first."));
     const [{ content }, labels] = [original.text, labelsOf(from)];
@@ -70,7 +70,7 @@ export async function moveNote(
     await recordMove(space.core, { note, original: from.note, copied: new Map() });
     const { title, icon, tags, template, createdMs } = row;
     await space.catalog.createNotes([{ id: note, title, icon, tags, template, createdMs }]);
-    await from.space.trashNote(from.note, true);
+    await from.space.catalog.trashNote(from.note, true);
   });
   copied.set(core.log, core.head.get());
   if (isNarrowing) await copyComments(from, to, movedHeader);
@@ -84,12 +84,13 @@ export async function moveNote(
   // Late edits are never merged automatically into a note that the whole space can read.
   if (space.within !== undefined)
     await recordMove(space.core, { note, original: from.note, copied });
-  if (from.space.favourites.get().includes(from.note)) await space.setFavourite(note, true);
+  if (from.space.notes.favourites.get().includes(from.note))
+    await space.notes.setFavourite(note, true);
   return note;
 }
 
 /** Copies the history and the comments that `to` lacks. */
-export async function copyPast(held: NoteSpaces, from: NoteRef, to: NoteRef): Promise<void> {
+export async function copyPast(held: OpenSpaces, from: NoteRef, to: NoteRef): Promise<void> {
   await withPair(from, to, () =>
     copyHistory(from, to, (content) => redacted(held, to.space, content)),
   );
@@ -121,7 +122,7 @@ export const ignoreLateEdits = (from: NoteRef, move: DocumentId): Promise<void> 
  * text.
  */
 export const mergeLateText = (
-  held: NoteSpaces,
+  held: OpenSpaces,
   from: NoteRef,
   to: NoteRef,
   move: DocumentId,
@@ -159,9 +160,12 @@ export const mergeLateLabels = (
     const [oldTitle, oldIcon, oldTags = ""] = before;
     const late = storedLabels(original, `${move}/late`);
     const [title = "", icon = "", tags = ""] = late.length > 0 ? late : labelsOf(from);
-    if (title !== oldTitle) await space.renameNote(note, title);
-    if (icon !== oldIcon) await space.setNoteIcon(note, icon || undefined);
-    await space.tagNote(note, { add: onlyIn(tags, oldTags), remove: onlyIn(oldTags, tags) });
+    if (title !== oldTitle) await space.notes.rename(note, title);
+    if (icon !== oldIcon) await space.catalog.setNoteIcon(note, icon || undefined);
+    await space.catalog.tagNote(note, {
+      add: onlyIn(tags, oldTags),
+      remove: onlyIn(oldTags, tags),
+    });
     storeLabels(original, move, [title, icon, tags]);
   });
 
@@ -171,7 +175,7 @@ const onlyIn = (tags: string, others: string): string[] =>
 export type Labels = readonly [title: string, icon: string, tags: string];
 
 function labelsOf({ space, note }: NoteRef): Labels {
-  const { title = "", icon = "", tags = [] } = space.tree.get().get(note) ?? {};
+  const { title = "", icon = "", tags = [] } = space.catalog.tree.get().get(note) ?? {};
   return [title, icon, tags.join(" ")];
 }
 
@@ -195,25 +199,28 @@ export function storedLabels({ doc }: PairedNote, move: string): readonly string
   return Array.isArray(stored) ? stored.map(String) : [];
 }
 
-function redacted(held: NoteSpaces, audience: NoteSpace, content: Content): Content {
+function redacted(held: OpenSpaces, audience: Space, content: Content): Content {
   if (kindOf(audience.core) === "private notes") return content;
   const readable = [audience, parentOf(held, audience)];
   return withoutTitles(content, (id) => {
     const note = id as DocumentId;
     return readable.some(
-      (space) => space.tree.get().get(note) && isUnambiguous(held, { space, note }),
+      (space) => space.catalog.tree.get().get(note) && isUnambiguous(held, { space, note }),
     );
   });
 }
 
-function unusedId(held: NoteSpaces, { space, note }: NoteRef): DocumentId {
+function unusedId(held: OpenSpaces, { space, note }: NoteRef): DocumentId {
   const lineage = lineageOf(note);
   for (;;) {
     const id = (lineage + space.catalog.newNoteId().slice(lineage.length)) as DocumentId;
     if (
       !held.all
         .get()
-        .some(({ tree, deletedNotes }) => tree.get().get(id) ?? deletedNotes.get().has(id))
+        .some(
+          ({ catalog: { tree, deleted: deletedNotes } }) =>
+            tree.get().get(id) ?? deletedNotes.get().has(id),
+        )
     )
       return id;
   }

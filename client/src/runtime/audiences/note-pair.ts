@@ -38,7 +38,7 @@ export async function withNote<T>(
   { space, note }: NoteRef,
   task: (note: PairedNote) => Promise<T> | T,
 ): Promise<T> {
-  const open = await space.openNotes.carry(note);
+  const open = await space.notes.loaded.carry(note);
   const { doc } = open;
   const views: LiveContent[] = [];
   const view = (fragment: Y.XmlFragment): LiveContent => {

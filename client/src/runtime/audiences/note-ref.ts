@@ -2,36 +2,25 @@
  * Types and helpers that refer to a note together with its space. A space's *audiences* are the
  * space itself, its conversations and the user's private notes. Each is stored as a separate space.
  */
-import type { DocumentId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
+import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
-import type { SpaceCatalog } from "../catalog/catalog.ts";
 import { hostsGuests } from "../../engine/core/space-kind.ts";
-import type { OpenSpace } from "../app-core/open-space.ts";
-import type { SpaceDirectory } from "../../engine/core/space-directory.ts";
+import type { Space } from "../../engine/space.ts";
 import { lastEdits } from "../erasure/note-writers.ts";
-import type { OpenNotes } from "../notes/open-notes.ts";
 import { SharingRefused } from "./sharing-api.ts";
 import type { CatalogNote } from "@skein/shared/catalog/catalog-view.ts";
-
-export interface NoteSpace extends OpenSpace {
-  readonly catalog: SpaceCatalog;
-  readonly openNotes: OpenNotes;
-}
-
-export interface NoteSpaces extends SpaceDirectory<NoteSpace> {
-  part(tag: SpaceTag, event: "leave"): Promise<void>;
-}
+import type { OpenSpaces } from "../../engine/open-spaces.ts";
 
 export interface NoteRef {
-  readonly space: NoteSpace;
+  readonly space: Space;
   readonly note: DocumentId;
 }
 
-export const parentOf = (held: NoteSpaces, space: NoteSpace): NoteSpace =>
+export const parentOf = (held: OpenSpaces, space: Space): Space =>
   (space.within && held.space(space.within)) ?? space;
 
 /** The other open audiences of the same space. */
-export const siblingsOf = (held: NoteSpaces, space: NoteSpace): readonly NoteSpace[] =>
+export const siblingsOf = (held: OpenSpaces, space: Space): readonly Space[] =>
   held.all
     .get()
     .filter((other) => other !== space && !hostsGuests(other.core))
@@ -42,33 +31,36 @@ export const siblingsOf = (held: NoteSpaces, space: NoteSpace): readonly NoteSpa
  * modified app can cause.
  */
 export function findOriginal(
-  held: NoteSpaces,
-  movedTo: NoteSpace,
+  held: OpenSpaces,
+  movedTo: Space,
   note: DocumentId,
 ): NoteRef | undefined {
-  const [space, ...more] = siblingsOf(held, movedTo).filter(({ tree }) => tree.get().get(note));
+  const [space, ...more] = siblingsOf(held, movedTo).filter(({ catalog: { tree } }) =>
+    tree.get().get(note),
+  );
   return space === undefined || more.length > 0 ? undefined : { space, note };
 }
 
 /** Whether no other audience has this id. A modified app can reuse the id of a note that it cannot read. */
-export const isUnambiguous = (held: NoteSpaces, { space, note }: NoteRef): boolean =>
+export const isUnambiguous = (held: OpenSpaces, { space, note }: NoteRef): boolean =>
   !siblingsOf(held, space).some(
-    ({ tree, deletedNotes }) => tree.get().get(note) ?? deletedNotes.get().has(note),
+    ({ catalog: { tree, deleted: deletedNotes } }) =>
+      tree.get().get(note) ?? deletedNotes.get().has(note),
   );
 
 /** Throws unless the note is listed. A device that was just linked may not have listed it yet. */
 export function requireNote({ space, note }: NoteRef): CatalogNote {
-  const tree = space.tree.get();
+  const tree = space.catalog.tree.get();
   const row = tree.get(note);
   if (row?.kind === "page" && !tree.is("trashed", note)) return row;
   throw new SharingRefused(
-    row !== undefined || space.deletedNotes.get().has(note)
+    row !== undefined || space.catalog.deleted.get().has(note)
       ? t("This note has been moved or deleted.")
       : t("This note is still syncing to this device. Try again in a moment."),
   );
 }
 
-export function canEdit({ core }: Pick<NoteSpace, "core">, member: MemberId | undefined): boolean {
+export function canEdit({ core }: Pick<Space, "core">, member: MemberId | undefined): boolean {
   const known = member && core.membership.get().members.get(member);
   return known !== undefined && !known.hasLeft && known.role !== "reader";
 }

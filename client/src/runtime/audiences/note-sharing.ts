@@ -13,13 +13,9 @@ import {
   type NoteSharing,
   SharingRefused,
 } from "./sharing-api.ts";
-import {
-  isUnambiguous,
-  type NoteRef,
-  type NoteSpace,
-  type NoteSpaces,
-  siblingsOf,
-} from "./note-ref.ts";
+import { isUnambiguous, type NoteRef, siblingsOf } from "./note-ref.ts";
+import type { Space } from "../../engine/space.ts";
+import type { OpenSpaces } from "../../engine/open-spaces.ts";
 import {
   type LinkRecord,
   type MoveRecord,
@@ -53,14 +49,14 @@ export class LiveNoteSharing implements NoteSharing {
   readonly closingLinks: Observable<readonly GuestLink[]>;
   readonly originals = new Cell<readonly NotePlace[]>([]);
   readonly editedOriginal: Observable<NotePlace | undefined>;
-  readonly #held: NoteSpaces;
+  readonly #held: OpenSpaces;
   readonly #ref: NoteRef;
   readonly #edited = new Cell<LateEdits | undefined>(undefined);
   readonly #soon: CoalescedTask;
   readonly #watched = new Map<string, () => void>();
   #isClosed = false;
 
-  static async open(held: NoteSpaces, tag: SpaceTag, note: DocumentId): Promise<NoteSharing> {
+  static async open(held: OpenSpaces, tag: SpaceTag, note: DocumentId): Promise<NoteSharing> {
     const space = held.space(tag);
     // Untranslated: an error for programs.
     if (space === undefined) throw new Error(`The space ${tag} is not open on this device.`);
@@ -69,7 +65,7 @@ export class LiveNoteSharing implements NoteSharing {
     return sharing;
   }
 
-  private constructor(held: NoteSpaces, ref: NoteRef) {
+  private constructor(held: OpenSpaces, ref: NoteRef) {
     const { core } = ref.space;
     this.#held = held;
     this.#ref = ref;
@@ -117,7 +113,7 @@ export class LiveNoteSharing implements NoteSharing {
     } else if (!isKept) await ignoreLateEdits(from, move);
     if (isKept && answer === "merge") {
       await (await import("./copy-comments.ts")).copyComments(from, this.#ref, movedHeader);
-      await from.space.trashNote(from.note, true);
+      await from.space.catalog.trashNote(from.note, true);
     }
     if (isKept) await recordLateEdits(from.space.core, from.note, undefined);
     await this.#refresh();
@@ -160,7 +156,7 @@ export class LiveNoteSharing implements NoteSharing {
     try {
       const [{ links, moves }] = await Promise.all([
         readRecords(core),
-        this.#ref.space.readGuestLinks(),
+        this.#ref.space.guestLinks.read(),
       ]);
       await this.#confirmClosed(links);
       await this.#findEdited(moves);
@@ -192,7 +188,7 @@ export class LiveNoteSharing implements NoteSharing {
         this.#watch(note, (onChange) => watchDocument(space.core, note, onChange)),
     });
     const end = originals.findIndex(
-      ({ space, note, isAfterGap }) => isAfterGap || !space.tree.get().is("trashed", note),
+      ({ space, note, isAfterGap }) => isAfterGap || !space.catalog.tree.get().is("trashed", note),
     );
     const from = originals
       .slice(0, end < 0 ? undefined : end)
@@ -208,7 +204,7 @@ export class LiveNoteSharing implements NoteSharing {
     const audiences = [ref.space, ...siblingsOf(held, ref.space)];
     for (const space of audiences.filter(({ core }) => kindOf(core) === "private notes")) {
       for (const [note, move] of (await readRecords(space.core)).lateEdits) {
-        const tree = space.tree.get();
+        const tree = space.catalog.tree.get();
         const isListed = tree.get(note) !== undefined && !tree.is("trashed", note);
         if (isListed && (await this.#descendsFrom(audiences, move)))
           return { from: { space, note }, move, isKept: true };
@@ -218,7 +214,7 @@ export class LiveNoteSharing implements NoteSharing {
   }
 
   /** Whether this note is `first`, or has been moved on from it. */
-  async #descendsFrom(audiences: readonly NoteSpace[], first: DocumentId): Promise<boolean> {
+  async #descendsFrom(audiences: readonly Space[], first: DocumentId): Promise<boolean> {
     const notes = new Set([first]);
     const moves = (await Promise.all(audiences.map(({ core }) => readRecords(core)))).flatMap(
       (records) => records.moves,

@@ -5,14 +5,9 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { lineageOf } from "../../model/note/derived-ids.ts";
 import { hasLateEdits } from "./move-note.ts";
-import {
-  findOriginal,
-  isUnambiguous,
-  type NoteRef,
-  type NoteSpace,
-  type NoteSpaces,
-  siblingsOf,
-} from "./note-ref.ts";
+import { findOriginal, isUnambiguous, type NoteRef, siblingsOf } from "./note-ref.ts";
+import type { Space } from "../../engine/space.ts";
+import type { OpenSpaces } from "../../engine/open-spaces.ts";
 import { type MoveRecord, readRecords } from "./records.ts";
 
 export interface Original extends NoteRef {
@@ -31,13 +26,13 @@ export interface Trace {
 }
 
 interface TraceOptions {
-  readonly movesOf?: (space: NoteSpace) => Promise<readonly MoveRecord[]>;
+  readonly movesOf?: (space: Space) => Promise<readonly MoveRecord[]>;
   /** Called with each note before it is read. */
   readonly onCandidate?: (candidate: NoteRef) => void;
 }
 
 export async function traceOriginals(
-  held: NoteSpaces,
+  held: OpenSpaces,
   ref: NoteRef,
   { movesOf = async ({ core }) => (await readRecords(core)).moves, onCandidate }: TraceOptions,
 ): Promise<Trace> {
@@ -45,7 +40,7 @@ export async function traceOriginals(
   const originals: Original[] = [];
   const visited = new Set<DocumentId>();
   let [isComplete, isAfterGap] = [true, false];
-  let space: NoteSpace | undefined = ref.space;
+  let space: Space | undefined = ref.space;
   for (let { note } = ref; !visited.has(note);) {
     visited.add(note);
     let candidates: readonly NoteRef[];
@@ -59,7 +54,9 @@ export async function traceOriginals(
       const found: NoteRef | undefined = findOriginal(held, space, original);
       if (found === undefined) {
         // It was deleted, or is in a conversation that the user has left.
-        space = audiences.find(({ deletedNotes }) => deletedNotes.get().has(original));
+        space = audiences.find(({ catalog: { deleted: deletedNotes } }) =>
+          deletedNotes.get().has(original),
+        );
         [note, isAfterGap] = [original, true];
         isComplete &&= space !== undefined;
         continue;
@@ -74,9 +71,9 @@ export async function traceOriginals(
   return { originals, isComplete: false };
 }
 
-const sameLineage = (audiences: readonly NoteSpace[], note: DocumentId): NoteRef[] =>
+const sameLineage = (audiences: readonly Space[], note: DocumentId): NoteRef[] =>
   audiences.flatMap((space) =>
-    space.tree
+    space.catalog.tree
       .get()
       .notes.filter(({ id }) => id !== note && lineageOf(id) === lineageOf(note))
       .map(({ id }) => ({ space, note: id })),

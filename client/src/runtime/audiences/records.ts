@@ -7,7 +7,7 @@ import { compareStamps, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import { encodeSetting, understandSetting } from "@skein/shared/space/setting.ts";
 import type { GuestRole, NoteGuestLink } from "./sharing-api.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { canEdit } from "./note-ref.ts";
 
 export interface MoveRecord {

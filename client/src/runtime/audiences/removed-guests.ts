@@ -6,11 +6,11 @@ import { covers } from "@skein/shared/clock/version-vector.ts";
 import type { OpId } from "@skein/shared/crdt/crdt.ts";
 import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import { changeMember } from "../../engine/keys/key-change.ts";
-import type { NoteSpace } from "./note-ref.ts";
+import type { Space } from "../../engine/space.ts";
 import { readKnownRemovals, recordKnownRemovals, untilReadable } from "./records.ts";
 
 /** The removals that are in effect in the note's audience and its parent space. */
-function removalsIn(sources: readonly NoteSpace[]): { member: MemberId; id: OpId }[] {
+function removalsIn(sources: readonly Space[]): { member: MemberId; id: OpId }[] {
   return sources.flatMap(({ core }) => {
     const { events, members } = core.membership.get();
     return events.filter(
@@ -21,8 +21,8 @@ function removalsIn(sources: readonly NoteSpace[]): { member: MemberId; id: OpId
 
 /** Call before the invite's link is handed out. */
 export async function recordInvite(
-  sources: readonly NoteSpace[],
-  guests: NoteSpace,
+  sources: readonly Space[],
+  guests: Space,
   invite: string,
 ): Promise<void> {
   const known = new Map<ReplicaId, number>();
@@ -32,8 +32,8 @@ export async function recordInvite(
 }
 
 export async function dismissRemovedMembers(
-  sources: readonly NoteSpace[],
-  { core }: NoteSpace,
+  sources: readonly Space[],
+  { core }: Space,
 ): Promise<void> {
   for (const { member, id } of removalsIn(sources)) {
     const { members, events } = core.membership.get();

@@ -7,21 +7,23 @@ import { dominates } from "@skein/shared/clock/version-vector.ts";
 import { appendMove } from "../erasure/confirm-moves.ts";
 import { lastComments } from "../erasure/note-writers.ts";
 import { forwardLateEdits } from "./late-edits.ts";
-import { editsOf, type NoteRef, type NoteSpace, type NoteSpaces } from "./note-ref.ts";
+import { editsOf, type NoteRef } from "./note-ref.ts";
+import type { Space } from "../../engine/space.ts";
+import type { OpenSpaces } from "../../engine/open-spaces.ts";
 import { type MoveRecord, recordMove } from "./records.ts";
 import { isDeletedForGood, narrows, successorsOf } from "./successors.ts";
 
 /** Whether everything that this device wrote in the space is stored elsewhere, with its files. */
-export const hasSentAll = ({ core, sync }: NoteSpace): boolean =>
+export const hasSentAll = ({ core, sync }: Space): boolean =>
   core.sent.get().sentTo >= core.head.get() && !sync.get().sendsFiles;
 
 /** Resolves with the space whose changes have to be sent first, if any. */
 export async function retireOriginal(
-  held: NoteSpaces,
+  held: OpenSpaces,
   from: NoteRef,
-  space: NoteSpace,
+  space: Space,
   record: MoveRecord,
-): Promise<NoteSpace | undefined> {
+): Promise<Space | undefined> {
   const { core, catalog } = from.space;
   // `record.copied` includes the entry that trashed the original.
   if (!core.mayWrite || !dominates(core.vector.get(), record.copied)) return undefined;
@@ -69,12 +71,12 @@ export async function retireOriginal(
 }
 
 /** The note, or the one that it has moved on to, if this device can add to it. */
-async function lastCopy(held: NoteSpaces, first: NoteRef): Promise<NoteRef | undefined> {
+async function lastCopy(held: OpenSpaces, first: NoteRef): Promise<NoteRef | undefined> {
   const visited = new Set([first.note]);
   for (let ref = first; ;) {
     const { space, note } = ref;
     await space.catalog.catchUp();
-    const tree = space.tree.get();
+    const tree = space.catalog.tree.get();
     const isListed = tree.get(note) !== undefined;
     const onward = isListed && !tree.is("trashed", note) ? [] : await successorsOf(held, ref);
     const next = onward.find((each) => narrows(space, each.space) && !visited.has(each.note));

@@ -4,7 +4,8 @@ import type { Content } from "../../model/content/content.ts";
 import { onlyMe } from "../conversations/only-me.ts";
 import { copyFiles } from "./copy-files.ts";
 import { copyOrigin, withPair } from "./note-pair.ts";
-import type { NoteRef, NoteSpaces } from "./note-ref.ts";
+import type { NoteRef } from "./note-ref.ts";
+import type { OpenSpaces } from "../../engine/open-spaces.ts";
 
 interface PrivateCopy {
   /** The note that has the text's files. */
@@ -18,7 +19,7 @@ interface PrivateCopy {
 
 /** Undefined if the user has deleted that private note. */
 export async function savePrivately(
-  held: NoteSpaces,
+  held: OpenSpaces,
   { from, id, title, content }: PrivateCopy,
 ): Promise<NoteRef | undefined> {
   const space = held.space(await onlyMe(held, from.space.within ?? from.space.tag));
@@ -26,8 +27,8 @@ export async function savePrivately(
   const to = { space, note: id };
   await space.core.ready;
   await space.catalog.catchUp();
-  if (space.deletedNotes.get().has(id)) return undefined;
-  if (space.tree.get().get(id)) return to;
+  if (space.catalog.deleted.get().has(id)) return undefined;
+  if (space.catalog.tree.get().get(id)) return to;
   await withPair(from, to, async ({ text }, kept) => {
     const saved = content ?? text.content;
     await copyFiles(from, to, saved);

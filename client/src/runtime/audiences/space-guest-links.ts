@@ -1,7 +1,7 @@
 /** Implements `Space.guestLinks`. The records are read on first use, and followed from then on. */
 import { Cell, derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { NoteGuestLink } from "./sharing-api.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
 
 const refreshAfterMs = 50;

@@ -8,11 +8,12 @@ import type { Content } from "../../model/content/content.ts";
 import { NoteSchemaFilter } from "../../model/content/note-schema-filter.ts";
 import { emptyRoom } from "../bridge/empty-room.ts";
 import type { StoppedRoom } from "../../engine/core/space-records.ts";
-import type { NoteSpace, NoteSpaces } from "./note-ref.ts";
+import type { Space } from "../../engine/space.ts";
+import type { OpenSpaces } from "../../engine/open-spaces.ts";
 import { savePrivately } from "./save-privately.ts";
 
 /** Resolves with false if a room is left. */
-export async function emptyStoppedRooms(held: NoteSpaces, space: NoteSpace): Promise<boolean> {
+export async function emptyStoppedRooms(held: OpenSpaces, space: Space): Promise<boolean> {
   const { core, catalog } = space;
   const { device, record } = core;
   const newSocket = (to: string): WebSocket => device.platform.newSocket(to);
@@ -30,12 +31,12 @@ export async function emptyStoppedRooms(held: NoteSpaces, space: NoteSpace): Pro
 }
 
 async function keepEdits(
-  held: NoteSpaces,
-  space: NoteSpace,
+  held: OpenSpaces,
+  space: Space,
   { note, room }: StoppedRoom,
   content: Content,
 ): Promise<void> {
-  const title = space.tree.get().get(note)?.title;
+  const title = space.catalog.tree.get().get(note)?.title;
   // The note was deleted permanently.
   if (title === undefined) return;
   await savePrivately(held, {

@@ -1,15 +1,17 @@
 /** Follows a note forwards through its moves, in the audiences that this device has. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { kindOf } from "../../engine/core/space-kind.ts";
-import { type NoteRef, type NoteSpace, type NoteSpaces, siblingsOf } from "./note-ref.ts";
+import { type NoteRef, siblingsOf } from "./note-ref.ts";
+import type { Space } from "../../engine/space.ts";
+import type { OpenSpaces } from "../../engine/open-spaces.ts";
 import { readRecords } from "./records.ts";
 
 /** Whether a present or later reader of `from` can be missing from `to`. */
-export const narrows = (from: NoteSpace, to: NoteSpace): boolean =>
+export const narrows = (from: Space, to: Space): boolean =>
   to.within !== undefined && kindOf(from.core) !== "private notes";
 
 /** The notes that this one was moved to. */
-export async function successorsOf(held: NoteSpaces, { space, note }: NoteRef): Promise<NoteRef[]> {
+export async function successorsOf(held: OpenSpaces, { space, note }: NoteRef): Promise<NoteRef[]> {
   const found: NoteRef[] = [];
   for (const other of siblingsOf(held, space)) {
     for (const move of (await readRecords(other.core)).moves)
@@ -20,7 +22,7 @@ export async function successorsOf(held: NoteSpaces, { space, note }: NoteRef): 
 
 /** Whether the note was erased because someone deleted it, and not because it moved on. */
 export async function isDeletedForGood(
-  held: NoteSpaces,
+  held: OpenSpaces,
   ref: NoteRef,
   visited: readonly DocumentId[] = [],
 ): Promise<boolean> {

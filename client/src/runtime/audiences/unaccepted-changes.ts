@@ -19,19 +19,20 @@ import { unsaidSight } from "@skein/shared/space/membership-sight.ts";
 import { t, withoutIsolates } from "../../language/t.ts";
 import { movedHeader } from "../../model/chat/imported.ts";
 import { shownTitle } from "../../model/note/note-labels.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { besideDatabase } from "../../engine/core/beside-database.ts";
 import { openOwn } from "../outbox/own-entries.ts";
 import { copyComments } from "./copy-comments.ts";
 import { copyFiles } from "./copy-files.ts";
 import { newLateEditsNote } from "./late-edits-note.ts";
 import { copyOrigin, withNote } from "./note-pair.ts";
-import type { NoteRef, NoteSpaces } from "./note-ref.ts";
+import type { NoteRef } from "./note-ref.ts";
+import type { OpenSpaces } from "../../engine/open-spaces.ts";
 import { readRecords } from "./records.ts";
 import { undoneWarningName } from "./undone-warning.ts";
 
 /** Resolves with false if it has to wait until one of the user's guest links has closed. */
-export async function setLateChangesAside(held: NoteSpaces, core: SpaceCore): Promise<boolean> {
+export async function setLateChangesAside(held: OpenSpaces, core: SpaceCore): Promise<boolean> {
   await held.whole;
   const space = held.space(core.tag);
   const head = core.head.get();
@@ -46,7 +47,9 @@ export async function setLateChangesAside(held: NoteSpaces, core: SpaceCore): Pr
   if (links.some((link) => link.created?.host === core.me && held.space(link.space))) return false;
 
   await space.catalog.untilCurrent();
-  const notes = space.tree.get().notes.filter(({ id }) => changes.some((each) => edits(each, id)));
+  const notes = space.catalog.tree
+    .get()
+    .notes.filter(({ id }) => changes.some((each) => edits(each, id)));
   for (const { id, title } of notes) {
     const comments = commentsOn(core.device.suite, id);
     const hasComments = late.some(({ plain }) => plain?.document === comments);
@@ -120,7 +123,7 @@ function textOfMessages(entries: readonly OpenedEntry[]): string | undefined {
 }
 
 async function keepPrivately(
-  held: NoteSpaces,
+  held: OpenSpaces,
   from: NoteRef,
   title: string,
   hasComments: boolean,

@@ -1,16 +1,16 @@
 /** In the leader tab, notices that the user was made a reader before their changes were accepted. */
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { isCutOff } from "../../engine/core/cut-off.ts";
 import { kindOf } from "../../engine/core/space-kind.ts";
 import { addUpkeep, finishUpkeep } from "../../engine/core/upkeep.ts";
-import type { NoteSpaces } from "./note-ref.ts";
+import type { OpenSpaces } from "../../engine/open-spaces.ts";
 import { forgetOutdatedWarning } from "./undone-warning.ts";
 
 /** A writer who has applied the changes makes them count within this time. */
 const waitMs = 12_000;
 
 /** Returns a function that stops it. */
-export function watchDemotion(held: NoteSpaces, core: SpaceCore): () => void {
+export function watchDemotion(held: OpenSpaces, core: SpaceCore): () => void {
   const { scheduler } = core.device;
   const waiting = scheduler.timer("setting late changes aside");
   let handledTo = 0;

@@ -17,7 +17,7 @@ import type { Writing } from "@skein/shared/device/kv.ts";
 import { project, projectedStores } from "@skein/shared/read-models/projection.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { type BackfilledEntry, stateIn } from "./backfill-state.ts";
 
 const batchEntries = 256;

@@ -10,7 +10,7 @@ import type { ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import { ownFirst } from "@skein/shared/log/branch.ts";
 import type { LogHead } from "@skein/shared/log/store.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 export interface BackfillState {
   /** Random, so that work begun for an earlier snapshot is discarded. */

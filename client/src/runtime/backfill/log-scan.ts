@@ -13,7 +13,7 @@ import { chainHashes, zeroHash } from "@skein/shared/log/chain.ts";
 import { lastSeq, type Run, runEntriesMax } from "@skein/shared/log/entry.ts";
 import type { LogHead } from "@skein/shared/log/store.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
-import type { EngineCore } from "../../engine/core/engine-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { fetchEntries, fetchHash } from "./relay-reads.ts";
 
 export interface ScanResult {
@@ -30,14 +30,14 @@ interface Progress extends ScanResult {
 }
 
 export class LogScan {
-  readonly #core: EngineCore;
+  readonly #core: SpaceCore;
   readonly head: LogHead;
   readonly #isWanted: (entry: OpenedEntry) => boolean;
   #progress: Progress | undefined;
 
   /** @param isWanted selects the entries to return. The default is disappearing ones. */
   constructor(
-    core: EngineCore,
+    core: SpaceCore,
     head: LogHead,
     isWanted: (entry: OpenedEntry) => boolean = disappears,
   ) {

@@ -13,7 +13,7 @@ import {
   type TruncationStatement,
 } from "@skein/shared/log/truncation.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { hasBase, logsToRescan, stateIn } from "./backfill-state.ts";
 
 type Order = Pick<TruncationStatement, "number" | "rows">;

@@ -5,10 +5,10 @@
  */
 import { stores } from "@skein/shared/device/stores.ts";
 import type { IdleConversation } from "../conversations/idle-conversations.ts";
-import type { Device } from "../app-core/device.ts";
+import type { Device } from "../../engine/core/device.ts";
 import { type DeviceSettings, DeviceSettingsRecord } from "../../engine/core/device-settings.ts";
 import { identityRecords, type OwnIdentity, storeKeys } from "../../engine/core/identity.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { newReplica, type SpaceRecord, spaceRecords } from "../../engine/core/space-records.ts";
 import type { DeviceLock } from "../lock/device-lock.ts";
 

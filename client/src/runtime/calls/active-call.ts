@@ -2,6 +2,7 @@
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import type { MemberId } from "@skein/shared/id/id.ts";
 import { sessionBytes } from "@skein/shared/protocol/call-signal.ts";
+import type { Engine } from "../../engine/engine.ts";
 import { participantsMax } from "../../model/calls/call-limits.ts";
 import { type CallSession, companyOf } from "../../model/calls/call-session.ts";
 import type { CallMedia } from "../../platform/call-port.ts";
@@ -10,7 +11,6 @@ import { mayPost } from "../chat/service-posts.ts";
 import { CallConnections } from "./call-connections.ts";
 import { isExcluded, supportsCalls } from "./call-policy.ts";
 import type { ChannelCall } from "./channel-call.ts";
-import type { CallTab } from "./tab-calls.ts";
 
 /** A channel may have a call that this tab has not heard of. Its participants reply within this time. */
 const postAfterMs = 1_000;
@@ -32,7 +32,7 @@ export class ActiveCall {
   readonly connections: CallConnections;
   /** Undefined until the microphone is ready. */
   session: CallSession | undefined;
-  readonly #tab: CallTab;
+  readonly #tab: Engine;
   #postAtMs = Infinity;
   #markReadAtMs = Infinity;
   #unreachedAtMs = Infinity;
@@ -40,11 +40,11 @@ export class ActiveCall {
   #hidesAddress: boolean;
   #isClosed = false;
 
-  constructor(tab: CallTab, channel: ChannelCall, media: CallMedia, onChanged: () => void) {
+  constructor(tab: Engine, channel: ChannelCall, media: CallMedia, onChanged: () => void) {
     this.#tab = tab;
     this.channel = channel;
     this.media = media;
-    this.#hidesAddress = tab.network.relayOnly.get();
+    this.#hidesAddress = tab.networkSettings.relayOnly.get();
     this.connections = new CallConnections({
       media,
       now: () => tab.device.env.clock.now(),
@@ -85,7 +85,7 @@ export class ActiveCall {
 
   /** Why the call cannot go on, apart from the reasons that its session knows. */
   obstacle(): CallEnd | undefined {
-    const { network } = this.#tab;
+    const { networkSettings: network } = this.#tab;
     if (isExcluded(this.channel.space.core)) return "removed";
     if (network.offline.get()) return "offline";
     return network.relayOnly.get() && this.channel.servers.turn === "none"
@@ -97,7 +97,7 @@ export class ActiveCall {
   prepare(): void {
     const { session } = this;
     const { isMuted, video } = this.media.state.get();
-    const hidesAddress = this.#tab.network.relayOnly.get();
+    const hidesAddress = this.#tab.networkSettings.relayOnly.get();
     // The open connections use the user's own address.
     if (hidesAddress && !this.#hidesAddress) session?.links.clear();
     this.#hidesAddress = hidesAddress;

@@ -1,5 +1,5 @@
 /** The views' interface to voice and video calls. */
-import type { DocumentId, MemberId, SpaceTag, ReplicaId } from "@skein/shared/id/id.ts";
+import type { DocumentId, MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { VideoSource } from "@skein/shared/protocol/call-signal.ts";
 import type { LinkState } from "../../model/calls/call-link.ts";
 import type { SessionEnd } from "../../model/calls/call-session.ts";
@@ -102,11 +102,4 @@ export interface Calls {
   show(): () => void;
   /** Loads the code of calls. */
   controls(): Promise<CallControls>;
-}
-
-declare module "../../engine/core/tabs.ts" {
-  interface FeatureMessages {
-    /** A call's signal from another device, or from the tab of this device that is in the call. */
-    call: { space: SpaceTag; from: ReplicaId; code: Uint8Array };
-  }
 }

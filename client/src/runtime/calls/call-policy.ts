@@ -4,19 +4,19 @@ import { isRevokedDevice, isRevokedLog } from "@skein/shared/space/membership-re
 import type { CallPolicy } from "../../model/calls/call-session.ts";
 import { quietKey } from "../../model/settings/notify-settings.ts";
 import { isQuietIn } from "../../model/settings/push-preferences.ts";
-import type { OpenSpace } from "../app-core/open-space.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { Space } from "../../engine/space.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { replicasWithTrait } from "../../engine/core/features.ts";
-import type { CallTab } from "./tab-calls.ts";
+import type { Engine } from "../../engine/engine.ts";
 
 /** Guest copies and private notes have no calls. */
-export function hasCalls(space: OpenSpace, channel: DocumentId): boolean {
+export function hasCalls(space: Space, channel: DocumentId): boolean {
   const { kind } = space.description.get();
-  const isListed = space.channels.get().some(({ id }) => id === channel);
+  const isListed = space.chat.channels.get().some(({ id }) => id === channel);
   return isListed && (kind === "workspace" || kind === "conversation");
 }
 
-export function callPolicy({ held }: CallTab, space: OpenSpace, channel: DocumentId): CallPolicy {
+export function callPolicy({ held }: Engine, space: Space, channel: DocumentId): CallPolicy {
   const { core } = space;
   return {
     me: core.me,
@@ -25,7 +25,7 @@ export function callPolicy({ held }: CallTab, space: OpenSpace, channel: Documen
     isMember: (replica) => isCurrentDevice(core, replica),
     isBlocked: (member) => core.rules.isBlocked(member),
     mayRing() {
-      const { notify } = space.channels.get().find(({ id }) => id === channel) ?? {};
+      const { notify } = space.chat.channels.get().find(({ id }) => id === channel) ?? {};
       const isMuted = notify === "none" || notify === "left";
       if (isMuted || space.conversation.get() === undefined) return false;
       const quiet = held.personal.get()?.get(quietKey).get() ?? "";

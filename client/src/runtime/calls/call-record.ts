@@ -7,7 +7,7 @@ import { participantExpiresMs } from "../../model/calls/call-limits.ts";
 import { type CallOutcome, callText } from "../../model/calls/call-text.ts";
 import { isCallMessage } from "../../model/chat/call-messages.ts";
 import type { CallEnd } from "./api.ts";
-import type { OpenSpace } from "../app-core/open-space.ts";
+import type { Space } from "../../engine/space.ts";
 import { mayPost, postSaved } from "../chat/service-posts.ts";
 import { besideDatabase, forgetBeside } from "../../engine/core/beside-database.ts";
 import { recordName } from "./record-keys.ts";
@@ -19,13 +19,13 @@ export class CallRecord {
   answeredAtMs: number | undefined;
   /** Why the call ended in this tab. */
   end: CallEnd | undefined;
-  readonly #space: OpenSpace;
+  readonly #space: Space;
   readonly #channel: DocumentId;
   readonly #hasVideo: boolean;
   #message: string | undefined;
   #stored: string | undefined;
 
-  constructor(space: OpenSpace, channel: DocumentId, hasVideo: boolean) {
+  constructor(space: Space, channel: DocumentId, hasVideo: boolean) {
     this.#space = space;
     this.#channel = channel;
     this.#hasVideo = hasVideo;
@@ -65,36 +65,36 @@ export class CallRecord {
   }
 
   async #post(): Promise<void> {
-    const open = await this.#space.openChannel(this.#channel);
+    const open = await this.#space.chat.open(this.#channel);
     this.#message = await postSaved(open, callText(this.#hasVideo)).finally(() => open.close());
   }
 }
 
 /** A call that the user has answered or declined is no news. Earlier unread messages stay unread. */
-export async function markCallRead(space: OpenSpace, channel: DocumentId): Promise<void> {
-  const open = await space.openChannel(channel);
+export async function markCallRead(space: Space, channel: DocumentId): Promise<void> {
+  const open = await space.chat.open(channel);
   const last = open.messages.get().at(-1);
   if (last !== undefined && last.key === open.firstUnread.get() && isCallMessage(last.text))
     open.markRead(last.key);
   open.close();
 }
 
-export async function finishStoredRecord(space: OpenSpace, channel: DocumentId): Promise<void> {
+export async function finishStoredRecord(space: Space, channel: DocumentId): Promise<void> {
   const [, message, text = ""] = /^1 (\S+) (.+)$/u.exec(storedRecord(space, channel)) ?? [];
   if (message !== undefined && isCallMessage(text))
     await writeOutcome(space, channel, message, text);
 }
 
-const storedRecord = ({ core }: OpenSpace, channel: DocumentId): string =>
+const storedRecord = ({ core }: Space, channel: DocumentId): string =>
   besideDatabase(core, recordName(channel), (marks, key) => marks.getItem(key)) ?? "";
 
 async function writeOutcome(
-  space: OpenSpace,
+  space: Space,
   channel: DocumentId,
   message: string,
   text: string,
 ): Promise<void> {
-  const open = await space.openChannel(channel, true);
+  const open = await space.chat.open(channel, true);
   try {
     const key = await open.reach(message);
     const found = open.messages.get().find((each) => each.key === key);

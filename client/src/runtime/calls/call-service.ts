@@ -58,7 +58,8 @@ export class CallService implements CallControls {
   }
 
   join(place: CallPlace, options: JoinOptions): void {
-    const { tab, lock, capture, onEnded } = this.#calls;
+    const { tab, capture, onEnded } = this.#calls;
+    const { lock } = tab.device;
     if (this.#active !== undefined && sameValue(this.#active.channel.place, placeOf(place))) return;
     if (this.#newMedia === undefined) return onEnded.emit("unsupported");
     this.hangUp();

@@ -11,25 +11,25 @@ import { CallRoom } from "../../model/calls/call-room.ts";
 import type { CallPolicy, OutgoingSignal } from "../../model/calls/call-session.ts";
 import type { CallMember, CallPlace, LiveCall } from "./api.ts";
 import { disambiguatedName } from "../../engine/api/members.ts";
-import type { OpenSpace } from "../app-core/open-space.ts";
+import type { Space } from "../../engine/space.ts";
 import type { SpaceStatus } from "../../engine/core/status.ts";
+import type { Engine } from "../../engine/engine.ts";
 import { callPolicy } from "./call-policy.ts";
 import { CallRecord, markCallRead } from "./call-record.ts";
 import { IceServers } from "./ice-servers.ts";
-import type { CallTab } from "./tab-calls.ts";
 
 export class ChannelCall {
-  readonly space: OpenSpace;
+  readonly space: Space;
   readonly place: CallPlace;
   readonly policy: CallPolicy;
   readonly room: CallRoom;
   readonly servers: IceServers;
   /** Set in the tab that started the call, until the call is over for everybody. */
   record: CallRecord | undefined;
-  readonly #tab: CallTab;
+  readonly #tab: Engine;
   #sending: Promise<unknown> = Promise.resolve();
 
-  constructor(tab: CallTab, space: OpenSpace, channel: DocumentId) {
+  constructor(tab: Engine, space: Space, channel: DocumentId) {
     this.#tab = tab;
     this.space = space;
     this.place = { space: space.tag, channel };
@@ -41,7 +41,7 @@ export class ChannelCall {
   /** Whether a relay or another device can carry signals. */
   get isReachable(): boolean {
     return (
-      !this.#tab.network.offline.get() &&
+      !this.#tab.networkSettings.offline.get() &&
       (this.hasRelay || this.#statuses.some(({ peers }) => peers.direct.length > 0))
     );
   }
@@ -125,7 +125,7 @@ export class ChannelCall {
     const isJoinable = participants.some(
       ({ member }) => !this.policy.isDirect || member !== this.policy.me,
     );
-    if (!isJoinable || this.#tab.network.offline.get()) return undefined;
+    if (!isJoinable || this.#tab.networkSettings.offline.get()) return undefined;
     const caller = this.room.caller(nowMs);
     const members = new Set(participants.map(({ member }) => member));
     return {

@@ -1,7 +1,7 @@
 /** Fetches a call's STUN servers and TURN credentials from the space's relay. */
 import type { TurnOffer } from "@skein/shared/protocol/turn.ts";
 import type { IceSettings } from "../../platform/call-port.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { readStunServers } from "../../engine/peers/stun-servers.ts";
 import { requestWithPass } from "../../engine/relays/request-with-pass.ts";
 

@@ -2,11 +2,11 @@
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { CallPlace } from "./api.ts";
 import { besidePlaceOf, keysOf } from "../../engine/core/beside-database.ts";
-import type { EngineDevice } from "../../engine/core/engine-device.ts";
+import type { Device } from "../../engine/core/device.ts";
 
 export const recordName = (channel: DocumentId): string => `call/${channel}`;
 
-export function unfinishedRecordKeys({ name, platform }: EngineDevice): readonly CallPlace[] {
+export function unfinishedRecordKeys({ name, platform }: Device): readonly CallPlace[] {
   const prefix = besidePlaceOf(name);
   return (platform.marks ? keysOf(platform.marks) : []).flatMap((key) => {
     const [space, kind, channel] = key.slice(prefix.length).split("/");

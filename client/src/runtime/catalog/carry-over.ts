@@ -7,7 +7,7 @@ import { seqOf, type VersionVector } from "@skein/shared/clock/version-vector.ts
 import { readChange } from "@skein/shared/crdt/engine/automerge-change.ts";
 import type { DocumentState } from "@skein/shared/device/tail-rows.ts";
 import { authoredChanges } from "@skein/shared/read-models/authored-updates.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { appendFields, convertedFields, fieldsIn, newFieldStore } from "./stored-fields.ts";
 
 /**

@@ -22,7 +22,7 @@ import { changeKind } from "@skein/shared/device/placement.ts";
 import { catalogProgress } from "./catalog-progress.ts";
 import { viewInRow } from "./catalog-row.ts";
 import { appendFields, convertedFields, fieldsIn, newFieldStore } from "./stored-fields.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 /** Each wait takes up to five seconds. Together they outlast the retry of a snapshot's part. */
 const pendingWaitsMax = 15;

@@ -2,7 +2,7 @@ import { beginningWith } from "@skein/shared/device/key.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import { documentRow } from "@skein/shared/device/tail-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { EngineCore } from "../../engine/core/engine-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 export interface CatalogProgress {
   /** The sum of the documents' last update numbers. It grows whenever the stored catalog changes. */
@@ -16,7 +16,7 @@ export function catalogProgress({
   device,
   tag,
   catalogDocuments,
-}: EngineCore): Promise<CatalogProgress> {
+}: SpaceCore): Promise<CatalogProgress> {
   return device.kv.read([stores.documents, stores.pending], async (tx) => {
     const all = await Promise.all(
       catalogDocuments.map((document) =>

@@ -36,7 +36,7 @@ import { catalogProgress } from "./catalog-progress.ts";
 import { type CatalogRow, viewInRow } from "./catalog-row.ts";
 import type { CatalogEngine, ChannelWrite, CatalogEditFn } from "./catalog-engine.ts";
 import { Cell, derived, type Observable, sameValue } from "../../platform/observable.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { shownMs } from "../../engine/core/shown-ms.ts";
 import { backoffMs, type CoalescedTask, type Timer } from "../../platform/scheduler.ts";
 import { newRoom } from "./room-names.ts";
@@ -173,6 +173,10 @@ export class SpaceCatalog {
     const id = this.newNoteId();
     await this.createNotes([{ ...more, id, title }]);
     return id;
+  }
+
+  createFolder(name: string, parent?: DocumentId): Promise<DocumentId> {
+    return this.createNote(name, { kind: "folder", parent });
   }
 
   /**

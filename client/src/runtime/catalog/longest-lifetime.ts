@@ -1,4 +1,4 @@
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { catalogProgress } from "./catalog-progress.ts";
 import { viewInRow } from "./catalog-row.ts";
 

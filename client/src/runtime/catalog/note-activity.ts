@@ -7,7 +7,7 @@ import { beginningWith, partOf } from "@skein/shared/device/key.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { NoteGesture } from "@skein/shared/catalog/catalog-history.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { NoteActivity } from "../notes/api.ts";
 
 /**

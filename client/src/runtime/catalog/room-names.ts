@@ -5,19 +5,19 @@
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { yjsRoomBytes } from "@skein/shared/catalog/note-view.ts";
 import { sha256 } from "@skein/shared/crypto/sha256.ts";
-import type { EngineCore } from "../../engine/core/engine-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { addressEndings } from "../../engine/core/reader-endings.ts";
 
 const checksumDigits = 4;
 
-export const newRoom = (core: EngineCore): string =>
+export const newRoom = (core: SpaceCore): string =>
   withChecksum(core, toHex(core.device.env.random.bytes(yjsRoomBytes)));
 
 /** Whether the room was named without knowledge of such an event. */
-export const isRoomEnded = (core: EngineCore, room: string): boolean =>
+export const isRoomEnded = (core: SpaceCore, room: string): boolean =>
   room !== withChecksum(core, room);
 
-function withChecksum(core: EngineCore, room: string): string {
+function withChecksum(core: SpaceCore, room: string): string {
   const removed = addressEndings(core).map(({ target }) => target);
   if (removed.length === 0) return room;
   const random = room.slice(0, -checksumDigits);

@@ -10,7 +10,7 @@ import { toHex } from "@skein/shared/bytes/bytes.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentState } from "@skein/shared/device/tail-rows.ts";
 import { authoredChanges } from "@skein/shared/read-models/authored-updates.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 /** A reference only has to be unique within its note. */
 const referenceBytes = 6;

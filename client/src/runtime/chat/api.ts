@@ -363,12 +363,3 @@ export function stampOfName(name: string): Stamp | undefined {
   const id = { replica: replica as ReplicaId, seq: Number(seq), index: Number(index) };
   return { id, lamport: Number(lamport) };
 }
-
-declare module "../../engine/core/tabs.ts" {
-  interface FeatureMessages {
-    /** A draft's files changed or its text was sent, so it must be reloaded. */
-    draft: { space: SpaceTag; channel: DocumentId };
-    /** A pending deletion was recorded outside the database, by a page that may close first. */
-    removing: { space: SpaceTag };
-  }
-}

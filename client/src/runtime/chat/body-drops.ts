@@ -4,15 +4,15 @@
  */
 import type { BodyDropsOptions } from "@skein/shared/read-models/body-drops.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
-import type { EngineCore } from "../../engine/core/engine-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
-const isOwn = (core: EngineCore, log: ReplicaId): boolean => core.signerOf(log) === core.replica;
+const isOwn = (core: SpaceCore, log: ReplicaId): boolean => core.signerOf(log) === core.replica;
 
-export const mayOrderDrops = (core: EngineCore, log: ReplicaId): boolean =>
+export const mayOrderDrops = (core: SpaceCore, log: ReplicaId): boolean =>
   isOwn(core, log) || core.record.get().seeds.role === "owner";
 
 export const dropKeyIn =
-  (core: EngineCore): BodyDropsOptions["keyOf"] =>
+  (core: SpaceCore): BodyDropsOptions["keyOf"] =>
   async (log) => {
     if (isOwn(core, log)) return { by: "author", secret: core.sealer.secret };
     const { seeds } = core.record.get();

@@ -7,7 +7,7 @@ import { putPending } from "@skein/shared/device/snapshot/pending-rows.ts";
 import { deviceStores, stores } from "@skein/shared/device/stores.ts";
 import type { DocumentId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import { messageSince } from "./channel-dates.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 it("jumping to a time finds the right message among thousands that four authors wrote while disconnected", async () => {
   const [tag, channel] = ["00" as SpaceTag, "01" as DocumentId];

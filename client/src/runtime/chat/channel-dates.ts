@@ -8,7 +8,7 @@ import { type OrderKey, orderKey, stampOfKey, timeKey } from "@skein/shared/crdt
 import type { MessageRecord } from "@skein/shared/read-models/message-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { shownMs } from "../../engine/core/shown-ms.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 /** The number of messages read at each sampled position. */
 const sampleSize = 9;

@@ -23,7 +23,7 @@ function paging(meanwhile: (window: ChannelWindow, reads: ChannelReads) => void)
     return { messages: times.map(message), hasMore: false, pending: undefined };
   };
   const pages = new ChannelPages({
-    core: { device: { models: { messagesBefore: answer([2, 4]), messagesFrom: answer([6, 8]) } } },
+    core: { device: { queries: { messagesBefore: answer([2, 4]), messagesFrom: answer([6, 8]) } } },
     ...{ window, amendments: { reads, read: async () => {} } },
     ...{ onChanged() {}, onLeft() {}, onWanted() {} },
   } as unknown as ChannelPagesOptions);

@@ -12,7 +12,7 @@ import type { ChannelAmendments } from "../messages/channel-amendments.ts";
 import type { Read } from "../messages/channel-reads.ts";
 import type { ChannelWindow } from "./channel-window.ts";
 import { Cell } from "../../platform/observable.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 /** The size of the first page. Pages loaded while scrolling have `pageMessages` messages. */
 export const firstPage = 60;

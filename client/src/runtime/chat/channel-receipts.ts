@@ -17,7 +17,7 @@ import { membersAt } from "@skein/shared/space/member.ts";
 import type { MessageInfo, Receipt } from "./api.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { SendingFaults } from "../outbox/sending-faults.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { awaitingPush } from "../../engine/receipts/awaiting-push.ts";
 import { isBeyondCut } from "../../engine/core/cut-off.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";

@@ -33,7 +33,7 @@ import { Cell, derived, type Observable } from "../../platform/observable.ts";
 import { type WindowRow, expiresMs, MessageViews, nameOfStamp } from "../messages/message-views.ts";
 import type { Removals } from "./removals.ts";
 import type { SendingFaults } from "../outbox/sending-faults.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 /** The number of read messages that are loaded above the first unread one. */
 const unreadContext = 20;

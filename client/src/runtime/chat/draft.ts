@@ -24,7 +24,7 @@ import {
 } from "./draft-form.ts";
 import { TabClaims } from "../../engine/core/tab-claims.ts";
 import { Cell, derived, sameValue } from "../../platform/observable.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { Timer } from "../../platform/scheduler.ts";
 
 /** Whether the draft edits a message of that entry. */

@@ -3,7 +3,7 @@
  * which threads are read. It runs in the leader tab, the one that syncs.
  */
 import { indexReplies } from "@skein/shared/read-models/reply-indexing.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 const retryAfterMs = 30_000;
 

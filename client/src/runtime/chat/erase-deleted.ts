@@ -9,7 +9,7 @@ import { type Erased, eraseQueued } from "@skein/shared/read-models/erasing.ts";
 import { disappears } from "@skein/shared/read-models/expiring.ts";
 import { type DocumentId, prefixOf } from "@skein/shared/id/id.ts";
 import { clockKind } from "@skein/shared/log/plain.ts";
-import type { RuledCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import { announceErased } from "../outbox/erased-entries.ts";
 import { mayOrderDrops } from "./body-drops.ts";
@@ -17,7 +17,7 @@ import { mayOrderDrops } from "./body-drops.ts";
 const appliedWithinMs = 5_000;
 
 interface EraseOptions {
-  readonly core: RuledCore;
+  readonly core: SpaceCore;
   readonly beforeErasing?: (erased: Erased) => Promise<void>;
   readonly isClosed: () => boolean;
 }
@@ -77,7 +77,7 @@ export async function eraseDeleted(options: EraseOptions): Promise<boolean> {
 
 /** One entry for each, so that it can be erased alone. */
 async function repost(
-  core: RuledCore,
+  core: SpaceCore,
   channel: DocumentId,
   reposts: readonly Repost["op"][],
 ): Promise<void> {
@@ -98,7 +98,7 @@ async function repost(
  * dependencies. The author's devices write it, or the device of the owner who erased the message.
  */
 async function restateDependencies(
-  core: RuledCore,
+  core: SpaceCore,
   { channel, entries, erasure }: Erased,
 ): Promise<void> {
   for (const { replica, plain } of entries) {

@@ -3,7 +3,7 @@ import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { besideDatabase } from "../../engine/core/beside-database.ts";
 import { decodeChanges, decodeParts, type DraftChange, encodeParts } from "./draft-form.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { isNameIn } from "./draft.ts";
 
 /** Discards drafted edits of these entries. Call it before erasing them: a draft has their text. */

@@ -22,7 +22,7 @@ import { dropKeyIn, mayOrderDrops } from "./body-drops.ts";
 import { eraseDeleted } from "./erase-deleted.ts";
 import { RelayExpiries, type SendCommand } from "./relay-expiries.ts";
 import type { LeaderFeature } from "../../engine/core/leader-feature.ts";
-import type { RuledCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 /** The delay before retrying after a storage or relay failure. */
 const retryAfterMs = 3_600_000;
@@ -32,7 +32,7 @@ const retryErasingMs = 500;
 const wakingKinds: ReadonlySet<string | undefined> = new Set(["expire", "erase", "edit", "repost"]);
 
 export interface LeaderExpiryOptions {
-  readonly core: RuledCore;
+  readonly core: SpaceCore;
   /** Called before expired entries are erased, to delete the files and drafts that only they need. */
   readonly beforeGoing?: (entries: readonly OpenedEntry[]) => Promise<unknown>;
   /** Likewise for a deleted message. */

@@ -6,7 +6,7 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { besideDatabase, forgetBeside, namesBeside } from "../../engine/core/beside-database.ts";
 import type { Removals } from "./removals.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { deletionMark as mark, untilNoHold } from "../outbox/deletion-hold.ts";
 
 /**

@@ -1,34 +1,15 @@
 /** Opens a channel once its read marks and retention period are known. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { Observable } from "../../platform/observable.ts";
-import type { Space } from "../api/space.ts";
-import type { SpaceCatalog } from "../catalog/catalog.ts";
-import type { AttentionReporter } from "../../engine/core/attention-reporter.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
-import type { SendingFaults } from "../outbox/sending-faults.ts";
-import type { ReadMarks } from "../unread/read-marks.ts";
-import type { ReadReporter } from "../unread/read-reporter.ts";
+import type { Space } from "../../engine/space.ts";
 import { type ChannelOptions, LiveChannel } from "./channel.ts";
 import { previewChannel } from "./preview-channel.ts";
-import type { Removals } from "./removals.ts";
-
-interface ChannelServices {
-  readonly core: SpaceCore;
-  readonly catalog: SpaceCatalog;
-  readonly marks: ReadMarks;
-  readonly reads: ReadReporter;
-  readonly attention: AttentionReporter;
-  readonly faults: Observable<SendingFaults>;
-  readonly removals: Removals;
-  readonly want: (document: DocumentId) => void;
-}
 
 export async function openChannel(
-  space: Pick<Space, "tag" | "within" | "files" | "takeBack" | "channels">,
-  { core, catalog, marks, reads, attention, faults, removals, want }: ChannelServices,
+  space: Space,
   channel: DocumentId,
   isSparse = false,
 ): Promise<LiveChannel> {
+  const { core, catalog, reads: marks, readReporter, removals, engine } = space;
   await Promise.all([
     core.device.privacy.know(space.tag, [channel]),
     (core.preview?.found ?? core.ready).then(() =>
@@ -43,18 +24,18 @@ export async function openChannel(
     core,
     channel,
     isSparse,
-    faults,
+    faults: space.outbox.faults,
     removals,
-    staysDays: () => space.channels.get().find(({ id }) => id === channel)?.stays?.days ?? 0,
+    staysDays: () => space.chat.channels.get().find(({ id }) => id === channel)?.stays?.days ?? 0,
     catchUpCatalog: () => catalog.catchUp(),
     reading: {
       mark: () => marks.mark(channel),
       flag: () => marks.flag(channel),
       setFlag: (from) => marks.setFlag(channel, from),
     },
-    onRead: (vector) => reads.read(channel, vector),
-    onTyping: (typing) => attention.setTyping(space.tag, channel, typing),
-    onWanted: () => want(channel),
+    onRead: (vector) => readReporter.read(channel, vector),
+    onTyping: (typing) => engine.attention.setTyping(space.tag, channel, typing),
+    onWanted: () => space.want(channel),
     onFilesSent: (sent) => {
       const { troubles } = core.device;
       const leaving = space.files().then((files) => files.sent(channel, sent));
@@ -65,7 +46,7 @@ export async function openChannel(
         .finally(() => troubles.finishSaving(leaving));
     },
     takeBack: async ({ replica, seq }) => {
-      const taken = await space.takeBack(`${replica}:${seq}`);
+      const taken = await space.outbox.takeBack(`${replica}:${seq}`);
       if (taken.kind === "too late") return false;
       // The message was deleted and can no longer be restored, so its files are discarded.
       for (const file of taken.files) await (await space.files()).discard(channel, file);

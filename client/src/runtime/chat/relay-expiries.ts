@@ -13,7 +13,7 @@ import {
   unexpiredEntries,
 } from "@skein/shared/read-models/expiring.ts";
 import type { RetryingTask } from "../../platform/scheduler.ts";
-import type { EngineCore } from "../../engine/core/engine-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 /** Resolves to false if the relay did not accept the command. */
 export type SendCommand = (order: Uint8Array) => Promise<boolean>;
@@ -31,7 +31,7 @@ export const expiriesWork = "scheduling expiries";
 const groupMs = 3_600_000;
 
 export class RelayExpiries {
-  readonly #core: EngineCore;
+  readonly #core: SpaceCore;
   readonly #send: SendCommand;
   readonly #task: RetryingTask;
   readonly #unsubscribers: readonly (() => void)[];
@@ -39,7 +39,7 @@ export class RelayExpiries {
   readonly #waiting = new Map<number, Expiring>();
   #isLoaded = false;
 
-  constructor(core: EngineCore, send: SendCommand) {
+  constructor(core: SpaceCore, send: SendCommand) {
     this.#core = core;
     this.#send = send;
     this.#task = core.device.scheduler.retrying(() => this.#tell(), expiriesWork);

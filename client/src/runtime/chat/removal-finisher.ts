@@ -1,6 +1,6 @@
 /** Completes message deletions whose undo period was cut short by leaving the page or the space. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { LiveChannel } from "./channel.ts";
 import { type LeftRemoval, watchLeftRemovals } from "./left-removals.ts";
 import type { Removals } from "./removals.ts";

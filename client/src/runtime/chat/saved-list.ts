@@ -2,10 +2,10 @@
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { bookmarkKey, type MessagePlace } from "../../model/settings/bookmarks.ts";
 import { Cell, type Observable } from "../../platform/observable.ts";
-import type { App } from "../api/app.ts";
+import type { Engine } from "../../engine/engine.ts";
 import { type SavedList, type SavedRow, stampOfName } from "./api.ts";
-import type { Space } from "../api/space.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { Space } from "../../engine/space.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { ChannelAmendments } from "../messages/channel-amendments.ts";
 import { MessageViews } from "../messages/message-views.ts";
 import type { Removals } from "./removals.ts";
@@ -15,7 +15,7 @@ interface Home extends Pick<Space, "conversations"> {
   readonly removals: Removals;
 }
 
-interface Owner extends Pick<App, "setSetting"> {
+interface Owner extends Pick<Engine, "setSetting"> {
   readonly bookmarks: Observable<readonly MessagePlace[]>;
   space(tag: SpaceTag): Home | undefined;
 }
@@ -32,7 +32,7 @@ export function openSavedList(app: Owner, tag: SpaceTag): SavedList {
 
   const read = async (): Promise<void> => {
     if (isClosed) return;
-    const tags = new Set([tag, ...space.conversations.get().map((row) => row.space)]);
+    const tags = new Set([tag, ...space.conversations.rows.get().map((row) => row.space)]);
     const found = app.bookmarks.get().flatMap((place) => {
       const home = tags.has(place.space) ? app.space(place.space) : undefined;
       if (home === undefined) return [];
@@ -45,7 +45,7 @@ export function openSavedList(app: Owner, tag: SpaceTag): SavedList {
     await troubles.attempt("saved messages", read());
   });
   const ask = (): void => soon.request();
-  const undo = [app.bookmarks.subscribe(ask), space.conversations.subscribe(ask)];
+  const undo = [app.bookmarks.subscribe(ask), space.conversations.rows.subscribe(ask)];
   const watch = (home: Home): void => {
     const { core, removals } = home;
     watched.add(home);

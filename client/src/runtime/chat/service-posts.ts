@@ -2,10 +2,10 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { until } from "../../platform/observable.ts";
 import type { OpenChannel } from "./api.ts";
-import type { OpenSpace } from "../app-core/open-space.ts";
+import type { Space } from "../../engine/space.ts";
 
-export function mayPost(space: OpenSpace, channel: DocumentId): boolean {
-  const row = space.channels.get().find(({ id }) => id === channel);
+export function mayPost(space: Space, channel: DocumentId): boolean {
+  const row = space.chat.channels.get().find(({ id }) => id === channel);
   if (row === undefined || !space.core.mayWrite) return false;
   return !row.isAnnouncementOnly || space.myRole.get() === "owner";
 }

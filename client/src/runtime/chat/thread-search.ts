@@ -11,7 +11,7 @@ import type { ReplyRow } from "@skein/shared/read-models/reply-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { ChannelAmendments } from "../messages/channel-amendments.ts";
 import { nameOfStamp } from "../messages/message-views.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { stampOfName } from "./api.ts";
 
 /** The maximum number of ancestors. Each costs two database round trips. */

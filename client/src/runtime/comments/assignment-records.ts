@@ -1,7 +1,7 @@
 /** Records the announcements of tasks until they are posted, because a closing page cannot post. */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { besideDatabase, namesBeside } from "../../engine/core/beside-database.ts";
 
 /** A name continues with `note head random`, and its value is the comment. */

@@ -3,13 +3,10 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { commentsOn } from "@skein/shared/note/comments-channel.ts";
 import { assignedTask } from "../../model/chat/assignment.ts";
 import type { PostResult } from "../chat/api.ts";
-import type { Space } from "../api/space.ts";
-import type { OpenSpace } from "../app-core/open-space.ts";
+import type { Space } from "../../engine/space.ts";
 import { besideDatabase, forgetBeside } from "../../engine/core/beside-database.ts";
 import { textToShow } from "../messages/mention-text.ts";
 import { assignmentMark, recordedAssignments } from "./assignment-records.ts";
-
-type Commentable = OpenSpace & Pick<Space, "openComments">;
 
 const appliedWithinMs = 5_000;
 /** The number of recent comments in which an earlier post is looked for. */
@@ -17,7 +14,7 @@ const searchedMax = 1_000;
 
 /** Rejects if the comment is refused. */
 export async function postAssignment(
-  space: Commentable,
+  space: Space,
   note: DocumentId,
   comment: string,
   record: string | undefined,
@@ -35,13 +32,13 @@ export async function postAssignment(
 }
 
 /** Posts the announcements that closed pages have left. */
-export async function postLeftAssignments(space: Commentable): Promise<void> {
+export async function postLeftAssignments(space: Space): Promise<void> {
   const { core } = space;
   await space.catalog.untilCurrent();
   for (const record of recordedAssignments(core)) {
     const [note, head] = record.split(" ") as [DocumentId, string];
     await withRecord(space, record, async (comment) => {
-      if (space.tree.get().get(note) === undefined) return;
+      if (space.catalog.tree.get().get(note) === undefined) return;
       // That page may have closed between the commit and deleting the record.
       await core.untilApplied(core.head.get(), appliedWithinMs);
       const { queries, suite } = core.device;
@@ -60,7 +57,7 @@ export async function postLeftAssignments(space: Commentable): Promise<void> {
 
 /** Runs `task` unless another tab has, and then deletes the record. It stays if `task` rejects. */
 async function withRecord(
-  { core }: Commentable,
+  { core }: Space,
   record: string,
   task: (comment: string) => Promise<void>,
 ): Promise<void> {
@@ -74,14 +71,14 @@ async function withRecord(
 
 /** Resolves once the comment is refused or committed. `onResult` does not wait for the commit. */
 async function post(
-  space: Commentable,
+  space: Space,
   note: DocumentId,
   comment: string,
   onResult?: (kind: PostResult["kind"]) => void,
 ): Promise<void> {
   const { core } = space;
   const channel = commentsOn(core.device.suite, note);
-  const comments = await space.openComments(note);
+  const comments = await space.comments.open(note);
   const { promise: committed, resolve } = Promise.withResolvers<void>();
   const stop = core.onApplied.on((entries) => {
     if (entries.some(({ document, replica }) => document === channel && replica === core.log))

@@ -16,7 +16,7 @@ import {
 import type { ShownContent } from "@skein/shared/gossip/whisper-content.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { Allowance } from "@skein/shared/sync/allowance.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { ComparedDevice, Comparison, DifferentDocument } from "../../engine/api/sync.ts";
 import type { SnapshotEngines } from "@skein/shared/device/snapshot/checkpoint-builder.ts";
 

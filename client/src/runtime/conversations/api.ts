@@ -1,9 +1,9 @@
 /** Accepts requests for conversations, and opens duplicate conversations ("parts") as one. */
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import type { Observable } from "../../platform/observable.ts";
-import type { App } from "../api/app.ts";
+import type { Engine } from "../../engine/engine.ts";
 import type { OpenChannel } from "../chat/api.ts";
-import type { Space } from "../api/space.ts";
+import type { Space } from "../../engine/space.ts";
 
 export interface ConversationRequests {
   /** One item per waiting conversation. */
@@ -18,7 +18,7 @@ export interface ChannelPart {
 }
 
 /** The channel itself, followed by its duplicates if it is a merged conversation. Opens idle ones. */
-export function partsOf(app: Pick<App, "space">, space: Space, id: DocumentId): ChannelPart[] {
+export function partsOf(app: Pick<Engine, "space">, space: Space, id: DocumentId): ChannelPart[] {
   const others = space.conversation.get()?.parts?.flatMap((part) => {
     const other = app.space(part.space);
     return other === undefined || other === space ? [] : [{ space: other, id: part.channel }];
@@ -29,7 +29,7 @@ export function partsOf(app: Pick<App, "space">, space: Space, id: DocumentId): 
 /** Like `Space.openChannel`, with the messages of all parts. New messages go to the first. */
 export async function openTimeline(parts: readonly ChannelPart[]): Promise<OpenChannel> {
   const [only] = parts;
-  if (only !== undefined && parts.length === 1) return only.space.openChannel(only.id);
+  if (only !== undefined && parts.length === 1) return only.space.chat.open(only.id);
   const { MergedChannel } = await import("../api/merged-channel.ts");
-  return MergedChannel.open(parts.map(({ space, id }) => space.openChannel(id)));
+  return MergedChannel.open(parts.map(({ space, id }) => space.chat.open(id)));
 }

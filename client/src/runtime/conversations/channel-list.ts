@@ -4,25 +4,9 @@ import { channelPinKey, channelPinValue } from "../../model/settings/channel-pin
 import { levelKey, levelOf } from "../../model/settings/notify-settings.ts";
 import { Cell, derived, nested, type Observable, sameValue } from "../../platform/observable.ts";
 import type { ChannelNews, ChannelRow, ConversationRow } from "../chat/api.ts";
-import type { SpaceCatalog } from "../catalog/catalog.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
-import type { CommentedNotes } from "../notes/commented-notes.ts";
-import type { ReadMarks } from "../unread/read-marks.ts";
+import type { Space } from "../../engine/space.ts";
 import { placeIn, placeKey } from "./conversation-place.ts";
-import { conversationOf, type ListedConversation } from "./conversations.ts";
-
-interface ChannelListOptions {
-  readonly core: SpaceCore;
-  readonly catalog: SpaceCatalog;
-  readonly marks: ReadMarks;
-  readonly commented: CommentedNotes;
-  readonly settingsByKey: Observable<ReadonlyMap<string, string> | undefined>;
-  /**
-   * The row that was cached while the conversation was not loaded. It is shown until the database
-   * has been read.
-   */
-  readonly listed: ListedConversation | undefined;
-}
+import { conversationOf } from "./conversations.ts";
 
 export class ChannelList {
   readonly channels: Observable<readonly ChannelRow[]>;
@@ -38,7 +22,15 @@ export class ChannelList {
    */
   readonly merged = new Cell<Partial<ConversationRow> | undefined>(undefined);
 
-  constructor({ core, catalog, marks, commented, settingsByKey, listed }: ChannelListOptions) {
+  constructor({
+    core,
+    catalog,
+    reads: marks,
+    comments: { channels: commented },
+    engine,
+    listed,
+  }: Space) {
+    const settingsByKey = engine.settings;
     const { tag } = core;
     const { within } = core.record.get();
     // A conversation has one channel. Others, which only a modified app can create, are ignored.

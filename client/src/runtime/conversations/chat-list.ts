@@ -7,23 +7,12 @@ import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { Cell, derived, each, type Observable, sameValue } from "../../platform/observable.ts";
 import type { Cancel, CoalescedTask } from "../../platform/scheduler.ts";
-import type { SpaceSummary } from "../../engine/api/app.ts";
 import type { ChatList, ChatPage, ChatRow, ChatScope } from "./chat-list-api.ts";
-import { type InboxSpace, inboxSpaces } from "../api/inbox.ts";
-import type { Space } from "../api/space.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
-import { type ChatPreview, ChatPreviews, type PreviewedSpace } from "./chat-previews.ts";
-import type { IdleConversations } from "./idle-conversations.ts";
-
-type Home = PreviewedSpace & InboxSpace & Pick<Space, "channels" | "conversations">;
-
-interface Directory {
-  readonly all: Observable<readonly Home[]>;
-  readonly summaries: Observable<readonly SpaceSummary[]>;
-  readonly whole: Promise<void>;
-  readonly idle: IdleConversations | undefined;
-  space(tag: SpaceTag): Home | undefined;
-}
+import { inboxSpaces } from "../api/inbox.ts";
+import type { Space } from "../../engine/space.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
+import type { OpenSpaces } from "../../engine/open-spaces.ts";
+import { type ChatPreview, ChatPreviews } from "./chat-previews.ts";
 
 type Chat = Omit<ChatRow, keyof ChatPreview>;
 type Part = Pick<ChatRow, "space" | "channel">;
@@ -41,16 +30,16 @@ const rereadMs = 100;
 
 export class LiveChatList implements ChatList {
   readonly page = new Cell<ChatPage | undefined>(undefined);
-  readonly #held: Directory;
-  readonly #spaces: Observable<readonly Home[]>;
+  readonly #held: OpenSpaces;
+  readonly #spaces: Observable<readonly Space[]>;
   readonly #refresh: CoalescedTask;
   /** An idle conversation is keyed by its core, so it is read again when it opens. */
-  readonly #previews = new Map<Home | SpaceCore, ChatPreviews>();
+  readonly #previews = new Map<Space | SpaceCore, ChatPreviews>();
   readonly #cleanups: Cancel[];
   #count = pageRows;
   #isClosed = false;
 
-  constructor(held: Directory, tag: SpaceTag, scope: ChatScope = "space") {
+  constructor(held: OpenSpaces, tag: SpaceTag, scope: ChatScope = "space") {
     const space = held.space(tag);
     // Untranslated: an error for programs.
     if (space === undefined) throw new Error(`The space ${tag} is not open on this device.`);
@@ -66,8 +55,10 @@ export class LiveChatList implements ChatList {
       () => device.troubles.attempt("chat list", this.#read()).then(() => {}),
       "chat list",
     );
-    const rows = each(this.#spaces, ({ channels, conversations }) =>
-      derived([channels, conversations], (...lists) => lists),
+    const rows = each(
+      this.#spaces,
+      ({ chat: { channels }, conversations: { rows: conversations } }) =>
+        derived([channels, conversations], (...lists) => lists),
     );
     this.#cleanups = [rows, held.all].map((source) =>
       source.subscribe(() => this.#refresh.request()),
@@ -104,7 +95,7 @@ export class LiveChatList implements ChatList {
   async #timed(chat: Chat): Promise<TimedChat> {
     const parts = await Promise.all(
       (chat.conversation?.parts ?? [chat]).map(async (part) => {
-        const stored = this.#held.idle?.all.get(part.space)?.summary.lastAtMs;
+        const stored = this.#held.idleConversations?.all.get(part.space)?.summary.lastAtMs;
         const atMs = stored ?? (await this.#previewsOf(part)?.lastAtMs(part.channel)) ?? 0;
         return { chat, part, atMs };
       }),
@@ -114,7 +105,7 @@ export class LiveChatList implements ChatList {
 
   async #rowOf({ chat, part }: TimedChat): Promise<ChatRow> {
     // Only an open conversation knows whether anyone received a message before all others left.
-    if (chat.conversation?.isDeserted === true) this.#held.idle?.wake(part.space);
+    if (chat.conversation?.isDeserted === true) this.#held.idleConversations?.wake(part.space);
     const [preview, draft] = await Promise.all([
       this.#previewsOf(part)?.read(part.channel),
       this.#previewsOf(chat)?.draft(chat.channel),
@@ -124,7 +115,7 @@ export class LiveChatList implements ChatList {
 
   #previewsOf({ space }: Part): ChatPreviews | undefined {
     if (this.#isClosed) return undefined;
-    const idle = this.#held.idle?.all.get(space);
+    const idle = this.#held.idleConversations?.all.get(space);
     const home = idle ? undefined : this.#held.space(space);
     const core = home?.core ?? idle?.core();
     if (core === undefined) return undefined;
@@ -140,7 +131,10 @@ export class LiveChatList implements ChatList {
  * @param isOnlySpace pins for everyone apply only in the list of their own space. Otherwise other
  * people would decide what is at the top of the user's inbox.
  */
-const chatsOf = ({ tag, channels, conversations }: Home, isOnlySpace: boolean): Chat[] => [
+const chatsOf = (
+  { tag, chat: { channels }, conversations: { rows: conversations } }: Space,
+  isOnlySpace: boolean,
+): Chat[] => [
   ...channels
     .get()
     .filter(({ archived, notify }) => !archived && notify !== "left")

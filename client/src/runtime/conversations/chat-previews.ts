@@ -9,29 +9,21 @@ import { Cell, derived, type Observable } from "../../platform/observable.ts";
 import type { Cancel } from "../../platform/scheduler.ts";
 import type { ChatRow } from "./chat-list-api.ts";
 import type { Receipt } from "../chat/api.ts";
-import type { Space } from "../api/space.ts";
-import type { LeaderLink } from "../app-core/leader-link.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { Space } from "../../engine/space.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { ChannelReceipts } from "../chat/channel-receipts.ts";
 import { StoredDraft } from "../chat/draft.ts";
-import type { Removals } from "../chat/removals.ts";
 import { type ChannelEnd, type LastMessage, readLast } from "../messages/last-message.ts";
 import { sendingFaultsOf } from "../outbox/sending-faults.ts";
 
 /** A space or conversation that is open in this tab. */
-export interface PreviewedSpace extends Pick<Space, "files"> {
-  readonly core: SpaceCore;
-  readonly removals: Removals;
-  readonly link: LeaderLink;
-}
-
 export type ChatPreview = Pick<ChatRow, "last" | "hasOnlyBlocked" | "unsent" | "draft">;
 
 type Unsent = Observable<Receipt | undefined>;
 
 export class ChatPreviews {
   readonly #core: SpaceCore;
-  readonly #open: PreviewedSpace | undefined;
+  readonly #open: Space | undefined;
   readonly #onChanged: () => void;
   readonly #lasts = new Map<DocumentId, Promise<ChannelEnd>>();
   readonly #drafts = new Map<DocumentId, Promise<ChatRow["draft"]>>();
@@ -45,7 +37,7 @@ export class ChatPreviews {
    * @param open undefined for an idle conversation. It has nothing unsent, and any change to its
    * messages opens it, including an expiry or a block.
    */
-  constructor(core: SpaceCore, open: PreviewedSpace | undefined, onChanged: () => void) {
+  constructor(core: SpaceCore, open: Space | undefined, onChanged: () => void) {
     this.#core = core;
     this.#open = open;
     this.#onChanged = onChanged;
@@ -116,7 +108,7 @@ export class ChatPreviews {
     return unsent.get();
   }
 
-  #watchMessages({ core, removals }: PreviewedSpace): Cancel[] {
+  #watchMessages({ core, removals }: Space): Cancel[] {
     const forget = (document: DocumentId | undefined): void => this.#forget(this.#lasts, document);
     const forgetAll = (): void => this.#forgetAll(this.#lasts);
     return [
@@ -161,7 +153,7 @@ function cached<T>(
 
 /** The receipt that the open channel would show, while that is *Waiting* or *Not sent*. */
 function unsentReceiptOf(
-  { core, link }: PreviewedSpace,
+  { core, link }: Space,
   channel: DocumentId,
   { message, stored }: LastMessage,
 ): Unsent {

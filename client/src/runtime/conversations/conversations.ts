@@ -10,8 +10,8 @@ import type { SyncState } from "../../engine/api/sync.ts";
 import type { OutboxItem } from "../outbox/api.ts";
 import { numberedNames } from "../../model/chat/channel-names.ts";
 import { Cell, derived, each, type Observable, sameValue } from "../../platform/observable.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
-import type { OpenSpace } from "../app-core/open-space.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
+import type { Space } from "../../engine/space.ts";
 import { isDeserted } from "../../engine/receipts/deserted.ts";
 import { descriptionOf, isParticipant, othersIn } from "../../engine/members/describe-space.ts";
 import { mergeDuplicates } from "./duplicates.ts";
@@ -29,13 +29,13 @@ export class Conversations {
   readonly unread: Observable<number>;
   /** One cell, so that a conversation that opens is never listed twice or not at all. */
   readonly #lists = new Cell<
-    readonly [open: readonly OpenSpace[], idle: readonly ListedConversation[]]
+    readonly [open: readonly Space[], idle: readonly ListedConversation[]]
   >([[], []]);
   readonly #all = derived([this.#lists], ([open]) => open);
   readonly #idle = derived([this.#lists], ([, idle]) => idle);
-  readonly all: Observable<readonly OpenSpace[]> = this.#all;
+  readonly all: Observable<readonly Space[]> = this.#all;
   readonly #unmerged = derived(
-    [each(this.#all, ({ conversationAlone }) => conversationAlone), this.#lists],
+    [each(this.#all, ({ listing: { conversationAlone } }) => conversationAlone), this.#lists],
     (rows, [spaces, idle]) => [
       ...idle.map(({ row, sinceMs }) => ({ ...row, sinceMs })),
       ...rows.flatMap((row, at) => {
@@ -77,7 +77,7 @@ export class Conversations {
     this.#lists.set([this.#all.get(), idle]);
   }
 
-  add(space: OpenSpace): void {
+  add(space: Space): void {
     const [open, idle] = this.#lists.get();
     this.#lists.set([[...open, space], idle.filter(({ row }) => row.space !== space.tag)]);
     space.core.namesChanged();
@@ -90,7 +90,10 @@ export class Conversations {
    * over all.
    */
   #number(): void {
-    for (const { tag, numberedName, merged } of this.#all.get()) {
+    for (const {
+      tag,
+      listing: { numberedName, merged },
+    } of this.#all.get()) {
       const adjusted = this.#adjusted.get().get(tag);
       numberedName.set(adjusted?.name);
       merged?.set(adjusted?.parts && adjusted);
@@ -115,7 +118,7 @@ export class Conversations {
     return () => undo.forEach((stop) => stop());
   }
 
-  remove(space: OpenSpace): void {
+  remove(space: Space): void {
     this.#lists.set([this.#all.get().filter((other) => other !== space), this.#idle.get()]);
   }
 
@@ -178,7 +181,7 @@ export class Conversations {
 
   news(own: Observable<readonly ChannelNews[]>): Observable<readonly ChannelNews[]> {
     return derived(
-      [own, this.rows, each(this.#all, ({ news, tag }) => tagged(news, tag)), this.#idle],
+      [own, this.rows, each(this.#all, ({ tag, chat: { news } }) => tagged(news, tag)), this.#idle],
       (news, rows, inner, idle) => [
         ...news,
         ...idle.flatMap((its) => its.news.map((one) => ({ ...one, conversation: its.row.space }))),
@@ -200,13 +203,13 @@ export class Conversations {
    * calls `own`.
    */
   watchNews(own: () => void): () => void {
-    const undo = [own, ...this.#all.get().map((space) => space.watchNews())];
+    const undo = [own, ...this.#all.get().map((space) => space.chat.watchNews())];
     return () => undo.forEach((stop) => stop());
   }
 
   outbox(own: Observable<readonly OutboxItem[]>): Observable<readonly OutboxItem[]> {
     return derived(
-      [own, each(this.#all, ({ outbox }) => outbox)],
+      [own, each(this.#all, ({ outbox: { items: outbox } }) => outbox)],
       (items, inner) => [...items, ...inner.flat()].toSorted((a, b) => a.sinceMs - b.sinceMs),
       sameValue,
     );
@@ -214,7 +217,7 @@ export class Conversations {
 
   async search(
     own: Promise<FoundTexts | undefined>,
-    find: (space: SpaceTag, open?: OpenSpace) => Promise<FoundTexts | undefined>,
+    find: (space: SpaceTag, open?: Space) => Promise<FoundTexts | undefined>,
   ): Promise<FoundTexts | undefined> {
     const rows = this.rows.get();
     const open = this.#all.get();
@@ -336,7 +339,7 @@ const compareRows = (a: ConversationRow, b: ConversationRow): number =>
   (a.space < b.space ? -1 : 1);
 
 /** Undefined for a conversation whose keys were received but that is not shown to the user yet. */
-const syncOf = (space: OpenSpace): Observable<SyncState | undefined> =>
+const syncOf = (space: Space): Observable<SyncState | undefined> =>
   derived(
     [space.sync, space.conversation, space.description, space.core.record],
     (state, row, { kind, isBlocked }, { left }) =>

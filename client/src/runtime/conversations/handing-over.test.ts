@@ -1,10 +1,11 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { HeldHandovers } from "@skein/shared/device/register-topics.ts";
 import type { MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
-import type { Device } from "../app-core/device.ts";
+import type { Device } from "../../engine/core/device.ts";
 import { HandingOver } from "./handing-over.ts";
 import { Cell } from "../../platform/observable.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
+import { Scheduler } from "../../platform/scheduler.ts";
 
 beforeEach(() => {
   vi.useFakeTimers();
@@ -45,6 +46,7 @@ function space(tag: string) {
 function handing(cores: readonly SpaceCore[], agree: () => Promise<undefined>) {
   const device = {
     env: { clock: { now: () => Date.now() } },
+    scheduler: new Scheduler(),
     suite: { agree },
     troubles: { storage: () => {} },
   } as unknown as Device;

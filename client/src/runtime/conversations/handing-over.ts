@@ -14,11 +14,11 @@ import { boxesMax, type Handover } from "@skein/shared/space/handover-format.ts"
 import { countOfKeys } from "@skein/shared/space/invite-bundle.ts";
 import { isAhead } from "@skein/shared/space/own-space.ts";
 import { Allowance } from "@skein/shared/sync/allowance.ts";
-import type { Device } from "../app-core/device.ts";
+import type { Device } from "../../engine/core/device.ts";
 import { copySeeds, fits } from "../../engine/invites/invites.ts";
 import { hashOf, keysToHand } from "../../engine/core/key-record.ts";
 import type { Observable } from "../../platform/observable.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { PartingHandover, SpaceRecord } from "../../engine/core/space-records.ts";
 import { equalBytes, toHex } from "@skein/shared/bytes/bytes.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";

@@ -8,14 +8,14 @@ import { toHex } from "@skein/shared/bytes/bytes.ts";
 import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import { deviceKey } from "../../model/settings/notify-settings.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
-import type { OpenSpace } from "../app-core/open-space.ts";
+import type { Space } from "../../engine/space.ts";
 import type { PersonalSettings } from "../../engine/core/settings.ts";
 import type { SpaceRecord } from "../../engine/core/space-records.ts";
 import { namesakesIn } from "../../engine/members/safety.ts";
 import { preferencesOf } from "../push/recipients.ts";
 import { ownRevoked } from "../../engine/devices/personal-keys.ts";
 
-const contexts = new WeakMap<OpenSpace, IdleContext>();
+const contexts = new WeakMap<Space, IdleContext>();
 
 export class IdleContext {
   readonly changed: Observable<unknown>;
@@ -25,13 +25,13 @@ export class IdleContext {
   readonly #settings: Observable<ReadonlyMap<string, string>>;
 
   /** Shared by the conversations of a space. */
-  static within(space: OpenSpace, settings: PersonalSettings): IdleContext {
+  static within(space: Space, settings: PersonalSettings): IdleContext {
     const context = contexts.get(space) ?? new IdleContext(space, settings);
     contexts.set(space, context);
     return context;
   }
 
-  private constructor({ core, ending }: OpenSpace, settings: PersonalSettings) {
+  private constructor({ core, ending }: Space, settings: PersonalSettings) {
     this.#common = derived(
       [
         core.record,

@@ -9,25 +9,22 @@ import { Events, type Observable } from "../../platform/observable.ts";
 import { Alarm } from "../../transport/alarm.ts";
 import { hasLeftRemovals } from "../chat/left-removals.ts";
 import { recordedAssignments } from "../comments/assignment-records.ts";
-import type { Device } from "../app-core/device.ts";
+import type { Device } from "../../engine/core/device.ts";
 import type { OwnIdentity } from "../../engine/core/identity.ts";
-import type { OpenSpace } from "../app-core/open-space.ts";
+import type { Space } from "../../engine/space.ts";
 import type { PersonalSettings } from "../../engine/core/settings.ts";
-import { SpaceCore } from "../app-core/space-core.ts";
+import { SpaceCore } from "../../engine/core/space-core.ts";
 import type { SpaceRecord } from "../../engine/core/space-records.ts";
 import type { LeaderStatus } from "../../engine/core/status.ts";
-import type { Conversations } from "./conversations.ts";
 import { IdleContext } from "./idle-context.ts";
 import { type IdleSummary, readSummaries } from "./idle-rows.ts";
-
-type Parent = OpenSpace & { readonly inner: Conversations };
 
 interface IdleHost {
   readonly device: Device;
   readonly me: () => OwnIdentity;
   readonly status: Observable<LeaderStatus>;
   readonly settings: PersonalSettings;
-  readonly spaces: Observable<readonly Parent[]>;
+  readonly spaces: Observable<readonly Space[]>;
   readonly isOpen: (tag: SpaceTag) => boolean;
   /** Opens the conversation. It must be in `spaces` by the next microtask. */
   readonly open: (core: SpaceCore, summary: IdleSummary) => void;
@@ -35,7 +32,7 @@ interface IdleHost {
 
 export interface IdleConversation {
   readonly tag: SpaceTag;
-  readonly parent: Parent;
+  readonly parent: Space;
   readonly summary: IdleSummary;
   readonly record: SpaceRecord;
   /**
@@ -76,7 +73,8 @@ export class IdleConversations {
       this.#all.set(idle.tag, idle);
     }
     const byParent = Map.groupBy(this.#all.values(), ({ parent }) => parent);
-    for (const [{ inner }, idle] of byParent) inner.listIdle(idle.map(({ summary }) => summary));
+    for (const [{ conversations }, idle] of byParent)
+      conversations.listIdle(idle.map(({ summary }) => summary));
     this.#listen([...byParent.keys()]);
   }
 
@@ -151,7 +149,7 @@ export class IdleConversations {
     );
   }
 
-  #listen(parents: readonly Parent[]): void {
+  #listen(parents: readonly Space[]): void {
     const { device, status, settings } = this.#host;
     const check = (): void => this.#wakeIf((idle) => !this.#isValid(idle, idle.record));
     const followLeader = (): void => status.get().spaces.forEach((_, tag) => this.wake(tag));

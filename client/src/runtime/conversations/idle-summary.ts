@@ -6,9 +6,8 @@ import { dominates } from "@skein/shared/clock/version-vector.ts";
 import { dueRelayErasures, nextExpiryMs } from "@skein/shared/read-models/expiry-queue.ts";
 import { readAlreadySentRange } from "@skein/shared/device/unsent-marker.ts";
 import { inboxListOf } from "@skein/shared/log/addressed.ts";
-import type { Replica } from "@skein/shared/replica.ts";
 import { unsaidSight } from "@skein/shared/space/membership-sight.ts";
-import { type Events, sameValue } from "../../platform/observable.ts";
+import { sameValue } from "../../platform/observable.ts";
 import { wronglyDropped } from "./void-removals.ts";
 import { DepartedMembers } from "../../engine/members/departed-members.ts";
 import { readLast } from "../messages/last-message.ts";
@@ -18,23 +17,17 @@ import { type IdleSummary, putSummary, readBacklog } from "./idle-rows.ts";
 import type { PersonalSettings } from "../../engine/core/settings.ts";
 import { hasUnsentPushes } from "../push/sender.ts";
 import { readNotifiedState } from "../unread/notified-rows.ts";
-import type { OpenSpace } from "../app-core/open-space.ts";
+import type { Space } from "../../engine/space.ts";
 import { addWorkSource, namesWhere } from "../../engine/core/pending-work.ts";
 import { pendingReadmissions } from "./readmissions.ts";
 import { backoffMs, type Cancel } from "../../platform/scheduler.ts";
 import { lacksInbox } from "../../engine/core/features.ts";
 import { usesInboxes } from "../../engine/core/inbox-use.ts";
-
-interface LedSpace {
-  readonly replica: Replica;
-  readonly isIdle: boolean;
-  readonly onStoredRegister: Events<void>;
-  leasesDueMs(): Promise<number>;
-}
+import type { LedSpace } from "../../engine/leader/led-space.ts";
 
 interface SummaryOptions {
-  readonly space: OpenSpace & { readonly isCounted: boolean };
-  readonly parent: OpenSpace;
+  readonly space: Space;
+  readonly parent: Space;
   readonly led: LedSpace;
   readonly settings: PersonalSettings;
   readonly handing: HandingOver;
@@ -86,8 +79,8 @@ export function maintainSummary(options: SummaryOptions): () => void {
     ...[core.vector, core.head, core.sent, core.outgoing, core.record, core.registersVersion].map(
       (source) => source.subscribe(changed),
     ),
-    space.conversationAlone.subscribe(changed),
-    space.news.subscribe(changed),
+    space.listing.conversationAlone.subscribe(changed),
+    space.chat.news.subscribe(changed),
     core.onHollow.on(changed),
     options.led.onStoredRegister.on(changed),
     outside.changed.subscribe(() => {
@@ -113,7 +106,7 @@ async function summarize(
   const handover = await handing.handoverOf(parent.core, core);
   const wakeAtMs = await nextWorkMs(options);
   const { last } = await readLast(core, core.documents.general);
-  const row = space.conversationAlone.get();
+  const row = space.listing.conversationAlone.get();
   if (row === undefined || wakeAtMs <= core.device.env.clock.now() || !isIdle(options))
     return undefined;
   const { holdings } = led.replica.exchange;
@@ -123,7 +116,7 @@ async function summarize(
   if (hasInbox && filter === undefined) return undefined;
   return {
     row,
-    news: space.news.get(),
+    news: space.chat.news.get(),
     sinceMs: core.record.get().sinceMs,
     lastAtMs: last?.message.atMs ?? 0,
     replica: core.replica,
@@ -143,12 +136,12 @@ function isIdle({ space, parent, led }: SummaryOptions): boolean {
   const gone = new DepartedMembers(core, parent.core);
   return (
     led.isIdle &&
-    space.isCounted &&
+    space.reads.isCounted &&
     isSettled(core.record.get()) &&
     sameValue(core.record.get().relays, parent.core.record.get().relays) &&
     parent.ending.get() === undefined &&
     // A conversation with notes must be loaded, because the sidebar lists them.
-    space.tree.get().notes.length === 0 &&
+    space.catalog.tree.get().notes.length === 0 &&
     core.pending === 0 &&
     core.rules.deletions.unfinished.size === 0 &&
     pendingReadmissions(core).size === 0 &&
@@ -157,7 +150,7 @@ function isIdle({ space, parent, led }: SummaryOptions): boolean {
     core.board.sharesReads([core.replica]) === sharing?.shares &&
     // A mention quotes text, which no summary may hold. Read positions that the user does not share
     // are stored in another space, so the unread counts could go stale.
-    space.news
+    space.chat.news
       .get()
       .every((news) => news.mentions.length === 0 && !news.isMore && sharing.since === 0) &&
     wronglyDropped(core, parent.core).length === 0 &&
@@ -182,6 +175,6 @@ async function nextWorkMs({ space: { core, tag }, led, epoch }: SummaryOptions):
   const isNotifying =
     told === "fenced" || (told !== undefined && !dominates(told.seen, core.vector.get()));
   if (hasWork || hasPushes || isNotifying || doubt !== undefined) return 0;
-  const leasesMs = hasLeases ? await led.leasesDueMs() : Infinity;
+  const leasesMs = hasLeases ? await led.files.renewalDueMs() : Infinity;
   return Math.min(expiryMs ?? Infinity, left?.dueMs ?? Infinity, leasesMs);
 }

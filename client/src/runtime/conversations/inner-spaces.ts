@@ -2,8 +2,8 @@
 import { derived, each, type Observable, sameValue } from "../../platform/observable.ts";
 import type { ConversationRow } from "../chat/api.ts";
 import type { SpaceDescription } from "../../engine/api/space-kind.ts";
-import type { EngineCore } from "../../engine/core/engine-core.ts";
-import type { OpenSpace } from "../app-core/open-space.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
+import type { Space } from "../../engine/space.ts";
 import { isParticipant } from "../../engine/members/describe-space.ts";
 
 /**
@@ -11,8 +11,8 @@ import { isParticipant } from "../../engine/members/describe-space.ts";
  * may not be loaded.
  */
 export const innerSpacesOf = (
-  { core, conversations }: OpenSpace,
-  open: Observable<readonly OpenSpace[]>,
+  { core, conversations: { rows: conversations } }: Space,
+  open: Observable<readonly Space[]>,
 ): Observable<readonly SpaceDescription[]> =>
   derived(
     [conversations, each(open, unlisted), core.registersVersion],
@@ -23,7 +23,7 @@ export const innerSpacesOf = (
     sameValue,
   );
 
-const describeRow = (outer: EngineCore, row: ConversationRow): SpaceDescription => ({
+const describeRow = (outer: SpaceCore, row: ConversationRow): SpaceDescription => ({
   space: row.space,
   kind: "conversation",
   name: row.name,
@@ -37,8 +37,8 @@ const describeRow = (outer: EngineCore, row: ConversationRow): SpaceDescription 
 const unlisted = ({
   core,
   description,
-  tree,
-}: OpenSpace): Observable<SpaceDescription | undefined> =>
+  catalog: { tree },
+}: Space): Observable<SpaceDescription | undefined> =>
   derived([description, tree, core.record, core.membership], (its, { notes }) => {
     if (!isParticipant(core)) return undefined;
     switch (its.kind) {

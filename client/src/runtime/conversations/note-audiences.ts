@@ -5,7 +5,7 @@
 import { locale, t } from "../../language/t.ts";
 import { derived, each, type Observable } from "../../platform/observable.ts";
 import type { NoteAudience } from "../audiences/api.ts";
-import type { OpenSpace } from "../app-core/open-space.ts";
+import type { Space } from "../../engine/space.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { guestNoteId } from "../../model/note/derived-ids.ts";
 import { isParticipant } from "../../engine/members/describe-space.ts";
@@ -15,20 +15,20 @@ import { isParticipant } from "../../engine/members/describe-space.ts";
  * always loaded, so `inner` has them all.
  */
 export const audiencesOf = (
-  space: OpenSpace,
-  inner: Observable<readonly OpenSpace[]>,
+  space: Space,
+  inner: Observable<readonly Space[]>,
 ): Observable<readonly NoteAudience[]> =>
   derived([space.name, each(inner, audienceOf)], (name, others) => [
     { kind: "space", name, space },
     ...others.filter((other) => other !== undefined).sort(compare),
   ]);
 
-export const guestNoteOf = ({ kind, tag }: OpenSpace): Observable<DocumentId | undefined> =>
+export const guestNoteOf = ({ kind, tag }: Space): Observable<DocumentId | undefined> =>
   derived([kind], (now) => (now === "guest copy" ? guestNoteId(tag) : undefined));
 
-const audienceOf = (space: OpenSpace): Observable<NoteAudience | undefined> =>
+const audienceOf = (space: Space): Observable<NoteAudience | undefined> =>
   derived(
-    [space.tree, space.description, space.core.record, space.core.membership],
+    [space.catalog.tree, space.description, space.core.record, space.core.membership],
     ({ notes }, { kind, name, isDirect, isBlocked }): NoteAudience | undefined => {
       if (notes.length === 0 || !isParticipant(space.core)) return undefined;
       switch (kind) {

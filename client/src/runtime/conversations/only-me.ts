@@ -1,10 +1,10 @@
 /** Finds or creates the space that holds a user's private notes. */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { kindOf, onlyMeName } from "../../engine/core/space-kind.ts";
-import type { SpaceDirectory } from "../../engine/core/space-directory.ts";
-import type { OpenSpace } from "../app-core/open-space.ts";
+import type { OpenSpaces } from "../../engine/open-spaces.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
-export async function onlyMe(held: SpaceDirectory<OpenSpace>, within: SpaceTag): Promise<SpaceTag> {
+export async function onlyMe(held: OpenSpaces, within: SpaceTag): Promise<SpaceTag> {
   const parent = held.space(within);
   if (parent === undefined || parent.within !== undefined)
     // Untranslated: an error for programs.
@@ -19,7 +19,7 @@ export async function onlyMe(held: SpaceDirectory<OpenSpace>, within: SpaceTag):
     const inner = held.all.get().filter((space) => space.within === within);
     await Promise.all(inner.map(({ core }) => core.ready));
     // Notes that were left with their parent sync again if the user rejoins it.
-    const isUsable = (core: OpenSpace["core"]): boolean =>
+    const isUsable = (core: SpaceCore): boolean =>
       !core.record.get().isLeftElsewhere ||
       (record.get().isLeftElsewhere === true && !core.hasLeft);
     const [known] = inner

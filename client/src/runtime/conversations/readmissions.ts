@@ -3,7 +3,7 @@ import { Writer } from "@skein/shared/bytes/writer.ts";
 import type { OpId } from "@skein/shared/crdt/crdt.ts";
 import { bytesOfId, type MemberId } from "@skein/shared/id/id.ts";
 import { confirmsAdmission, readmittedMembers } from "../../engine/core/readmitted.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 /** Maps each to the operation that added them. A member is back once one of their devices has applied it. */
 export function pendingReadmissions(core: SpaceCore): Map<MemberId, OpId> {

@@ -4,7 +4,7 @@
  */
 import { derived, sameValue } from "../../platform/observable.ts";
 import type { ConversationRequests } from "./api.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 export const conversationRequests = (core: SpaceCore): ConversationRequests => ({
   senders: derived(

@@ -1,18 +1,18 @@
 /** Provides the name and unread count that the list of spaces shows. */
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { SpaceSummary } from "../../engine/api/app.ts";
-import type { Space } from "../api/space.ts";
+import type { Space } from "../../engine/space.ts";
+import type { SpaceChat } from "./space-chat.ts";
 
 export function summaryOf(
-  space: Pick<Space, "tag" | "name" | "channels" | "news">,
-  conversations: { readonly unread: Observable<number> },
+  { tag, name, conversations }: Space,
+  chat: SpaceChat,
 ): Observable<SpaceSummary> {
-  const { tag } = space;
   return derived(
-    [space.name, space.channels, conversations.unread, space.news],
-    (name, channels, inner, news) => ({
+    [name, chat.channels, conversations.unread, chat.news],
+    (current, channels, inner, news) => ({
       tag,
-      name,
+      name: current,
       unread:
         channels.reduce((sum, { wanted }) => sum + wanted, inner) +
         news.reduce(

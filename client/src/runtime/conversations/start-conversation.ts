@@ -2,25 +2,17 @@
 import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { NewConversation } from "../chat/api.ts";
 import { assertName } from "../../engine/core/assert-name.ts";
-import type { OpenSpace } from "../app-core/open-space.ts";
-import type { SpaceDirectory } from "../../engine/core/space-directory.ts";
+import type { Space } from "../../engine/space.ts";
 import type { Account } from "../../engine/devices/account.ts";
-import type { Conversations } from "./conversations.ts";
-import type { IdleConversations } from "./idle-conversations.ts";
+import type { OpenSpaces } from "../../engine/open-spaces.ts";
 
 /** The number of members that the founder adds in the first entry, which holds 256 operations. */
 const namedAtOnceMax = 200;
 /** A timeout is needed because nothing is applied while there is no leader tab. */
 const appliedMsMax = 10_000;
 
-interface ConversationDirectory extends SpaceDirectory<
-  OpenSpace & { readonly inner: Conversations }
-> {
-  readonly idle: IdleConversations | undefined;
-}
-
 export async function startConversation(
-  held: ConversationDirectory,
+  held: OpenSpaces,
   account: Account,
   within: SpaceTag,
   { kind, name, others }: NewConversation,
@@ -33,9 +25,9 @@ export async function startConversation(
   const known =
     kind === "direct"
       ? await held.whole
-          .then(() => held.idle?.wakeDirect(others))
+          .then(() => held.idleConversations?.wakeDirect(others))
           .then(() => readmit(held, parent, others))
-          .then(() => parent.inner.directWith(others))
+          .then(() => parent.conversations.directWith(others))
       : undefined;
   if (known !== undefined) {
     const core = held.core(known);
@@ -55,7 +47,7 @@ export async function startConversation(
     relays,
     admission,
   });
-  await held.space(core.tag)?.admit(others.slice(namedAtOnceMax));
+  await held.space(core.tag)?.people.admit(others.slice(namedAtOnceMax));
   return core.tag;
 }
 
@@ -64,13 +56,13 @@ export async function startConversation(
  * because a former member would read what the others said without them.
  */
 async function readmit(
-  held: ConversationDirectory,
-  parent: OpenSpace,
+  held: OpenSpaces,
+  parent: Space,
   [other, ...more]: readonly MemberId[],
 ): Promise<void> {
   if (other === undefined || more.length > 0 || parent.isRemoved.get()) return;
   if (parent.core.membership.get().members.get(other)?.hasLeft !== false) return;
-  for (const row of parent.conversations.get()) {
+  for (const row of parent.conversations.rows.get()) {
     if (row.kind !== "direct" || row.others.length > 0 || !row.gone.includes(other)) continue;
     const space = held.space(row.space);
     await space?.core.ready;
@@ -78,8 +70,8 @@ async function readmit(
     // Skip a conversation with notes, which the returning member would see without the user being
     // warned.
     await space.catalog.untilCurrent();
-    if (space.notes.get().length > 0) continue;
-    await space.admit([other]);
+    if (space.catalog.notes.get().length > 0) continue;
+    await space.people.admit([other]);
     await space.core.untilApplied(space.core.head.get(), appliedMsMax);
   }
 }

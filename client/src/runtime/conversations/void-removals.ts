@@ -6,13 +6,13 @@ import type { MemberId } from "@skein/shared/id/id.ts";
 import type { MembershipEvent } from "@skein/shared/space/membership-events.ts";
 import { currentOwners } from "@skein/shared/space/membership.ts";
 import { actEntryOf } from "@skein/shared/space/membership-sorted.ts";
-import type { EngineCore } from "../../engine/core/engine-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 /** Every participant notices at once. Each waits a random time, during which another may act. */
 const waitMsMax = 3_000;
 
 /** The members whom this device can add back. */
-export function wronglyDropped(core: EngineCore, parent: EngineCore): MemberId[] {
+export function wronglyDropped(core: SpaceCore, parent: SpaceCore): MemberId[] {
   if (!core.mayWrite || core.hasLeft || core.record.get().left !== undefined) return [];
   const [inside, outside] = [core.membership.get(), parent.membership.get()];
   const hasVoidCause = (event: MembershipEvent): boolean => {
@@ -38,8 +38,8 @@ export function wronglyDropped(core: EngineCore, parent: EngineCore): MemberId[]
 
 /** Call in the leader tab. Returns a function that stops it. */
 export function undoVoidRemovals(
-  core: EngineCore,
-  parent: EngineCore,
+  core: SpaceCore,
+  parent: SpaceCore,
   admit: (members: readonly MemberId[]) => Promise<void>,
 ): () => void {
   const { env, troubles } = core.device;

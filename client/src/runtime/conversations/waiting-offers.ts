@@ -5,7 +5,7 @@
 import type { MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import { sameValue } from "../../platform/observable.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { SpaceRecord } from "../../engine/core/space-records.ts";
 import type { Deferral, Offer } from "../../engine/devices/judge-offer.ts";
 

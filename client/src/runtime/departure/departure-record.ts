@@ -6,13 +6,13 @@ import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { decodeDeparture, type Departure, encodeDeparture } from "@skein/shared/space/departure.ts";
-import type { OpenSpace } from "../app-core/open-space.ts";
-import type { EngineCore } from "../../engine/core/engine-core.ts";
-import type { SpaceDirectory } from "../../engine/core/space-directory.ts";
+import type { Space } from "../../engine/space.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { hostsGuests } from "../../engine/core/space-kind.ts";
 import { othersIn } from "../../engine/members/describe-space.ts";
+import type { OpenSpaces } from "../../engine/open-spaces.ts";
 
-export type Spaces = SpaceDirectory<OpenSpace>;
+export type Spaces = OpenSpaces;
 
 /** A full disk must not keep the user from leaving, which frees room. */
 const writtenWithinMs = 3_000;
@@ -20,10 +20,10 @@ const writtenWithinMs = 3_000;
 const keyOf = (tag: SpaceTag): string => `departure/${tag}`;
 
 /** Whether nobody else reads the space, so that sending a change does not preserve it. */
-export const isUnshared = (core: EngineCore): boolean => othersIn(core).here.length === 0;
+export const isUnshared = (core: SpaceCore): boolean => othersIn(core).here.length === 0;
 
 /** Loads a space with its conversations and private notes. Guest copies only mirror their notes. */
-export async function loadFamily(spaces: Spaces, tag: SpaceTag): Promise<OpenSpace[]> {
+export async function loadFamily(spaces: Spaces, tag: SpaceTag): Promise<Space[]> {
   await spaces.whole;
   const family = (await spaces.records())
     .filter(({ key, value }) => key === tag || value.within === tag)
@@ -43,7 +43,7 @@ export function readDeparture(spaces: Spaces, tag: SpaceTag): Departure | undefi
 export async function writeDeparture(
   spaces: Spaces,
   tag: SpaceTag,
-  leaving: readonly OpenSpace[],
+  leaving: readonly Space[],
   isDeleted: boolean,
 ): Promise<void> {
   const personal = spaces.personal.get();

@@ -6,18 +6,19 @@
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { Stay } from "@skein/shared/space/parting.ts";
 import { t, withoutIsolates } from "../../language/t.ts";
-import type { OpenSpace } from "../app-core/open-space.ts";
+import type { Space } from "../../engine/space.ts";
 import { onlyMeName } from "../../engine/core/space-kind.ts";
 import { detachSpace } from "../../engine/devices/detach-space.ts";
 import { listedIn } from "../../engine/devices/space-list.ts";
-import { loadFamily, readDeparture, type Spaces, writeDeparture } from "./departure-record.ts";
+import { loadFamily, readDeparture, writeDeparture } from "./departure-record.ts";
+import type { OpenSpaces } from "../../engine/open-spaces.ts";
 import { emptyLastRooms } from "./last-rooms.ts";
 
 /** Leaves room in a space's name for the translated words. */
 const nameCodePointsMax = 40;
 
 /** Unlike `kindOf`, it also finds those that another device has renamed, or that have not synced. */
-function isPrivateNotes({ core }: OpenSpace): boolean {
+function isPrivateNotes({ core }: Space): boolean {
   const { kind, name } = core.record.get();
   const { founding, members } = core.membership.get();
   if (kind !== "direct") return false;
@@ -25,7 +26,7 @@ function isPrivateNotes({ core }: OpenSpace): boolean {
 }
 
 /** Call before this device gives up a space for good. Empty private notes go with it. */
-export async function keepPrivateNotes(spaces: Spaces, tag: SpaceTag): Promise<void> {
+export async function keepPrivateNotes(spaces: OpenSpaces, tag: SpaceTag): Promise<void> {
   for (const space of (await loadFamily(spaces, tag)).filter(isPrivateNotes)) {
     const { catchUp, record } = space.core;
     // A revoked device keeps nothing, and notes that were left elsewhere cannot sync again.
@@ -35,7 +36,7 @@ export async function keepPrivateNotes(spaces: Spaces, tag: SpaceTag): Promise<v
 }
 
 /** Call before this device deletes a space whose deletion is due. */
-export async function prepareDeletion(spaces: Spaces, tag: SpaceTag): Promise<void> {
+export async function prepareDeletion(spaces: OpenSpaces, tag: SpaceTag): Promise<void> {
   await keepPrivateNotes(spaces, tag);
   await emptyLastRooms(spaces, tag, true);
   await writeDeparture(spaces, tag, await loadFamily(spaces, tag), true);
@@ -45,7 +46,7 @@ export async function prepareDeletion(spaces: Spaces, tag: SpaceTag): Promise<vo
  * Call before this device follows another of the user's devices out of a space or its private
  * notes. That device may not have had the notes, or may have taken them for empty.
  */
-export async function keepLeftNotes(spaces: Spaces, tag: SpaceTag): Promise<void> {
+export async function keepLeftNotes(spaces: OpenSpaces, tag: SpaceTag): Promise<void> {
   for (const space of (await loadFamily(spaces, tag)).filter(isPrivateNotes)) {
     const { core, within } = space;
     // The user has deleted the notes themselves.
@@ -65,12 +66,12 @@ export async function keepLeftNotes(spaces: Spaces, tag: SpaceTag): Promise<void
   }
 }
 
-async function hasNotes({ catalog, tree }: OpenSpace): Promise<boolean> {
+async function hasNotes({ catalog, catalog: { tree } }: Space): Promise<boolean> {
   await catalog.untilCurrent();
   return tree.get().notes.length > 0;
 }
 
-async function detach(spaces: Spaces, { core, within }: OpenSpace, stay?: Stay): Promise<void> {
+async function detach(spaces: OpenSpaces, { core, within }: Space, stay?: Stay): Promise<void> {
   // The parent may be gone already, and then only its record has the name.
   const parent = (await spaces.records()).find(({ key }) => key === within);
   const parentName = (within && spaces.space(within)?.name.get()) ?? parent?.value.name ?? "";

@@ -2,7 +2,8 @@
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { RoomAddress } from "../notes/api.ts";
 import { kindOf } from "../../engine/core/space-kind.ts";
-import { isUnshared, loadFamily, type Spaces } from "./departure-record.ts";
+import { isUnshared, loadFamily } from "./departure-record.ts";
+import type { OpenSpaces } from "../../engine/open-spaces.ts";
 
 /**
  * Call after private notes have been detached, which stay published. Does nothing while offline: the
@@ -10,12 +11,18 @@ import { isUnshared, loadFamily, type Spaces } from "./departure-record.ts";
  * @param isDeleted the space ends for all members, so none of them will stop the publishing.
  */
 export async function emptyLastRooms(
-  spaces: Spaces,
+  spaces: OpenSpaces,
   tag: SpaceTag,
   isDeleted: boolean,
 ): Promise<void> {
   const emptying = (await loadFamily(spaces, tag)).map(async (space) => {
-    const { core, catalog, notes, publishing, sync } = space;
+    const {
+      core,
+      catalog,
+      publishing,
+      sync,
+      catalog: { notes },
+    } = space;
     if (!core.mayWrite || sync.get().network.kind !== "connected") return;
     await catalog.untilCurrent();
     const isLast = (isDeleted || isUnshared(core)) && kindOf(core) !== "private notes";

@@ -10,10 +10,11 @@ import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { clockKind, type Plain } from "@skein/shared/log/plain.ts";
 import { DraftFiles } from "@skein/shared/read-models/draft-files.ts";
 import { decodeParts } from "../chat/draft-form.ts";
-import type { EngineCore } from "../../engine/core/engine-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { kindOf } from "../../engine/core/space-kind.ts";
 import { untilWritten } from "../../engine/core/until-written.ts";
-import { isUnshared, loadFamily, readDeparture, type Spaces } from "./departure-record.ts";
+import { isUnshared, loadFamily, readDeparture } from "./departure-record.ts";
+import type { OpenSpaces } from "../../engine/open-spaces.ts";
 import { keepLeftNotes } from "./kept-notes.ts";
 import { leaveKeysBehind } from "./parting-handovers.ts";
 
@@ -21,7 +22,7 @@ const readBytesMax = 65_536;
 const writtenWithinMs = 3_000;
 
 /** Resolves with true, and marks the space's record, if the space must stay. */
-export async function keepIfUnsent(spaces: Spaces, tag: SpaceTag): Promise<boolean> {
+export async function keepIfUnsent(spaces: OpenSpaces, tag: SpaceTag): Promise<boolean> {
   await keepLeftNotes(spaces, tag);
   const cores = (await loadFamily(spaces, tag)).map(({ core }) => core);
   const core = cores.find((each) => each.tag === tag);
@@ -42,7 +43,7 @@ export async function keepIfUnsent(spaces: Spaces, tag: SpaceTag): Promise<boole
   return true;
 }
 
-async function markKept(spaces: Spaces, core: EngineCore): Promise<void> {
+async function markKept(spaces: OpenSpaces, core: SpaceCore): Promise<void> {
   const keptAfter = isUnshared(core) ? accountedTo(spaces, core) : undefined;
   const before = core.record.get();
   if (before.isLeftElsewhere && before.left === undefined && before.keptAfter === keptAfter) return;
@@ -55,7 +56,7 @@ async function markKept(spaces: Spaces, core: EngineCore): Promise<void> {
   }));
 }
 
-async function wouldLoseChanges(spaces: Spaces, core: EngineCore): Promise<boolean> {
+async function wouldLoseChanges(spaces: OpenSpaces, core: SpaceCore): Promise<boolean> {
   const { device, tag, keyring, log } = core;
   if ((await outgoingFiles(device.kv, tag)).length > 0 || (await hasDrafts(core))) return true;
   for (let seq = accountedTo(spaces, core) + 1; seq <= core.head.get();) {
@@ -67,14 +68,14 @@ async function wouldLoseChanges(spaces: Spaces, core: EngineCore): Promise<boole
 }
 
 /** Drafts do not sync, so the user could not see this device's when they left. */
-async function hasDrafts({ device: { kv }, tag }: EngineCore): Promise<boolean> {
+async function hasDrafts({ device: { kv }, tag }: SpaceCore): Promise<boolean> {
   if ((await new DraftFiles(kv, tag).names()).size > 0) return true;
   const rows = await kv.read([stores.drafts], (tx) => tx.range(stores.drafts, beginningWith(tag)));
   return rows.some(({ value }) => decodeParts(value as string).some(({ text }) => text?.trim()));
 }
 
 /** The last entry of this device that other members get, or that the user chose to delete. */
-function accountedTo(spaces: Spaces, core: EngineCore): number {
+function accountedTo(spaces: OpenSpaces, core: SpaceCore): number {
   const { within } = core.record.get();
   const departure = readDeparture(spaces, core.tag) ?? (within && readDeparture(spaces, within));
   if (departure === undefined || !isUnshared(core)) return core.sent.get().sentTo;
@@ -83,7 +84,7 @@ function accountedTo(spaces: Spaces, core: EngineCore): number {
   return departure.seen.get(core.tag)?.get(core.log) ?? 0;
 }
 
-const isContent = ({ documents }: EngineCore, plain: Plain | undefined): boolean =>
+const isContent = ({ documents }: SpaceCore, plain: Plain | undefined): boolean =>
   plain !== undefined &&
   plain.document !== documents.membership &&
   plain.document !== documents.settings &&

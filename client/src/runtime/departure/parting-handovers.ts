@@ -5,18 +5,19 @@
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { until } from "../../platform/observable.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { partingHandovers, recipientsOutside, sealKeysOf } from "../conversations/handing-over.ts";
 import { pendingReadmissions, readmissionId } from "../conversations/readmissions.ts";
 import { untilOwnApplied } from "../../engine/core/rulings.ts";
 import type { PartingHandover } from "../../engine/core/space-records.ts";
-import { loadFamily, type Spaces } from "./departure-record.ts";
+import { loadFamily } from "./departure-record.ts";
+import type { OpenSpaces } from "../../engine/open-spaces.ts";
 
 /** Only the leader tab publishes, and there may be none. */
 const publishedWithinMs = 3_000;
 
 /** Call before this device gives up a conversation, or a space with its conversations. */
-export async function leaveKeysBehind(spaces: Spaces, tag: SpaceTag): Promise<void> {
+export async function leaveKeysBehind(spaces: OpenSpaces, tag: SpaceTag): Promise<void> {
   const parent = spaces.space(spaces.space(tag)?.within ?? tag)?.core;
   if (parent === undefined || parent.record.get().removed !== undefined) return;
   const added: PartingHandover[] = [];

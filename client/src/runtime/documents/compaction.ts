@@ -1,11 +1,11 @@
 /** Compacts the stored updates of Yjs documents on a device that has no code for notes. */
 import { advanceYjs } from "@skein/shared/device/snapshot/yjs-state.ts";
 import type { LeaderFeature } from "../../engine/core/leader-feature.ts";
-import type { EngineCore } from "../../engine/core/engine-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { startCompaction, type TailCompaction } from "../../engine/core/tail-compaction.ts";
 
 export function compactDocuments(
-  core: EngineCore,
+  core: SpaceCore,
   leaderEpoch: number,
   onFenced: () => void,
 ): LeaderFeature {

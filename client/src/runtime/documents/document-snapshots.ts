@@ -4,10 +4,10 @@
  */
 import { advanceYjs } from "@skein/shared/device/snapshot/yjs-state.ts";
 import { hasOnlyDocuments } from "../../engine/core/only-documents.ts";
-import type { EngineCore } from "../../engine/core/engine-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { SnapshotContent } from "../../engine/spaces/engine-snapshots.ts";
 
-export function documentSnapshots(core: EngineCore): SnapshotContent {
+export function documentSnapshots(core: SpaceCore): SnapshotContent {
   return {
     engines: async () => ({
       unread: core.catalogDocuments,

@@ -3,13 +3,13 @@ import { seqOf } from "@skein/shared/clock/version-vector.ts";
 import { referenceDigest } from "@skein/shared/protocol/relay-storage.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { hasOnlyDocuments } from "../../engine/core/only-documents.ts";
-import type { EngineCore } from "../../engine/core/engine-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { relayStorage } from "../../engine/relays/relay-storage.ts";
 import { publishedIn, renewalOf, renewSnapshots } from "../../engine/relays/renew-snapshots.ts";
 import { programFiles } from "../../engine/blobs/program-files.ts";
 
 /** Does nothing in a space that may have attachments or note histories, which this device cannot list. */
-export async function reclaimSnapshots(core: EngineCore, session: Session): Promise<void> {
+export async function reclaimSnapshots(core: SpaceCore, session: Session): Promise<void> {
   const { device, tag } = core;
   const { store } = device;
   const startedMs = Math.floor(device.env.clock.now());

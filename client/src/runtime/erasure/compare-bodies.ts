@@ -12,7 +12,7 @@ import { commentsOn } from "@skein/shared/note/comments-channel.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import { disappears } from "@skein/shared/read-models/expiring.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { fetchEntries } from "../backfill/relay-reads.ts";
 
 export interface ComparedEntry extends OpenedEntry, SuppliedBody {

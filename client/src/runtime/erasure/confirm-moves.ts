@@ -5,7 +5,7 @@
 import { encodeNoteMove, type NoteMove } from "@skein/shared/catalog/note-move.ts";
 import type { Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import { lastComments, lastEdits } from "./note-writers.ts";
 

@@ -1,6 +1,6 @@
 /** Saves the text of a note whose erased entries cannot be restored. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import type { OpenNotes } from "../notes/open-notes.ts";
 

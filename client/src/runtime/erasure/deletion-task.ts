@@ -5,7 +5,7 @@
 import { subjectOf } from "@skein/shared/catalog/item-fields.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { Observable } from "../../platform/observable.ts";
-import type { RuledCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { RetryingTask } from "../../platform/scheduler.ts";
 
 interface TaskOptions {
@@ -22,7 +22,7 @@ interface TaskOptions {
  * It is retried while it resolves with false. Returns a function that stops it.
  */
 export function runDeletionTask(
-  core: RuledCore,
+  core: SpaceCore,
   name: string,
   work: (isClosed: () => boolean) => Promise<boolean>,
   { isInSync = core.catchUp.isInSync, isDue, triggers = [] }: TaskOptions = {},
@@ -68,7 +68,7 @@ export function runDeletionTask(
 }
 
 /** On an owner's device, has deleted documents erased. Returns a function that stops it. */
-export function runDocumentDeletions(core: RuledCore): () => void {
+export function runDocumentDeletions(core: SpaceCore): () => void {
   const { documentCount } = core.rules.deletions;
   return runDeletionTask(
     core,

@@ -17,14 +17,13 @@ import {
 } from "@skein/shared/id/id.ts";
 import { commentsOn } from "@skein/shared/note/comments-channel.ts";
 import { encodeSetting } from "@skein/shared/space/setting.ts";
-import type { RuledCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import {
   type DeletedDocuments,
   deletedDocuments,
   nextDocument,
 } from "../../engine/core/deleted-documents.ts";
 import { deletionKeyPrefix } from "../../engine/core/deletion-key.ts";
-import type { EngineCore } from "../../engine/core/engine-core.ts";
 import { carrierOf } from "../../engine/core/read-carrier.ts";
 import { documentNamed } from "../../engine/core/stored-document.ts";
 import { lastEdits } from "./note-writers.ts";
@@ -33,7 +32,7 @@ import { lastEdits } from "./note-writers.ts";
 const logsMax = 600;
 
 /** Hides the document, and records which edits this device had. */
-export async function markDeleted(core: EngineCore, id: DocumentId): Promise<void> {
+export async function markDeleted(core: SpaceCore, id: DocumentId): Promise<void> {
   const seen = [...(await lastEdits(core, id))].slice(0, logsMax);
   const value = new Writer()
     .list(seen, (to, [log, seq]) => to.raw(bytesOfId(log)).varint(seq))
@@ -52,7 +51,7 @@ export function seenByDeleter(value: Uint8Array, log: ReplicaId): number {
 }
 
 /** An owner's step. Any editor could name a note or a channel, so each id must be proved. */
-export async function confirmDeletedDocuments(core: RuledCore): Promise<boolean> {
+export async function confirmDeletedDocuments(core: SpaceCore): Promise<boolean> {
   const { deletions } = core.rules;
   if (!deletions.mayDelete) return true;
   const deleted = await deletedDocuments(core);
@@ -71,7 +70,7 @@ export async function confirmDeletedDocuments(core: RuledCore): Promise<boolean>
 }
 
 /** Includes comments, and the messages that `skein/browser` has only parked. */
-function hasMessages({ device, tag }: EngineCore, id: DocumentId): Promise<boolean> {
+function hasMessages({ device, tag }: SpaceCore, id: DocumentId): Promise<boolean> {
   return device.kv.read([stores.channels, stores.parked], async (tx) => {
     for (const channel of [id, commentsOn(device.suite, id)]) {
       const parked = await tx.range(stores.parked, { ...beginningWith(tag, channel), limit: 1 });
@@ -82,7 +81,7 @@ function hasMessages({ device, tag }: EngineCore, id: DocumentId): Promise<boole
 }
 
 /** The ids that the name has had. */
-function idsOf(core: EngineCore, deleted: DeletedDocuments, name: string): DocumentId[] {
+function idsOf(core: SpaceCore, deleted: DeletedDocuments, name: string): DocumentId[] {
   const ids: DocumentId[] = [];
   for (let id = documentNamed(core, name); deleted.has(id); id = nextDocument(core, id))
     ids.push(id);

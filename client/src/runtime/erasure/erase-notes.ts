@@ -27,10 +27,10 @@ import type { Session } from "@skein/shared/sync/session.ts";
 import { hasBase } from "../backfill/backfill-state.ts";
 import { LogScan } from "../backfill/log-scan.ts";
 import { mayOrderDrops } from "../chat/body-drops.ts";
-import type { RuledCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 export interface EraseOptions {
-  readonly core: RuledCore;
+  readonly core: SpaceCore;
   /** Saves the documents' files that other notes use. Resolves with a function that deletes the rest. */
   readonly prepareFiles?: (documents: readonly DocumentId[]) => Promise<() => Promise<void>>;
   /** Empty while something else reads the relay's logs. */
@@ -51,10 +51,10 @@ interface Progress {
 const initial: Progress = { documents: [], scannedTo: new Map(), scannedAtRelay: [] };
 const readBytesMax = 65_536;
 
-const progressKey = ({ tag }: RuledCore): string[] => [tag, "erased notes"];
+const progressKey = ({ tag }: SpaceCore): string[] => [tag, "erased notes"];
 
 /** The documents that this device has erased, even if their deletion has become void since. */
-export async function erasedOnDevice(core: RuledCore): Promise<ReadonlySet<DocumentId>> {
+export async function erasedOnDevice(core: SpaceCore): Promise<ReadonlySet<DocumentId>> {
   const row = await core.device.kv.read([stores.expiries], (tx) =>
     tx.get(stores.expiries, progressKey(core)),
   );
@@ -157,9 +157,9 @@ class Scan {
   readonly entries: EntryPosition[] = [];
   readonly documents = new Set<DocumentId>();
   readonly #dependencies = new Map<ReplicaPrefix, number>();
-  readonly #core: RuledCore;
+  readonly #core: SpaceCore;
 
-  constructor(core: RuledCore) {
+  constructor(core: SpaceCore) {
     this.#core = core;
   }
 

@@ -1,6 +1,6 @@
 /** The app's erasure of deleted notes, which also needs their files and the catalog. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { LeaderFiles } from "../files/leader-files.ts";
 import { erasedOnDevice, eraseNotes, type EraseOptions } from "./erase-notes.ts";
 import { saveFirstCatalog } from "./first-catalog.ts";

@@ -10,7 +10,7 @@ import { lateEntriesIn } from "@skein/shared/device/snapshot/rewind.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { eraseEntries } from "@skein/shared/read-models/erased-documents.ts";
 import { restoreEntries } from "@skein/shared/read-models/restored-entries.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { hasBase } from "../backfill/backfill-state.ts";
 import { compareBodies, type ComparedEntry, lostAmong, relayOf } from "./compare-bodies.ts";
 import { copyNote, type NotesContext } from "./copy-note.ts";

@@ -6,7 +6,7 @@ import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import { documentRow } from "@skein/shared/device/tail-rows.ts";
 import { Cell } from "../../platform/observable.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { runDeletionTask } from "./deletion-task.ts";
 
 async function hasFirstCatalog({ device, tag, documents }: SpaceCore): Promise<boolean> {

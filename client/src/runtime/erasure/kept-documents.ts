@@ -13,7 +13,7 @@ import {
   deletedDocuments,
   deletionsIn,
 } from "../../engine/core/deleted-documents.ts";
-import type { EngineCore } from "../../engine/core/engine-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { carrierOf } from "../../engine/core/read-carrier.ts";
 import { seenByDeleter } from "./document-deletion.ts";
 import { lastEdits } from "./note-writers.ts";
@@ -33,7 +33,7 @@ const discarded: Row = { name: undefined, updates: [] };
 
 /** Call it before erasing `documents`. By default it covers all deleted documents. */
 export async function keepUnseenEdits(
-  core: EngineCore,
+  core: SpaceCore,
   documents?: readonly DocumentId[],
 ): Promise<void> {
   const deleted = [...(await deletedDocuments(core))];
@@ -42,7 +42,7 @@ export async function keepUnseenEdits(
 
 /** Call it before installing a snapshot, which can both bring a deletion and omit its document. */
 export async function keepDeletedIn(
-  core: EngineCore,
+  core: SpaceCore,
   { manifest, given }: Installation,
 ): Promise<void> {
   const replicas = manifest.logs.map(({ replica }) => replica);
@@ -53,7 +53,7 @@ export async function keepDeletedIn(
   }
 }
 
-async function keep(core: EngineCore, deleted: DeletedDocuments): Promise<void> {
+async function keep(core: SpaceCore, deleted: DeletedDocuments): Promise<void> {
   for (const [id, value] of deleted) {
     const own = (await lastEdits(core, id)).get(core.log) ?? 0;
     if (own <= seenByDeleter(value, core.log)) continue;
@@ -72,7 +72,7 @@ async function keep(core: EngineCore, deleted: DeletedDocuments): Promise<void> 
 }
 
 /** Includes the documents that are not erased yet. */
-export async function keptDocuments(core: EngineCore): Promise<KeptDocument[]> {
+export async function keptDocuments(core: SpaceCore): Promise<KeptDocument[]> {
   const { kv } = core.device;
   await keepUnseenEdits(core);
   const all = await kv.read([stores.versions], (tx) =>

@@ -10,7 +10,7 @@ import { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
 import { openHeld } from "@skein/shared/device/open-held.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { authorsIn, ChannelAmendments } from "../messages/channel-amendments.ts";
 import { appendDeletions } from "../moderation/owner-actions.ts";
 import { isErasedAtRelay } from "../moderation/review-deletions.ts";

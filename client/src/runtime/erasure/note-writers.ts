@@ -4,13 +4,12 @@ import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { commentsOn } from "@skein/shared/note/comments-channel.ts";
 import type { Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { Message } from "@skein/shared/crdt/op/channel.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
-import type { EngineCore } from "../../engine/core/engine-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 const commentsMax = 1_000_000;
 
 export async function lastEdits(
-  { device, tag }: EngineCore,
+  { device, tag }: SpaceCore,
   note: DocumentId,
 ): Promise<Map<ReplicaId, number>> {
   const { snapshot, updates } = await device.models.document(tag, note);

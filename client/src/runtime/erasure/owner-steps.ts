@@ -9,7 +9,7 @@ import { type DeletionStep, encodeNoteDeletion } from "@skein/shared/catalog/not
 import { roomServer } from "../../transport/address.ts";
 import type { Publishing } from "../notes/api.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { confirmMoves } from "./confirm-moves.ts";
 import { writersPositions } from "./note-writers.ts";
 import { relistNotes } from "./relist-notes.ts";

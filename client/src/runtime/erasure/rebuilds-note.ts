@@ -7,7 +7,7 @@ import { NoteAuthors } from "@skein/shared/device/update-authors.ts";
 import { compareStamps, keyOfId } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { NoteSession } from "@skein/shared/note/note-session.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 export function rebuildsNote(
   { device }: SpaceCore,

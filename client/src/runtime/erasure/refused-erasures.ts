@@ -6,7 +6,7 @@
 import type { NoteDeletion } from "@skein/shared/catalog/note-deletion.ts";
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import { isErasedAtRelay } from "../moderation/review-deletions.ts";
 import { appendStep } from "./owner-steps.ts";

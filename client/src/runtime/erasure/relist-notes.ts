@@ -4,7 +4,7 @@
  * let a former owner have any note erased.
  */
 import type { SpaceCatalog } from "../catalog/catalog.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { readStoredCatalog } from "./stored-catalog.ts";
 
 export async function relistNotes(core: SpaceCore, catalog: SpaceCatalog): Promise<void> {

@@ -2,7 +2,7 @@
 import { amendmentOf, encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import { keyOfId, type RawOperation, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import { commentsOn } from "@skein/shared/note/comments-channel.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { ComparedEntry } from "./compare-bodies.ts";
 
 /** @param lost entries that the relay lacks, ascending within each log. */

@@ -8,7 +8,7 @@ import { type ChannelFile, filesAfter } from "@skein/shared/read-models/file-row
 import { readStoredVersions, versionText } from "@skein/shared/read-models/version-rows.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { NoteFiles } from "../files/note-files.ts";
 
 /** The largest limit that IndexedDB accepts. */

@@ -1,9 +1,9 @@
 /** The permanent deletion of a space's notes in this tab. Its steps are loaded on first use. */
+import type { DocumentId } from "@skein/shared/id/id.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { Publishing } from "../notes/api.ts";
-import type { Space } from "../api/space.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { OpenNotes } from "../notes/open-notes.ts";
 import { runDeletionTask } from "./deletion-task.ts";
 import { retireFirstCatalog } from "./first-catalog.ts";
@@ -12,8 +12,18 @@ const steps = () => import("./owner-steps.ts");
 
 export class SpaceDeletion {
   readonly isAllowed: Observable<boolean>;
-  readonly awaitingOwner: Space["originalsToDelete"];
-  readonly request: Space["deleteNotes"];
+  /** Notes in the trash that were moved to fewer readers, and wait for an owner to delete them. */
+  readonly awaitingOwner: Observable<readonly DocumentId[]>;
+  /**
+   * Permanently deletes notes and folders, with everything in them. They are hidden when this
+   * resolves, and erased once an owner's device is in sync, unless restored by then. Rejects unless
+   * all are in the trash and `isAllowed`. With `recursive: false`, contents that are not listed move
+   * to the top level instead.
+   */
+  readonly request: (
+    notes: readonly DocumentId[],
+    options?: { readonly recursive?: boolean },
+  ) => Promise<void>;
   readonly #start: () => (() => void)[];
   #stops: (() => void)[] = [];
 

@@ -7,7 +7,7 @@ import type { OpId } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { commentsOn } from "@skein/shared/note/comments-channel.ts";
 import { NoteTree } from "@skein/shared/catalog/note-tree.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 interface StoredCatalog {
   readonly tree: NoteTree;

@@ -15,7 +15,7 @@ import {
 import { runEntriesMax } from "@skein/shared/log/entry.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import { queueRelayErasure } from "@skein/shared/read-models/erased-documents.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { isErasedAtRelay } from "../moderation/review-deletions.ts";
 import {
   compareBodies,

@@ -14,7 +14,7 @@ import { stores } from "@skein/shared/device/stores.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { ChannelFile } from "@skein/shared/read-models/file-rows.ts";
 import { readStoredVersions } from "@skein/shared/read-models/version-rows.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import { noteSnapshot } from "../notes/note-snapshot.ts";
 import { cameFromSnapshot, storeNoteHistory, unknownStartMs } from "../notes/past.ts";

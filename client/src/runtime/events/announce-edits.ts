@@ -7,14 +7,14 @@ import { readEvent } from "../../model/events/event-properties.ts";
 import { dayOf } from "../../model/events/event-time.ts";
 import { successorOf } from "../../model/events/moved-keys.ts";
 import { firstKey } from "../../model/events/occurrences.ts";
-import type { OpenSpace } from "../app-core/open-space.ts";
+import type { Space } from "../../engine/space.ts";
 import { readTasks } from "../tasks/read-tasks.ts";
 import { announceChange } from "./announce.ts";
 
 const cancelled = (event: CalendarEvent): CalendarEvent => ({ ...event, isCancelled: true });
 
 const announce = (
-  space: OpenSpace,
+  space: Space,
   note: DocumentId,
   before: CalendarEvent,
   after: CalendarEvent,
@@ -26,7 +26,7 @@ const announce = (
 
 /** Call once the notes have entered or left the trash. Returns false if a reply was refused. */
 export async function announceTrash(
-  space: OpenSpace,
+  space: Space,
   notes: readonly DocumentId[],
   isTrashed: boolean,
 ): Promise<boolean> {
@@ -42,7 +42,7 @@ export async function announceTrash(
 
 /** Call after an edit of a note's properties, which may hold an event. False if a reply was refused. */
 export async function announceProperties(
-  space: OpenSpace,
+  space: Space,
   note: DocumentId,
   [oldYaml, newYaml]: readonly [before: string, after: string],
 ): Promise<boolean> {
@@ -65,7 +65,7 @@ const propertiesIn = (content: Content): string =>
 
 /** Call after a program has changed a note's text. */
 export async function announceEdit(
-  space: OpenSpace,
+  space: Space,
   note: DocumentId,
   [before, after]: readonly [before: Content, after: Content],
 ): Promise<void> {

@@ -21,7 +21,7 @@ import {
 import { lineageOf } from "../../model/note/derived-ids.ts";
 import type { Message } from "../chat/api.ts";
 import { rosterOf } from "../api/roster.ts";
-import type { OpenSpace } from "../app-core/open-space.ts";
+import type { Space } from "../../engine/space.ts";
 import { mayPost, postSaved } from "../chat/service-posts.ts";
 
 /** Keeps a reply within the size of a message. */
@@ -33,25 +33,25 @@ interface Notice extends Announcement {
   readonly isAnswered: boolean;
 }
 
-const subjectOf = (space: OpenSpace, id: DocumentId): { id: DocumentId; title: string } => ({
+const subjectOf = (space: Space, id: DocumentId): { id: DocumentId; title: string } => ({
   id,
-  title: space.tree.get().get(id)?.title ?? "",
+  title: space.catalog.tree.get().get(id)?.title ?? "",
 });
 
 export async function postCard(
-  space: OpenSpace,
+  space: Space,
   note: DocumentId,
   occurrence: Occurrence,
   channel: DocumentId,
 ): Promise<string | undefined> {
   if (!mayPost(space, channel)) return undefined;
-  const open = await space.openChannel(channel);
+  const open = await space.chat.open(channel);
   return postSaved(open, cardText(subjectOf(space, note), occurrence)).finally(() => open.close());
 }
 
 /** Returns false if a reply was refused. */
 export async function announceChange(
-  space: OpenSpace,
+  space: Space,
   note: DocumentId,
   change: EventChange,
   [before, after]: readonly [CalendarEvent, CalendarEvent],
@@ -108,11 +108,11 @@ function noticesOf(
   }));
 }
 
-async function reply(space: OpenSpace, note: DocumentId, notice: Notice): Promise<boolean> {
+async function reply(space: Space, note: DocumentId, notice: Notice): Promise<boolean> {
   const { channel, message } = notice.invitation;
   // A guest's copy, or a note that has moved to other readers, has no access to the chat.
-  if (!space.channels.get().some(({ id }) => id === channel)) return !notice.isAnswered;
-  const open = await space.openChannel(channel);
+  if (!space.chat.channels.get().some(({ id }) => id === channel)) return !notice.isAnswered;
+  const open = await space.chat.open(channel);
   try {
     const key = await open.reach(message);
     const card = open.messages.get().find((each) => each.key === key);
@@ -121,7 +121,7 @@ async function reply(space: OpenSpace, note: DocumentId, notice: Notice): Promis
     if (card && lineageOf(linked ?? "") !== lineageOf(note)) return true;
     const labels = card && notice.isAnswered ? attendeeLabels(space, card) : [];
     // Where only owners can post, a comment on the note carries the mentions.
-    const comments = mayPost(space, channel) ? undefined : await space.openComments(note);
+    const comments = mayPost(space, channel) ? undefined : await space.comments.open(note);
     // A reply to another date's card would read as if that date had changed.
     const parent = card && notice.isAnswered ? message : undefined;
     let isPosted = true;
@@ -141,7 +141,7 @@ async function reply(space: OpenSpace, note: DocumentId, notice: Notice): Promis
 }
 
 /** The other members who answered Going or Maybe. */
-function attendeeLabels(space: OpenSpace, card: Message): string[] {
+function attendeeLabels(space: Space, card: Message): string[] {
   const roster = rosterOf(space);
   return pollResults(card)
     .filter((_, at) => answers[at] !== "not going")

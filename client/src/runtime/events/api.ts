@@ -2,7 +2,7 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { CalendarEvent, EventChange, Schedule } from "../../model/events/event.ts";
 import type { Observable } from "../../platform/observable.ts";
-import type { Space } from "../api/space.ts";
+import type { Space } from "../../engine/space.ts";
 import type { TaskList } from "../tasks/api.ts";
 
 export interface NewEvent extends Schedule {

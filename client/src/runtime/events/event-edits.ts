@@ -16,34 +16,28 @@ import { dayMs, ownZone } from "../../model/events/event-time.ts";
 import { invitedOccurrence } from "../../model/events/occurrences.ts";
 import { eventFolderTitle } from "../../model/note/note-labels.ts";
 import type { EventResult, NewEvent } from "./api.ts";
-import type { OpenSpace } from "../app-core/open-space.ts";
-import type { SpaceCatalog } from "../catalog/catalog.ts";
+import type { Space } from "../../engine/space.ts";
 import { changeNote } from "../notes/change-note.ts";
-import type { OpenNotes } from "../notes/open-notes.ts";
 import { announceChange, postCard } from "./announce.ts";
 import { eventFolderId } from "./event-folder.ts";
-
-export type EventSpace = OpenSpace & {
-  readonly catalog: SpaceCatalog;
-  readonly openNotes: OpenNotes;
-};
 
 const origin = "event form";
 /** Older cards are dropped from the properties, and then rely on the date in their text. */
 const invitationRetentionMs = 90 * dayMs;
 
 export async function createEvent(
-  space: EventSpace,
+  space: Space,
   { title, description, ...event }: NewEvent,
 ): Promise<DocumentId> {
-  const { core, catalog, openNotes: notes } = space;
+  const { core, catalog } = space;
+  const notes = space.notes.loaded;
   // Untranslated: an error for programs.
   if (!core.mayWrite) throw new Error("A read-only member cannot create an event.");
   await catalog.untilCurrent();
   const parent = eventFolderId(space.tag, catalog);
-  if (space.tree.get().get(parent) === undefined)
+  if (space.catalog.tree.get().get(parent) === undefined)
     await catalog.createNotes([{ id: parent, title: eventFolderTitle, kind: "folder" }]);
-  const note = await space.createNote(title, parent);
+  const note = await space.catalog.createNote(title, { parent });
   const { kind } = await changeNote({ core, notes, note }, origin, () =>
     eventContent(event, description),
   );
@@ -52,8 +46,8 @@ export async function createEvent(
   return note;
 }
 
-export async function readDescription(space: EventSpace, note: DocumentId): Promise<string> {
-  const { doc, fragment, close } = await space.openNotes.carry(note);
+export async function readDescription(space: Space, note: DocumentId): Promise<string> {
+  const { doc, fragment, close } = await space.notes.loaded.carry(note);
   const live = new LiveContent(doc.getXmlFragment(fragment));
   const text = plainText(live.content.filter((block) => !isProperties(block)));
   live.close();
@@ -65,15 +59,15 @@ type Refusal = Exclude<EventResult, "saved" | "unannounced">;
 type Rewritten = readonly [before: CalendarEvent, after: CalendarEvent];
 
 async function rewrite(
-  space: EventSpace,
+  space: Space,
   note: DocumentId,
   edit: (event: CalendarEvent, yaml: string) => { readonly yaml: string } | Refusal,
 ): Promise<Rewritten | Refusal> {
-  const tree = space.tree.get();
+  const tree = space.catalog.tree.get();
   if (tree.get(note) === undefined || tree.is("trashed", note)) return "gone";
   let result: Rewritten | Refusal = "gone";
   const { kind } = await changeNote(
-    { core: space.core, notes: space.openNotes, note },
+    { core: space.core, notes: space.notes.loaded, note },
     origin,
     (blocks) => {
       for (const [at, block] of blocks.entries()) {
@@ -100,7 +94,7 @@ async function rewrite(
 }
 
 export async function applyChange(
-  space: EventSpace,
+  space: Space,
   note: DocumentId,
   change: EventChange,
 ): Promise<EventResult> {
@@ -119,7 +113,7 @@ export async function applyChange(
 }
 
 export async function invite(
-  space: EventSpace,
+  space: Space,
   note: DocumentId,
   key: string,
   channel: DocumentId,

@@ -14,20 +14,14 @@ import { readCalendar } from "../../model/events/ics/read-calendar.ts";
 import { recordText } from "../../model/events/import-record.ts";
 import { eventFolderTitle } from "../../model/note/note-labels.ts";
 import type { CalendarImport, CalendarImportOptions } from "./api.ts";
-import type { Space } from "../api/space.ts";
+import type { Space } from "../../engine/space.ts";
 import type { NotePlan } from "../catalog/catalog.ts";
-import type { NotePeers } from "../../engine/core/note-peers.ts";
 import { kindOf } from "../../engine/core/space-kind.ts";
 import { EarlierNotes } from "../import/earlier-notes.ts";
 import { writeFirstText } from "../import/first-text.ts";
 import { untilCurrent } from "../import/until-current.ts";
-import type { EventSpace } from "./event-edits.ts";
 import { eventFolderId } from "./event-folder.ts";
 import { reviseEvent } from "./revise-event.ts";
-
-export interface ImportSpace extends EventSpace {
-  readonly notePeers: NotePeers;
-}
 
 const addedMax = 10_000;
 /** The number of events that are read without a pause, or committed together. */
@@ -35,7 +29,7 @@ const batchSize = 128;
 
 /** Rejects with a `CalendarError` before writing anything, or with a storage error. */
 export async function importCalendar(
-  space: ImportSpace,
+  space: Space,
   known: ReadonlyMap<DocumentId, CalendarEvent>,
   text: string,
   options: CalendarImportOptions,
@@ -71,7 +65,7 @@ export async function importCalendar(
 }
 
 function heldIn(space: Space, events: ReadonlyMap<DocumentId, CalendarEvent>): HeldEvent[] {
-  const tree = space.tree.get();
+  const tree = space.catalog.tree.get();
   return [...events].flatMap(([note, event]) => {
     const row = tree.get(note);
     return row === undefined || tree.is("trashed", note) ? [] : { note, title: row.title, event };
@@ -93,7 +87,7 @@ async function heldElsewhere(
 
 /** Returns how many events have changed. The others count in the plan as known or failed. */
 async function writeEvents(
-  space: ImportSpace,
+  space: Space,
   plan: ImportPlan,
   name: string,
   { onProgress }: CalendarImportOptions,
@@ -103,7 +97,7 @@ async function writeEvents(
   const total = events.length + revised.length;
   const earlier = new EarlierNotes(core, catalog).all(`calendar ${name}`);
   const id =
-    earlier.find((each) => space.tree.get().isListed(each)) ??
+    earlier.find((each) => space.catalog.tree.get().isListed(each)) ??
     eventFolderId(space.tag, catalog, name);
   const folder: NotePlan = { id, title: name, kind: "folder" };
   // On a full disk a write waits for free space. Fail instead of keeping the user waiting.
@@ -116,7 +110,7 @@ async function writeEvents(
     for (let done = 0; done < events.length; done += batchSize) {
       const batch = events.slice(done, done + batchSize);
       const plans = await Promise.race([writeTexts(space, batch, folder.id), problem.promise]);
-      const isFolderNew = done === 0 && space.tree.get().get(id) === undefined;
+      const isFolderNew = done === 0 && space.catalog.tree.get().get(id) === undefined;
       await Promise.race([
         catalog.createNotes(isFolderNew ? [folder, ...plans] : plans),
         problem.promise,
@@ -138,7 +132,7 @@ async function writeEvents(
 }
 
 async function revise(
-  space: ImportSpace,
+  space: Space,
   { skipped, failed }: ImportPlan,
   notes: ImportPlan["revised"][number],
 ): Promise<boolean> {
@@ -147,7 +141,7 @@ async function revise(
     const result = await reviseEvent(space, note, revision);
     results.add(result);
     if (result !== "refused") continue;
-    const title = space.tree.get().get(note)?.title ?? "";
+    const title = space.catalog.tree.get().get(note)?.title ?? "";
     failed.push({ title, reason: t("This note is read-only on this device.") });
   }
   if (results.size === 1 && results.has("same")) skipped.known++;
@@ -155,7 +149,7 @@ async function revise(
 }
 
 function writeTexts(
-  { core, catalog, notePeers }: ImportSpace,
+  { core, catalog, peers }: Space,
   events: ImportPlan["added"],
   parent: DocumentId,
 ): Promise<NotePlan[]> {
@@ -164,7 +158,7 @@ function writeTexts(
       const id = catalog.newNoteId();
       const imported = [recordText(recordFor(id, revision))];
       const content = eventContent({ ...event, imported }, description);
-      await writeFirstText(core, notePeers, id, { content, files: [] });
+      await writeFirstText(core, peers, id, { content, files: [] });
       return { id, title, parent };
     }),
   );

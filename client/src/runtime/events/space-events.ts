@@ -1,9 +1,9 @@
 /** A space's events: read from the task index, with the code that writes them loaded on demand. */
+import type { Space } from "../../engine/space.ts";
 import type { SpaceEvents } from "./api.ts";
 import type { TaskIndex } from "../tasks/task-index.ts";
-import type { ImportSpace } from "./import-calendar.ts";
 
-export function spaceEvents(space: ImportSpace, index: TaskIndex): SpaceEvents {
+export function spaceEvents(space: Space, index: TaskIndex): SpaceEvents {
   const edits = () => import("./event-edits.ts");
   return {
     list: index.list,

@@ -8,7 +8,7 @@ import type { CommentMark } from "@skein/shared/note/comment-places.ts";
 import { amendedMessages, textOf } from "../messages/amended-messages.ts";
 import { nameOfStamp } from "../messages/message-views.ts";
 import { shownMs } from "../../engine/core/shown-ms.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { channelMarkdown } from "../../model/export/message-markdown.ts";
 import { savedName } from "./saved-name.ts";
 import type { SavedComment, SavedMessage } from "../../model/export/space-file.ts";

@@ -5,13 +5,13 @@ import { updateFormats } from "@skein/shared/crdt/engine/update-carrier.ts";
 import { fileNames } from "../../model/export/file-names.ts";
 import type { SavedDocument } from "../../model/export/space-file.ts";
 import type { ExportTarget } from "../api/transfer.ts";
-import type { OpenSpace } from "../app-core/open-space.ts";
+import type { Space } from "../../engine/space.ts";
 import { deletedDocuments, liveDocument } from "../../engine/core/deleted-documents.ts";
 import { carrierOf } from "../../engine/core/read-carrier.ts";
 import { documentNamed } from "../../engine/core/stored-document.ts";
 
 export async function exportDocuments(
-  { core, tree }: OpenSpace,
+  { core, catalog: { tree } }: Space,
   target: ExportTarget,
 ): Promise<SavedDocument[]> {
   const deleted = await deletedDocuments(core);

@@ -19,8 +19,8 @@ import { LiveContent } from "../../model/content/live-content.ts";
 import { NoteFiles } from "../files/note-files.ts";
 import { programFiles } from "../../engine/blobs/program-files.ts";
 import { shownMs } from "../../engine/core/shown-ms.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
-import type { OpenSpace } from "../app-core/open-space.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
+import type { Space } from "../../engine/space.ts";
 import { commentsMarkdown, readComments } from "./comments.ts";
 import { asGuestComments, type FindSpace, guestCopiesOf } from "./guest-comments.ts";
 import { guestNoteId } from "../../model/note/derived-ids.ts";
@@ -59,7 +59,7 @@ import { rosterOf } from "../messages/member-roster.ts";
 const appliedWithinMs = 5_000;
 
 export async function exportSpace(
-  space: OpenSpace,
+  space: Space,
   target: ExportTarget,
   options: ExportOptions = {},
   findSpace?: FindSpace,
@@ -68,7 +68,7 @@ export async function exportSpace(
 }
 
 async function exportNow(
-  space: OpenSpace,
+  space: Space,
   target: ExportTarget,
   options: ExportOptions,
   findSpace: FindSpace | undefined,
@@ -108,7 +108,7 @@ async function exportNow(
 }
 
 async function exportProgramFiles(
-  { core }: OpenSpace,
+  { core }: Space,
   writer: FileWriter,
 ): Promise<SavedProgramFile[]> {
   const saved: SavedProgramFile[] = [];
@@ -121,13 +121,13 @@ async function exportProgramFiles(
 }
 
 async function exportNotes(
-  space: OpenSpace,
+  space: Space,
   target: ExportTarget,
   writer: FileWriter,
   guestCopies: ReadonlyMap<DocumentId, readonly SpaceCore[]>,
 ): Promise<Pick<SpaceFile, "notes" | "folders">> {
   const notes: SpaceFile["notes"][number][] = [];
-  const tree = space.tree.get();
+  const tree = space.catalog.tree.get();
   const roster = rosterOf(space.core);
   const paths = pathsOf(tree);
   const wikiName = wikiNames(paths.values());
@@ -237,7 +237,7 @@ const folderDepthMax = 12;
 
 /** Exports the files that the note's content refers to, once each. */
 async function exportNoteFiles(
-  { core }: OpenSpace,
+  { core }: Space,
   note: DocumentId,
   content: readonly SavedNode[],
   writer: FileWriter,
@@ -256,7 +256,7 @@ async function exportNoteFiles(
 }
 
 async function exportChannels(
-  space: OpenSpace,
+  space: Space,
   target: ExportTarget,
   files: FileWriter,
 ): Promise<SpaceFile["channels"]> {
@@ -264,7 +264,7 @@ async function exportChannels(
   const names = [...core.membership.get().members.keys()].map((member) => core.nameOf(member));
   const nameFor = fileNames();
   const channels: SpaceFile["channels"][number][] = [];
-  for (const { id, name, topic, archived, pinned, stays, general } of space.channels.get()) {
+  for (const { id, name, topic, archived, pinned, stays, general } of space.chat.channels.get()) {
     const called = nameFor(name);
     const messages = await savedMessages(core, id, (file) => files.write(file, called));
     const channel = {

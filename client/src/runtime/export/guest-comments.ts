@@ -1,19 +1,19 @@
 /** Lets an export include the comments on guest copies, which reach the note only when a link closes. */
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { SavedComment } from "../../model/export/space-file.ts";
-import type { OpenSpace } from "../app-core/open-space.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { Space } from "../../engine/space.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 /** Finds another space on this device. */
-export type FindSpace = (tag: SpaceTag) => Promise<OpenSpace | undefined>;
+export type FindSpace = (tag: SpaceTag) => Promise<Space | undefined>;
 
 /** The spaces of each note's guest copies. Only a link's host has them. */
 export async function guestCopiesOf(
-  space: OpenSpace,
+  space: Space,
   findSpace: FindSpace | undefined,
 ): Promise<Map<DocumentId, SpaceCore[]>> {
   const copies = new Map<DocumentId, SpaceCore[]>();
-  for (const link of await space.readGuestLinks()) {
+  for (const link of await space.guestLinks.read()) {
     const guests = link.state === "ended" ? undefined : await findSpace?.(link.space);
     if (guests) copies.set(link.note, [...(copies.get(link.note) ?? []), guests.core]);
   }

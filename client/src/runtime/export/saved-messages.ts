@@ -14,7 +14,7 @@ import { amendedMessages, textOf } from "../messages/amended-messages.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import { nameOfStamp } from "../messages/message-views.ts";
 import { shownMs } from "../../engine/core/shown-ms.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { savedName } from "./saved-name.ts";
 import type { SavedFile, SavedMessage } from "../../model/export/space-file.ts";
 import { textToShow } from "../messages/mention-text.ts";

@@ -1,6 +1,6 @@
 import type { MemberId } from "@skein/shared/id/id.ts";
 import { namesakesIn } from "../../engine/members/safety.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 /** A member's name in an export. Duplicates are always marked, because an export has no ids. */
 export function savedName(core: SpaceCore, member: MemberId | undefined): string {

@@ -8,6 +8,7 @@ import type { Cell, Events, Observable } from "../../platform/observable.ts";
 import type { Scheduler } from "../../platform/scheduler.ts";
 import type { RelayUsage } from "../../engine/api/relay.ts";
 import type { Readable } from "../../engine/api/files.ts";
+import type { LeaderRequest } from "../../engine/core/leader-requests.ts";
 
 export interface ListedFile {
   /** The channel or note that contains the file. */
@@ -119,3 +120,11 @@ export interface NoteFiles {
  * this device. `unavailable`: it could not be downloaded now.
  */
 export type FileCopyProblems = ReadonlyMap<string, "unknown" | "unavailable">;
+
+/** Deletes local copies of files that a relay has. The reply is undefined if no relay answered. */
+export const freeFilesRequest: LeaderRequest<readonly ObjectRef[], readonly BlobId[] | undefined> =
+  {
+    kind: "free files",
+    fallback: undefined,
+    isIdempotent: true,
+  };

@@ -12,11 +12,16 @@ import type { StallReason, Transfer } from "@skein/shared/device/file-transfers.
 import type { OrderKey } from "@skein/shared/crdt/order-key.ts";
 import type { BlobId, DocumentId } from "@skein/shared/id/id.ts";
 import { changesFiles, filesIn, filesOf, filesWhere, hasAny, largestFiles } from "./file-lists.ts";
-import type { LeaderLink } from "../app-core/leader-link.ts";
+import type { LeaderLink } from "../../engine/core/leader-link.ts";
 import { Cell, derived, Events, type Observable, sameValue } from "../../platform/observable.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
-import { partsEveryMs } from "../../engine/core/engine-core.ts";
-import type { FilePlace, SpaceFiles as SpaceFilesApi, FilePage, ListedFile } from "./api.ts";
+import { type SpaceCore, partsEveryMs } from "../../engine/core/space-core.ts";
+import {
+  type FilePage,
+  type FilePlace,
+  freeFilesRequest,
+  type ListedFile,
+  type SpaceFiles as SpaceFilesApi,
+} from "./api.ts";
 import type { Readable } from "../../engine/api/files.ts";
 import type { RelayUsage } from "../../engine/api/relay.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
@@ -273,7 +278,7 @@ export class SpaceFiles implements SpaceFilesApi {
 
   async free(objects: readonly ObjectRef[]): Promise<readonly BlobId[] | undefined> {
     const { tag, device } = this.#core;
-    const files = await this.#link.freeFiles(tag, objects);
+    const files = await this.#link.ask(freeFilesRequest, tag, objects);
     if (files === undefined) return undefined;
     this.#freed(files);
     device.tabs.post({ kind: "files freed", space: tag, files });

@@ -14,17 +14,18 @@ import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { BlobId, DocumentId } from "@skein/shared/id/id.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
+import { isFileCommand } from "../../engine/blobs/file-command.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import type { LeaderFeature } from "../../engine/core/leader-feature.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { SpaceStatus } from "../../engine/core/status.ts";
 import { setHasRelayBlobs } from "./relay-blobs-flag.ts";
 import {
-  type FileCommand,
   FileKeeper,
   type FileKeeperOptions,
   type FileReference,
 } from "../../engine/blobs/file-keeper.ts";
+import type { LeaderCommand } from "../../engine/core/tabs.ts";
 
 /**
  * The attempts to let the relay delete unneeded blobs. Any write to the space cancels an attempt.
@@ -78,8 +79,10 @@ export class LeaderFiles implements LeaderFeature {
     this.#keeper.connected();
   }
 
-  move(command: FileCommand): void {
-    this.#keeper.move(command);
+  onCommand(command: LeaderCommand): void {
+    if (isFileCommand(command)) this.#keeper.move(command);
+    else if (command.kind === "compare") this.connected();
+    else if (command.kind === "connect now") this.transfers.connected();
   }
 
   onChunkRequested(chunk: BlobId): void {

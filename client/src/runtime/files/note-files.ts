@@ -10,7 +10,7 @@ import { orderKey } from "@skein/shared/crdt/order-key.ts";
 import { filesAfter, filesBefore } from "@skein/shared/read-models/file-rows.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { BlobId, DocumentId } from "@skein/shared/id/id.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { NoteFiles as NoteFilesApi } from "./api.ts";
 
 const scanBatchSize = 256;

@@ -13,7 +13,7 @@ import { referenceDigest } from "@skein/shared/protocol/relay-storage.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { hasBase, hasOutlived, readBackfillState } from "../backfill/backfill-state.ts";
 import { longestLifetimeDays } from "../catalog/longest-lifetime.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { setHasRelayBlobs } from "./relay-blobs-flag.ts";
 import { relayStorage } from "../../engine/relays/relay-storage.ts";
 import { publishedIn } from "../../engine/relays/renew-snapshots.ts";

@@ -7,7 +7,7 @@ import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { decodeHistoryIndex } from "@skein/shared/read-models/shared-note-history.ts";
 import type { RegisterValues } from "@skein/shared/device/register-topics.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { RelayStorage } from "../../engine/relays/relay-storage.ts";
 import {
   isGone,

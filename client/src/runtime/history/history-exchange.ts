@@ -32,7 +32,7 @@ import type { BlobId, DocumentId, MemberId, ReplicaId } from "@skein/shared/id/i
 import { ownFirst } from "@skein/shared/log/branch.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { lackingAt } from "../../engine/blobs/file-keeper.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { deleteBlobs } from "../../engine/relays/delete-blobs.ts";
 import { lacksHistory, historyToShare, mergeSharedHistory } from "./shared-versions.ts";
 

@@ -9,7 +9,7 @@ import type { MemberOf } from "@skein/shared/device/snapshot/offers.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import type { HistoryExchange } from "./history-exchange.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 export interface LeaderHistoriesOptions {
   readonly core: SpaceCore;

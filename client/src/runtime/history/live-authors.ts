@@ -8,7 +8,7 @@ import type { MovedTextRange } from "@skein/shared/read-models/version-rows.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { OpenNote } from "../notes/api.ts";
 import { Events } from "../../platform/observable.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { Authorship, type Written } from "../../model/history/authorship.ts";
 import { readMovedText, writersOf } from "../notes/past.ts";
 import type { WrittenBy, LiveAuthors as LiveAuthorsApi, Author } from "./api.ts";

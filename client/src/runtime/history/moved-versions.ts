@@ -4,7 +4,7 @@ import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { movedHistoriesIn } from "@skein/shared/read-models/moved-history.ts";
 import { readNodes } from "../../model/export/space-file.ts";
 import type { Author, NoteVersion, VersionContent } from "./api.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { shownMs } from "../../engine/core/shown-ms.ts";
 import { unknownStartMs } from "../notes/past.ts";
 

@@ -24,7 +24,7 @@ import { merge } from "../../model/content/merge.ts";
 import { nodesOf, readNodes } from "../../model/export/space-file.ts";
 import type { OpenNotes } from "../notes/open-notes.ts";
 import { Cell } from "../../platform/observable.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { shownMs } from "../../engine/core/shown-ms.ts";
 import {
   isInitial,

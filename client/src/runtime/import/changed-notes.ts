@@ -5,7 +5,7 @@ import { endsInitialText } from "@skein/shared/note/initial-text.ts";
 import { type Content, plainText } from "../../model/content/content.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
 import { bindAssignees } from "../../model/tasks/bind-assignees.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { NoteFiles } from "../files/note-files.ts";
 import { rosterOf } from "../messages/member-roster.ts";
 import type { OpenNotes } from "../notes/open-notes.ts";

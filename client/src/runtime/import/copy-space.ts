@@ -1,16 +1,13 @@
 /** Copies a space's notes and open channels into a new space, by exporting and importing them in one step. */
+import type { Engine } from "../../engine/engine.ts";
 import { t } from "../../language/t.ts";
 import { readSpaceFile, spaceFileName } from "../../model/export/space-file.ts";
 import { createFileDownloader } from "../api/file-downloader.ts";
 import { type CopiedSpace, ExportRefused } from "../api/transfer.ts";
-import type { Space } from "../api/space.ts";
-import { createFromSaved, type SpaceMaker } from "./saved-space.ts";
+import type { Space } from "../../engine/space.ts";
+import { createFromSaved } from "./saved-space.ts";
 
-export async function copySpace(
-  app: SpaceMaker,
-  source: Space,
-  name: string,
-): Promise<CopiedSpace> {
+export async function copySpace(app: Engine, source: Space, name: string): Promise<CopiedSpace> {
   // Without a connection, the export cannot know what it lacks.
   const isOffline = source.sync.get().network.kind !== "connected";
   // Browsers keep large blobs on disk.
@@ -34,6 +31,6 @@ export async function copySpace(
   await copy.core.untilApplied(copy.core.head.get());
   await copy.catalog.untilCurrent();
   // An export does not record who may invite.
-  if (source.ownership.get().onlyOwnersInvite) await copy.restrictInvites(true);
+  if (source.ownership.get().onlyOwnersInvite) await copy.people.restrictInvites(true);
   return { tag: copy.tag, missing, isBehind: isBehind || isOffline };
 }

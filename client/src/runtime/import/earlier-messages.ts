@@ -7,7 +7,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { isImported } from "../../model/chat/imported.ts";
 import type { TimedText } from "../../model/import/chats/match-messages.ts";
 import { Unreadable } from "../../model/import/vault-file.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 export interface EarlierMessage extends TimedText {
   readonly stamp: Stamp;

@@ -15,7 +15,7 @@ import { nameOf } from "../../model/import/vault-map.ts";
 import { removeMetadata } from "../../model/metadata/remove-metadata.ts";
 import type { SpaceFiles } from "../files/api.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 /** How many of an id's 16 hexadecimal digits are the fingerprint. */
 const fingerprintDigits = 11;

@@ -13,7 +13,7 @@ import { anchorImportedComments, type ImportedComment } from "./saved-comments.t
 import { markImport } from "./import-mark.ts";
 import { noteEntries } from "../../engine/core/note-entries.ts";
 import type { NotePeer, NotePeers } from "../../engine/core/note-peers.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { NoteFiles } from "../files/note-files.ts";
 import { rosterOf } from "../messages/member-roster.ts";
 import { bindAssignees } from "../../model/tasks/bind-assignees.ts";

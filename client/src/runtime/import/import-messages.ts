@@ -9,7 +9,7 @@ import type { SavedFile, SavedMessage } from "../../model/export/space-file.ts";
 import { previewOf } from "../../model/files/preview.ts";
 import type { SpaceFiles } from "../files/api.ts";
 import type { MessageImport } from "../api/transfer.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { type EarlierMessage, earlierMessages } from "./earlier-messages.ts";
 import { importSavedMessages, timeOf } from "./saved-messages.ts";
 

@@ -20,7 +20,7 @@ import { EarlierNotes } from "./earlier-notes.ts";
 import { untilCurrent } from "./until-current.ts";
 import { writeFirstText } from "./first-text.ts";
 import type { NotePeers } from "../../engine/core/note-peers.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { adviceFor } from "../../model/import/detect-source.ts";
 import { fileNode, line } from "../../model/import/foreign-text.ts";
 import { type Remark, remarksAsNote, reportPages } from "../../model/import/remarks.ts";

@@ -18,7 +18,7 @@ import { noteContent } from "@skein/shared/note/note-schema.ts";
 import { remapNoteLinks } from "../api/note-links.ts";
 import type { SavedComment, SavedMessage } from "../../model/export/space-file.ts";
 import { nameOfStamp } from "../messages/message-views.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { timeOf } from "./saved-messages.ts";
 
 export interface CommentsToImport {

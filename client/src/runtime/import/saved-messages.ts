@@ -18,7 +18,7 @@ import { objectChunkCount } from "@skein/shared/crypto/sealed-object.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { remapNoteLinks } from "../api/note-links.ts";
 import type { SavedFile, SavedMessage } from "../../model/export/space-file.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 export interface MessagesToImport {
   readonly messages: readonly SavedMessage[];

@@ -7,10 +7,10 @@ import type { SavedProgramFile } from "../../model/export/space-file.ts";
 import type { SpaceFiles } from "../files/api.ts";
 import { filesDocument } from "../../engine/blobs/file-operations.ts";
 import { LocalFiles } from "../../engine/blobs/local-files.ts";
-import type { EngineCore } from "../../engine/core/engine-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 export async function importProgramFile(
-  core: EngineCore,
+  core: SpaceCore,
   files: SpaceFiles,
   saved: SavedProgramFile,
   content: Blob,
@@ -22,7 +22,7 @@ export async function importProgramFile(
 }
 
 async function encrypt(
-  core: EngineCore,
+  core: SpaceCore,
   { id, key }: SavedProgramFile,
   content: Blob,
 ): Promise<ObjectRef> {

@@ -5,18 +5,20 @@
  * still has that space restores it by syncing.
  */
 import { type AttachedFile, fileNameOf } from "@skein/shared/chat/file.ts";
-import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
-import { type ObjectRef, objectChunkBytes } from "@skein/shared/crypto/sealed-object.ts";
+import {
+  nameOfObject,
+  type ObjectRef,
+  objectChunkBytes,
+} from "@skein/shared/crypto/sealed-object.ts";
 import { updateFormats } from "@skein/shared/crdt/engine/update-carrier.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { tagOf } from "@skein/shared/catalog/note-view.ts";
 import { markInitialText } from "@skein/shared/note/initial-text.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
-import type { SpaceCatalog, NotePlan } from "../catalog/catalog.ts";
-import type { Space } from "../api/space.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
-import type { NotePeers } from "../../engine/core/note-peers.ts";
+import type { NotePlan } from "../catalog/catalog.ts";
 import { documentNamed, StoredDocument } from "../../engine/core/stored-document.ts";
+import type { Engine } from "../../engine/engine.ts";
+import type { Space } from "../../engine/space.ts";
 import type { SpaceFiles } from "../files/api.ts";
 import {
   contentOf,
@@ -31,17 +33,6 @@ import { importSavedMessages, timeOf } from "./saved-messages.ts";
 import { importProgramFile } from "./saved-program-files.ts";
 import { stringOf } from "../../model/note/source-syntax.ts";
 
-type NewSpace = Space & {
-  readonly core: SpaceCore;
-  readonly catalog: SpaceCatalog;
-  readonly notePeers: NotePeers;
-};
-
-export interface SpaceMaker<Made extends NewSpace = NewSpace> {
-  createSpace(name: string): Promise<SpaceTag>;
-  space(tag: SpaceTag): Made | undefined;
-}
-
 /** Undefined for a path that is not in the export. */
 type ReadFile = (path: string) => Promise<Blob | undefined>;
 
@@ -51,12 +42,12 @@ export interface ImportOptions {
 }
 
 /** Resolves once everything is committed on this device. */
-export async function createFromSaved<Made extends NewSpace>(
-  app: SpaceMaker<Made>,
+export async function createFromSaved(
+  app: Pick<Engine, "createSpace" | "space">,
   file: SpaceFile,
   read: ReadFile,
   options: ImportOptions,
-): Promise<Made> {
+): Promise<Space> {
   const tag: SpaceTag = await app.createSpace(file.name);
   const space = app.space(tag);
   // Untranslated: an error for developers.
@@ -90,22 +81,22 @@ export async function createFromSaved<Made extends NewSpace>(
     plans.push({ id, title, createdMs: timeOf(createdAt), ...known, ...place(note) });
   }
   await space.catalog.createNotes(plans);
-  for (const id of trashed) await space.trashNote(id, true);
+  for (const id of trashed) await space.catalog.trashNote(id, true);
   for (const [note, id] of made) await fillNote(space, id, note, read, notes, options);
   const files = await space.files();
   const keep = (each: SavedFile) => keepFile(files, each, read);
   // Every space starts with a general channel.
-  const first = space.channels.get().find(({ general }) => general);
+  const first = space.chat.channels.get().find(({ general }) => general);
   const savedFirst =
     file.channels.find((each) => each.first === true) ??
     file.channels.find(({ name, archived }) => name === first?.name && archived !== true);
   for (const saved of file.channels) {
     const { name, topic, archived, pinned, disappearAfterDays = 0, messages } = saved;
     const known = saved === savedFirst ? first?.id : undefined;
-    const channel = known ?? (await space.createChannel(name, topic));
-    if (known !== undefined) await space.describeChannel(known, { name, ...(topic && { topic }) });
-    if (archived === true) await space.archiveChannel(channel, true);
-    if (pinned === true) await space.pinChannel(channel, true);
+    const channel = known ?? (await space.catalog.createChannel(name, topic));
+    if (known !== undefined) await space.chat.describe(known, { name, ...(topic && { topic }) });
+    if (archived === true) await space.chat.archive(channel, true);
+    if (pinned === true) await space.chat.pin(channel, true);
     if (saved.announcementOnly === true) await restrict(space, channel);
     // Set the longest message lifetime (`stays`) once: devices that load a snapshot use the
     // channel's past settings to decide how long to keep files at the relay.
@@ -113,15 +104,15 @@ export async function createFromSaved<Made extends NewSpace>(
       (days, each) => Math.max(days, each.disappearsAfterDays ?? 0),
       0,
     );
-    if (longestDays > disappearAfterDays) await space.setStays(channel, longestDays);
+    if (longestDays > disappearAfterDays) await space.catalog.setStays(channel, longestDays);
     if (longestDays > 0 || disappearAfterDays > 0)
-      await space.setStays(channel, disappearAfterDays);
+      await space.catalog.setStays(channel, disappearAfterDays);
     await importSavedMessages(space.core, channel, { messages, notes, keep, ...options });
   }
   for (const { name, format, path } of file.documents ?? []) {
     const source = await read(path);
     if (source === undefined) continue;
-    const stored = new StoredDocument(space.core, documentNamed(space.core, name), space.notePeers);
+    const stored = new StoredDocument(space.core, documentNamed(space.core, name), space.peers);
     stored.add(updateFormats[format], new Uint8Array(await source.arrayBuffer()));
     stored.carrier.setName(name.normalize());
     await stored.commit();
@@ -133,14 +124,14 @@ export async function createFromSaved<Made extends NewSpace>(
   return space;
 }
 
-async function restrict(space: NewSpace, channel: DocumentId): Promise<void> {
+async function restrict(space: Space, channel: DocumentId): Promise<void> {
   // The user is an owner once the log's first entry, which creates the space, is applied.
   await space.core.untilApplied(1);
   await (await space.moderation()).setAnnouncementOnly(channel, true);
 }
 
 async function fillNote(
-  space: NewSpace,
+  space: Space,
   id: DocumentId,
   { content, files = [], trashed, comments = [] }: SavedNote,
   read: ReadFile,
@@ -148,7 +139,7 @@ async function fillNote(
   { namesAuthors }: ImportOptions,
 ): Promise<void> {
   const said = await importSavedComments(space.core, id, { comments, notes, namesAuthors });
-  const open = await space.openNote(id);
+  const open = await space.notes.open(id);
   try {
     const names = new Map<string, string>(notes);
     const kept = await space.files();
@@ -168,7 +159,8 @@ async function fillNote(
     await open.close();
   }
   // A note in a trashed folder is already in the trash.
-  if (trashed && !space.tree.get().is("trashed", id)) await space.trashNote(id, true);
+  if (trashed && !space.catalog.tree.get().is("trashed", id))
+    await space.catalog.trashNote(id, true);
 }
 
 /** Rewrites a node's references to notes and files to their ids in the new space. */

@@ -4,7 +4,7 @@
  * the time of the last activity, or "locked", in `localStorage`, which a returning tab reads before
  * it paints.
  */
-import type { Platform } from "../../engine/core/engine-device.ts";
+import type { Platform } from "../../engine/core/device.ts";
 import type { Scheduler } from "../../platform/scheduler.ts";
 
 const checkEveryMs = 10_000;

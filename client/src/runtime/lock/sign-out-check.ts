@@ -5,36 +5,23 @@
 import type { Kv } from "@skein/shared/device/kv.ts";
 import { DeviceSettingsRecord } from "../../engine/core/device-settings.ts";
 import { holdsReplicas } from "../../engine/core/database-watch.ts";
-import type { EngineDevice } from "../../engine/core/engine-device.ts";
-import type { EngineDirectory } from "../../engine/core/space-directory.ts";
-import type { StorageWatch } from "../../engine/core/storage-state.ts";
-import type { DeviceLock } from "./device-lock.ts";
-
-interface Services {
-  readonly device: EngineDevice;
-  readonly held: EngineDirectory;
-  readonly storage: StorageWatch;
-}
+import type { Engine } from "../../engine/engine.ts";
 
 /**
  * Whether a reopened database still holds this device's data. A sign-out clears the screen, unlike
  * an eviction by the browser.
  */
-export async function checkReopened(
-  { held }: Services,
-  lock: DeviceLock,
-  kv: Kv,
-): Promise<boolean> {
+export async function checkReopened({ held, device: { lock } }: Engine, kv: Kv): Promise<boolean> {
   if (await holdsReplicas(lock.over(kv), held.cores.get())) return true;
   const settings = await new DeviceSettingsRecord(lock.over(kv)).read().catch(() => undefined);
   if (settings?.signedOutAtMs !== undefined) lock.erasedElsewhere();
   return false;
 }
 
-export function checkSignOutOnReturn(
-  { device, held, storage }: Services,
-  lock: DeviceLock,
-): { close(): void } {
+export function checkSignOutOnReturn({ device, held, storageWatch: storage }: Engine): {
+  close(): void;
+} {
+  const { lock } = device;
   const { page } = device.platform;
   let wasKept = storage.wasKept;
   const check = async (): Promise<void> => {

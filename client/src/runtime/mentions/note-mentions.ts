@@ -13,14 +13,15 @@ import type {
   NoteMentions as NoteMentionsApi,
   NoteRow,
 } from "../notes/api.ts";
-import type { LeaderLink } from "../app-core/leader-link.ts";
+import type { LeaderLink } from "../../engine/core/leader-link.ts";
 import { Cell, type Observable } from "../../platform/observable.ts";
 import type { OpenNotes } from "../notes/open-notes.ts";
 import { updateKind } from "@skein/shared/device/placement.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { titlePattern } from "../../model/text/words.ts";
 import { linkFirstMention } from "../../model/mentions/link-first-mention.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
+import { mentionsRequest } from "../search/api.ts";
 
 export interface NoteMentionsOptions {
   readonly core: SpaceCore;
@@ -103,7 +104,7 @@ export class NoteMentions implements NoteMentionsApi {
     const { core, link, note } = this.#options;
     this.#title = this.#titleNow;
     const asked = ++this.#asked;
-    const found = await link.mentions(core.tag, note, this.#title);
+    const found = await link.ask(mentionsRequest, core.tag, { note, title: this.#title });
     if (this.#isClosed || asked !== this.#asked) return;
     if (found !== undefined) this.mentions.set({ kind: "found", found });
     // If a refresh fails, the previous result is kept.

@@ -5,7 +5,7 @@ import type { Message } from "@skein/shared/crdt/op/channel.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { authorsIn } from "./channel-amendments.ts";
 import { expiresMs } from "./message-views.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 /**
  * Omits messages that an announcement-only channel refuses, and expired ones even if they are not

@@ -4,7 +4,7 @@ import type { Message } from "@skein/shared/crdt/op/channel.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { ChannelAmendments, pinsShownMax } from "./channel-amendments.ts";
 import { Cell } from "../../platform/observable.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 const replica = "0".repeat(32) as ReplicaId;
 const unrestricted = {
@@ -57,7 +57,7 @@ it("5,000 pins of nonexistent messages cause a limited number of reads, and a pi
     ...unrestricted,
     signerOf: (log: ReplicaId) => log,
     logsOf: (log: ReplicaId) => [log],
-    device: { models: { message: async () => void reads++ } },
+    device: { queries: { message: async () => void reads++ } },
   } as unknown as SpaceCore;
   const amendments = new ChannelAmendments(core, "00000000000000c1" as DocumentId);
   const stampOf = (seq: number) => ({ id: idOf(seq), lamport: seq });

@@ -30,7 +30,7 @@ import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { findMessage } from "./find-message.ts";
 import { ChannelReads } from "./channel-reads.ts";
 import { Cell } from "../../platform/observable.ts";
-import type { RuledCore, SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 /**
  * Resolves the authors of operations. A forked log's branches belong to the log's owner. Someone
@@ -38,7 +38,7 @@ import type { RuledCore, SpaceCore } from "../app-core/space-core.ts";
  * edits and deletions.
  * @param channel needed to read messages' texts, which depend on the channel's restrictions.
  */
-export const authorsIn = (core: RuledCore, channel?: DocumentId): Authors => ({
+export const authorsIn = (core: SpaceCore, channel?: DocumentId): Authors => ({
   memberOf: (log) => {
     const signer = core.signerOf(log);
     return core.memberOf(signer) ?? core.membership.get().strangers.get(signer);

@@ -2,11 +2,11 @@
 import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
 import { type AmendedMessage, signedId } from "@skein/shared/crdt/op/amendment.ts";
-import type { RuledCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { authorsIn } from "./channel-amendments.ts";
 
 /** `delete` hides the message at once. `erase` removes its content when that is safe. */
-export function deletionOf(core: RuledCore, amended: AmendedMessage): RawOperation[] {
+export function deletionOf(core: SpaceCore, amended: AmendedMessage): RawOperation[] {
   const { id, lamport, timeMs } = amended.message;
   const message = { id: signedId(authorsIn(core), id), lamport };
   const placeholder = { timeMs: amended.expiry ? 0 : timeMs, parent: amended.answers };

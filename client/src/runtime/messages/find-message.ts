@@ -3,11 +3,11 @@ import type { Message } from "@skein/shared/crdt/op/channel.ts";
 import { orderKey } from "@skein/shared/crdt/order-key.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { ReadModels } from "@skein/shared/read-models/read-models.ts";
-import type { EngineCore } from "../../engine/core/engine-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 /** Reads the message that an operation refers to, in any branch of its signer's log. */
 export async function findMessage(
-  core: EngineCore,
+  core: SpaceCore,
   queries: ReadModels,
   channel: DocumentId,
   { id, lamport }: Stamp,

@@ -3,7 +3,7 @@ import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts"
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { Cell, type Observable } from "../../platform/observable.ts";
 import type { Message } from "../chat/api.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { ChannelAmendments } from "./channel-amendments.ts";
 import { MessageViews, rowOf } from "./message-views.ts";
 

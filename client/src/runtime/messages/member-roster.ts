@@ -1,6 +1,6 @@
 /** Lists a space's members with their current names, for resolving @mentions. */
 import { Roster } from "../../model/chat/roster.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 export const rosterOf = (core: SpaceCore): Roster =>
   new Roster(

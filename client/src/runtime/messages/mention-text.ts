@@ -10,7 +10,7 @@ import {
   type MentionedText,
   resolveMentions,
 } from "../../model/chat/member-mentions.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { rosterOf } from "./member-roster.ts";
 
 export const textToStore = (core: SpaceCore, typed: string): string =>

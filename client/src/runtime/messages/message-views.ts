@@ -16,7 +16,7 @@ import type { Message, Quote, Reaction } from "../chat/api.ts";
 import { authorsIn, type ChannelAmendments } from "./channel-amendments.ts";
 import { type Observable, sameValue } from "../../platform/observable.ts";
 import { shownMs } from "../../engine/core/shown-ms.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { mayMentionEveryone, textToShow } from "./mention-text.ts";
 
 interface View {

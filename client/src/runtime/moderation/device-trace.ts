@@ -13,7 +13,7 @@ import { clockKind } from "@skein/shared/log/plain.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import type { DeviceTrace, PlaceTrace } from "../../engine/api/members.ts";
 import { shownMs } from "../../engine/core/shown-ms.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 /** The number of recent entries to read. This many are decrypted quickly, even on a phone. */
 const entriesMax = 2_000;

@@ -6,17 +6,17 @@ import { amendmentOf } from "@skein/shared/chat/amendment.ts";
 import { readReviews } from "@skein/shared/read-models/erasure-queue.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import type { LeaderService } from "../../engine/core/leader-service.ts";
-import type { RuledCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { RetryingTask } from "../../platform/scheduler.ts";
 
 export class LeaderModeration implements LeaderService {
-  readonly #core: RuledCore;
+  readonly #core: SpaceCore;
   readonly #sessions: () => Iterable<Session>;
   readonly #task: RetryingTask;
   readonly #undo: readonly (() => void)[] = [];
   #isDue = true;
 
-  constructor(core: RuledCore, sessions: () => Iterable<Session>) {
+  constructor(core: SpaceCore, sessions: () => Iterable<Session>) {
     this.#core = core;
     this.#sessions = sessions;
     this.#task = core.device.scheduler.retrying(() => this.#run(), "moderation");

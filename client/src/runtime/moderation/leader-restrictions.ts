@@ -3,7 +3,7 @@
  * from where in each log a restriction applies, and the channel's fields.
  */
 import type { SpaceCatalog } from "../catalog/catalog.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { RetryingTask } from "../../platform/scheduler.ts";
 
 export class LeaderRestrictions {

@@ -7,7 +7,7 @@ import type { MemberEvent, MemberHistory, MemberTrace } from "../../engine/api/m
 import { countingTo } from "./device-trace.ts";
 import { isGiven } from "@skein/shared/space/link-endings.ts";
 import { shownMs } from "../../engine/core/shown-ms.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 export async function memberHistory(core: SpaceCore): Promise<MemberHistory> {
   const { device, tag, documents } = core;

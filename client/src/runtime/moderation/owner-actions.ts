@@ -8,7 +8,7 @@ import { type AnnouncementStep, encodeAnnouncement } from "@skein/shared/chat/an
 import type { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
-import type { RuledCore, SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { deletionOf } from "../messages/deletion.ts";
 import { baselineOf, recordOwnersChanges } from "./restricted-channels.ts";
 
@@ -44,7 +44,7 @@ export async function completeRestrictions(core: SpaceCore, catalog: SpaceCatalo
 }
 
 export async function appendDeletions(
-  core: RuledCore,
+  core: SpaceCore,
   channel: DocumentId,
   messages: readonly AmendedMessage[],
 ): Promise<void> {

@@ -9,7 +9,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { type ChannelFields, fieldsOf } from "@skein/shared/catalog/channel-fields.ts";
 import type { RefusedChange } from "./api.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 /** The fields that a restriction starts with. Empty while the catalog is still being downloaded. */
 export async function baselineOf(

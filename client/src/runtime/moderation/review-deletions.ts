@@ -17,7 +17,7 @@ import { ReadModels } from "@skein/shared/read-models/read-models.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { fetchEntries } from "../backfill/relay-reads.ts";
-import type { RuledCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import { findMessage } from "../messages/find-message.ts";
 import { appendDeletions } from "./owner-actions.ts";
@@ -26,7 +26,7 @@ type Sessions = () => Iterable<Session>;
 
 /** Resolves with false if it has to be tried again. */
 export async function reviewDeletions(
-  core: RuledCore,
+  core: SpaceCore,
   reviews: readonly Review[],
   sessions: Sessions,
   isClosed: () => boolean,
@@ -49,7 +49,7 @@ export async function reviewDeletions(
 }
 
 async function followUp(
-  core: RuledCore,
+  core: SpaceCore,
   { channel, message: stamp }: Review,
   sessions: Sessions,
 ): Promise<boolean> {
@@ -93,7 +93,7 @@ async function followUp(
  * key. Undefined if it does not reply now.
  */
 export async function isErasedAtRelay(
-  { device }: RuledCore,
+  { device }: SpaceCore,
   sessions: Sessions,
   { replica, seq }: OpId,
 ): Promise<boolean | undefined> {

@@ -9,7 +9,7 @@ import { t } from "../../language/t.ts";
 import { blockKey, blockValue } from "../../engine/api/blocking.ts";
 import type { Moderation } from "./api.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { SpaceRecords } from "../../engine/core/space-records.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import type { Settings } from "../unread/unread-flags.ts";

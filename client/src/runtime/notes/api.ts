@@ -1,5 +1,5 @@
 /** The views' interface to listed, published and open notes. */
-import type { DocumentId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
+import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { Awareness } from "y-protocols/awareness";
 import type * as Y from "yjs";
 import type { Cell, Observable } from "../../platform/observable.ts";
@@ -151,15 +151,4 @@ export interface NoteMentions {
   /** Turns the first occurrence of this note's title in `from` into a link. */
   linkIn(from: DocumentId): Promise<LinkedMention>;
   close(): void;
-}
-
-declare module "../../engine/core/tabs.ts" {
-  interface FeatureMessages {
-    /** The catalog's read model was rewritten. */
-    catalog: { space: SpaceTag };
-    /** The sync states of the published notes that this device syncs with external Yjs editors. */
-    carriers: { space: SpaceTag; carriers: ReadonlyMap<DocumentId, CarrierState> };
-    /** The user's decision about content that is missing from a published note's room. */
-    settle: { space: SpaceTag; note: DocumentId; loss: Loss };
-  }
 }

@@ -3,7 +3,7 @@ import type * as Y from "yjs";
 import { YjsDocument } from "@skein/shared/crdt/engine/yjs-document.ts";
 import { NoteAuthors } from "@skein/shared/device/update-authors.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 /** A note that has ever had content stays a note, whatever else a member writes into it. */
 export const isCarrier = ({ share }: Y.Doc): boolean =>

@@ -3,7 +3,7 @@ import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
 import { openHeld } from "@skein/shared/device/open-held.ts";
 import { prefixOf, type ReplicaId } from "@skein/shared/id/id.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 interface Position {
   readonly replica: ReplicaId;

@@ -1,7 +1,7 @@
 /** Changes a note's content without an editor, as an edit by this user. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { OpenNotes } from "./open-notes.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { Content } from "../../model/content/content.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
 import type { WriteOptions } from "../../model/content/write-content.ts";

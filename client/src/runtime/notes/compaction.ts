@@ -5,7 +5,7 @@ import type { SpaceCatalog } from "../catalog/catalog.ts";
 import { startCompaction, type TailCompaction } from "../../engine/core/tail-compaction.ts";
 import type { Crossings } from "./crossings.ts";
 import { hasCarriers } from "./has-carriers.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 export interface CompactionOptions extends Omit<TailCompaction, "snapshotOf" | "hasDocuments"> {
   readonly core: SpaceCore;

@@ -5,7 +5,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { commentsOn } from "@skein/shared/note/comments-channel.ts";
 import { t } from "../../language/t.ts";
 import type { Conflict } from "../../model/content/conflicts.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { nameOfStamp } from "../messages/message-views.ts";
 
 /** At four bytes each, this many characters fit into a message. */

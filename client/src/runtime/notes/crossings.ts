@@ -7,7 +7,7 @@ import { updateKind } from "@skein/shared/device/placement.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { isProgramEdit } from "@skein/shared/note/program-edits.ts";
 import type { CoalescedTask, RetryingTask, Timer } from "../../platform/scheduler.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { addUpkeep } from "../../engine/core/upkeep.ts";
 import { Causality } from "./causality.ts";
 import type { Examined } from "./examined-edits.ts";

@@ -1,7 +1,7 @@
 /** Stops publishing the notes whose addresses a former editor or a revoked device knows. Runs in the leader tab. */
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import { isRoomEnded } from "../catalog/room-names.ts";
 import { addressEndings } from "../../engine/core/reader-endings.ts";

@@ -1,7 +1,7 @@
 /** Remembers how far a note's updates were searched for crossings. Losing it only repeats the search. */
 import { stores } from "@skein/shared/device/stores.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 export interface Examined {
   /** The number of the last update that was examined. */

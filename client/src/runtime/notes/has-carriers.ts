@@ -1,5 +1,5 @@
 import { viewInRow } from "../catalog/catalog-row.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 /** A note is also unlisted while it is imported or deleted, and there can be thousands. */
 const examinedMax = 4;

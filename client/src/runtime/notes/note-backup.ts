@@ -8,7 +8,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { NoteOperation } from "@skein/shared/note/note-session.ts";
 import { t } from "../../language/t.ts";
 import { besideDatabase, forgetBeside, namesBeside } from "../../engine/core/beside-database.ts";
-import type { EngineCore } from "../../engine/core/engine-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { recordLostWrite } from "../../engine/core/interrupted-write.ts";
 import { noteEntries } from "../../engine/core/note-entries.ts";
 import type { NotePeer } from "../../engine/core/note-peers.ts";
@@ -32,7 +32,7 @@ export const interruptedWarning = (): string =>
   t("You left Skein while a note was being saved. Check your last changes.");
 
 /** Call the returned function once everything is committed. It deletes the backup. */
-export function backUpOnLeaving(core: EngineCore, note: UnsavedNote): () => void {
+export function backUpOnLeaving(core: SpaceCore, note: UnsavedNote): () => void {
   const { platform, env } = core.device;
   let name: string | undefined;
   const write = (text?: string): void => {
@@ -58,7 +58,7 @@ export function backUpOnLeaving(core: EngineCore, note: UnsavedNote): () => void
 }
 
 /** Commits and deletes the backups that other pages have left in this space. */
-export async function commitNoteBackups(core: EngineCore): Promise<void> {
+export async function commitNoteBackups(core: SpaceCore): Promise<void> {
   await core.ready;
   for (const name of namesBeside(core, "note/")) {
     const read = (): string | null | undefined =>
@@ -78,7 +78,7 @@ export async function commitNoteBackups(core: EngineCore): Promise<void> {
 }
 
 /** Returns false if the user is read-only now, or if the other page never committed an entry. */
-async function commit(core: EngineCore, document: DocumentId, backup: Backup): Promise<boolean> {
+async function commit(core: SpaceCore, document: DocumentId, backup: Backup): Promise<boolean> {
   const sessions = await core.device.store.sessionNonces(core.tag, core.log);
   const [openedAt] =
     [...sessions].findLast(([, nonce]) => toBase64Url(nonce) === backup.nonce) ?? [];

@@ -6,7 +6,7 @@ import { placedIn, updateFrom } from "@skein/shared/device/placement.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { Snapshot, TailUpdate } from "@skein/shared/device/tail-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 /** A pull rereads all batches that were shown without one, so their number is limited. */
 const unpulledMax = 50;

@@ -5,7 +5,7 @@
 import { NoteAuthors } from "@skein/shared/read-models/authored-updates.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { NoteSession } from "@skein/shared/note/note-session.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 export async function noteSnapshot(
   core: SpaceCore,

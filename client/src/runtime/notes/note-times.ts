@@ -3,7 +3,7 @@
  */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { Cell, type Observable, sameValue } from "../../platform/observable.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 /** Limits refreshes, so that the list does not reorder with every word typed. */
 const readEveryMs = 2_000;

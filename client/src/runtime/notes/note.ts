@@ -30,7 +30,7 @@ import { EditPace } from "../../engine/core/edit-pace.ts";
 import { isCutOff } from "../../engine/core/cut-off.ts";
 import { plainTextOf } from "../../model/content/plain-text.ts";
 import { recordLostWrite, warnIfInterrupted } from "../../engine/core/interrupted-write.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { Timer } from "../../platform/scheduler.ts";
 
 /** This device's own entries are applied almost immediately as long as there is a leader tab. */

@@ -7,10 +7,10 @@ import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { CarriedNote } from "../bridge/carrier.ts";
 import type { OpenNote } from "./api.ts";
 import { namesBeside } from "../../engine/core/beside-database.ts";
-import type { LeaderLink } from "../app-core/leader-link.ts";
+import type { LeaderLink } from "../../engine/core/leader-link.ts";
 import type { LiveNote } from "./note.ts";
 import type { NotePeers } from "../../engine/core/note-peers.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { Cell } from "../../platform/observable.ts";
 
 export interface OpenNotesOptions {

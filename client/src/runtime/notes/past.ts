@@ -26,8 +26,8 @@ import { NoteSession } from "@skein/shared/note/note-session.ts";
 import { type Content, sizeOf } from "../../model/content/content.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
 import { nodesOf } from "../../model/export/space-file.ts";
-import type { Device } from "../app-core/device.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { Device } from "../../engine/core/device.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { Authorship, type Written } from "../../model/history/authorship.ts";
 import {
   type EditSize,

@@ -1,6 +1,6 @@
 /** Tells notes from programs' documents (`space.connect`), which are stored alike. Loads Yjs. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { carrierOf } from "../../engine/core/read-carrier.ts";
 
 /** Also true for a deleted one. */

@@ -29,7 +29,7 @@ import { findCrossings } from "../../model/crossings/find-crossings.ts";
 import { itemsIn, Replay } from "../../model/crossings/replay.ts";
 import { type Follows, Sides } from "../../model/crossings/sides.ts";
 import { type CharId, deleteChars, isText } from "../../model/history/cuts.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { stampOfName } from "../chat/api.ts";
 import type { Causality } from "./causality.ts";
 import { postConflicts } from "./conflict-comments.ts";

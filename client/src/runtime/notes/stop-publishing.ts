@@ -1,5 +1,5 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 
 /** Unpublishes the note, and queues its room to be emptied (audiences/stopped-rooms.ts). */

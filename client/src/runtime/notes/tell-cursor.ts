@@ -2,8 +2,8 @@
 import { encodeWhisperContent } from "@skein/shared/gossip/whisper-content.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { cursorAddresses, cursorReaders } from "./cursor-readers.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
-import type { LeaderLink } from "../app-core/leader-link.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
+import type { LeaderLink } from "../../engine/core/leader-link.ts";
 import type { LiveNoteOptions } from "./note.ts";
 import type { DevicePresence } from "@skein/shared/presence/presence.ts";
 import { sharesLocation } from "../../engine/peers/location-privacy.ts";

@@ -3,7 +3,7 @@
  * being written. Each such *hold* is a shared Web Lock.
  */
 import { namesBeside } from "../../engine/core/beside-database.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 /** The name prefix of pending deletions that are recorded in `localStorage`. */
 export const deletionMark = "deleted ";

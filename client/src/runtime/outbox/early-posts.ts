@@ -14,7 +14,7 @@ import { readUnsentMarker } from "@skein/shared/device/unsent-marker.ts";
 import { type Move, movedStamp } from "@skein/shared/device/snapshot/unsent.ts";
 import { withMessagesMoved } from "@skein/shared/read-models/moved-messages.ts";
 import { noteCopiedPosts } from "../../engine/core/rebased.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { announceErased } from "./erased-entries.ts";
 import { openOwn } from "./own-entries.ts";
 import { stampOfName } from "../chat/api.ts";

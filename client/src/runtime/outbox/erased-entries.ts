@@ -7,10 +7,10 @@ import { orderKey } from "@skein/shared/crdt/order-key.ts";
 import { postOf } from "@skein/shared/chat/post.ts";
 import { changesText } from "@skein/shared/crdt/op/amendment.ts";
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
-import type { EngineCore, ErasedEntry } from "../../engine/core/engine-core.ts";
+import type { ErasedEntry, SpaceCore } from "../../engine/core/space-core.ts";
 
 /** @param entries with their content from before the erasure. */
-export function announceErased(core: EngineCore, entries: readonly OpenedEntry[]): void {
+export function announceErased(core: SpaceCore, entries: readonly OpenedEntry[]): void {
   for (const { replica, seq, plain } of entries) {
     if (plain === undefined) continue;
     const { document, lamport, operations } = plain;

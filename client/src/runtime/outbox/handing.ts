@@ -20,7 +20,7 @@ import {
   readAlreadySentRange,
 } from "@skein/shared/device/unsent-marker.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { untilNoHold } from "./deletion-hold.ts";
 import { moveEarlyPosts } from "./early-posts.ts";
 

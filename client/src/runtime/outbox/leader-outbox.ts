@@ -6,7 +6,7 @@ import type { Listed } from "@skein/shared/sync/comparison.ts";
 import type { Effects } from "@skein/shared/sync/effects.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import type { LeaderFeature } from "../../engine/core/leader-feature.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { Handing } from "./handing.ts";
 
 interface LeaderOutboxOptions {

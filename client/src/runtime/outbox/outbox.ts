@@ -22,7 +22,7 @@ import type { OutboxItem } from "./api.ts";
 import { updateKind } from "@skein/shared/device/placement.ts";
 import type { Cell } from "../../platform/observable.ts";
 import { openOwn } from "./own-entries.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
 import { availableTo } from "../../engine/core/unsent-entries.ts";
 import { translateMarkers } from "../../model/chat/markers.ts";

@@ -2,7 +2,7 @@
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
 import { openHeld } from "@skein/shared/device/open-held.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 /**
  * Reads up to one batch of entries, starting at `seq`. Empty if there are no such entries. Throws

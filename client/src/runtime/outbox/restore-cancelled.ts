@@ -13,7 +13,7 @@ import { project, projectedStores } from "@skein/shared/read-models/projection.t
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import { openOwn } from "./own-entries.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 /** Reapplies the entries and returns them, for notifying views. Idempotent. */
 export async function restoreCancelledEntries(

@@ -1,7 +1,7 @@
 /** The reasons why this device's entries in a space cannot be delivered without intervention. */
 import type { SendingFault } from "../chat/api.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { LeaderStatus } from "../../engine/core/status.ts";
 
 export interface SendingFaults {

@@ -1,19 +1,21 @@
 /** Gives a tab the unsent items of a space, loading the outbox after the first paint. */
-import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import { Cell, derived, type Observable } from "../../platform/observable.ts";
 import type { OutboxItem, TakenBack } from "./api.ts";
-import type { LeaderLink } from "../app-core/leader-link.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
+import type { Space } from "../../engine/space.ts";
 import type { Waiting } from "./outbox.ts";
+import { type SendingFaults, sendingFaultsOf } from "./sending-faults.ts";
 
 export class SpaceOutbox {
   readonly waiting = new Cell<Waiting>({ items: [], silent: 0 });
+  /** Includes those of the space's conversations. */
   readonly items: Observable<readonly OutboxItem[]>;
+  readonly faults: Observable<SendingFaults>;
   readonly #core: SpaceCore;
   readonly #undo: (() => void)[] = [];
   #closed = false;
 
-  constructor(core: SpaceCore, link: LeaderLink, notes: Observable<NoteTree>) {
+  constructor({ core, link, catalog, conversations }: Space) {
     const { tag, device } = core;
     const { within } = core.record.get();
     this.#core = core;
@@ -24,15 +26,23 @@ export class SpaceOutbox {
       void device.troubles.attempt(`files ${tag}`, core.readOutgoing());
     };
     this.#undo.push(link.onLed(tag, readOutgoing));
-    this.items = derived([this.waiting, notes], ({ items }, tree) =>
+    const own = derived([this.waiting, catalog.tree], ({ items }, tree) =>
       items.map((item) =>
         item.kind === "note"
           ? { ...item, label: tree.get(item.document)?.title ?? "" }
           : { ...item, ...(within !== undefined && { conversation: tag }) },
       ),
     );
+    this.items = conversations.outbox(own);
+    this.faults = sendingFaultsOf(core, link.status);
   }
 
+  /** Lets `Engine.putAway` in this tab remove the space despite changes that can never be sent. */
+  giveUp(): void {
+    this.#core.givesUp.set(true);
+  }
+
+  /** Cancels an item by its key, so that it is never sent. */
   async takeBack(item: string): Promise<TakenBack> {
     const [replica, seq] = item.split(":");
     if (replica !== this.#core.log) return { kind: "too late" };

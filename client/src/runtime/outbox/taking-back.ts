@@ -14,7 +14,7 @@ import { whileNotSending } from "./handing.ts";
 import { announceErased } from "./erased-entries.ts";
 import { nameOfStamp } from "../messages/message-views.ts";
 import { openOwn } from "./own-entries.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { stampOfName } from "../chat/api.ts";
 import { textToEdit } from "../messages/mention-text.ts";
 

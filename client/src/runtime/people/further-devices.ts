@@ -8,10 +8,10 @@ import type { Member } from "@skein/shared/space/membership.ts";
 import { decodePreferences } from "../../model/settings/decode-push-preferences.ts";
 import type { FurtherDevice } from "../../engine/api/members.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
-import type { EngineCore } from "../../engine/core/engine-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { devicesOf, everyDeviceOf } from "../../engine/members/known-devices.ts";
 
-export const furtherDevices = (core: EngineCore): Observable<readonly FurtherDevice[]> =>
+export const furtherDevices = (core: SpaceCore): Observable<readonly FurtherDevice[]> =>
   derived(
     [core.membership, core.record, core.registersVersion],
     ({ members }, { knownDevices: known }) => {
@@ -34,11 +34,11 @@ export const furtherDevices = (core: EngineCore): Observable<readonly FurtherDev
 /**
  * Whether the member's other devices report the device as signed out, in their `push` registers.
  */
-const isSignedOut = ({ board }: EngineCore, { replicas }: Member, device: DeviceId): boolean =>
+const isSignedOut = ({ board }: SpaceCore, { replicas }: Member, device: DeviceId): boolean =>
   replicas.some((other) => {
     const register = other.device === device ? undefined : board.pushes.get(other.replica);
     return register && decodePreferences(register.plain)?.signedOut.includes(device);
   });
 
-export const hasRevokedDevices = ({ membership }: EngineCore): Observable<boolean> =>
+export const hasRevokedDevices = ({ membership }: SpaceCore): Observable<boolean> =>
   derived([membership], ({ revoked = [] }) => revoked.length > 0);

@@ -4,13 +4,13 @@ import { encodeSetting } from "@skein/shared/space/setting.ts";
 import { decodePicture, encodePicture, pictureKey } from "../../model/files/profile-picture.ts";
 import type { Profiles } from "./api.ts";
 import { assertName } from "../../engine/core/assert-name.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
-import { personalSpace, type SpaceDirectory } from "../../engine/core/space-directory.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
+import { personalSpace } from "../../engine/core/space-directory.ts";
 import { picturesOf } from "./pictures.ts";
 import { renamedKey } from "./renames.ts";
-import type { OpenSpace } from "../app-core/open-space.ts";
+import type { OpenSpaces } from "../../engine/open-spaces.ts";
 
-export const profilesOf = (held: SpaceDirectory<OpenSpace>): Profiles => ({
+export const profilesOf = (held: OpenSpaces): Profiles => ({
   pictures: picturesOf(held),
   async setPhoto(jpeg) {
     const [core, settings] = personalSpace(held);
@@ -32,7 +32,7 @@ export const profilesOf = (held: SpaceDirectory<OpenSpace>): Profiles => ({
   },
 });
 
-async function ownedSpace(held: SpaceDirectory<OpenSpace>, space: SpaceTag): Promise<SpaceCore> {
+async function ownedSpace(held: OpenSpaces, space: SpaceTag): Promise<SpaceCore> {
   const core = held.all.get().find(({ tag }) => tag === space)?.core;
   await core?.ready;
   // Untranslated: an error for developers.

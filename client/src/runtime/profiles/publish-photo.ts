@@ -5,7 +5,7 @@
 import { pictureKey } from "../../model/files/profile-picture.ts";
 import { derived, nested, type Observable } from "../../platform/observable.ts";
 import type { PersonalSettings } from "../../engine/core/settings.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { kindOf } from "../../engine/core/space-kind.ts";
 
 /** Returns the function that stops it. */

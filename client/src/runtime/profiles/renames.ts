@@ -4,7 +4,7 @@ import type { MemberId } from "@skein/shared/id/id.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { SpaceRename } from "./api.ts";
 import { shownMs } from "../../engine/core/shown-ms.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 /** The setting that holds the time of a rename, which the membership operation lacks. */
 export const renamedKey = (by: MemberId, lamport: number): string => `renamed/${by}/${lamport}`;

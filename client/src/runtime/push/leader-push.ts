@@ -13,9 +13,9 @@ import {
 } from "../../model/settings/push-preferences.ts";
 import { derived, nested, type Observable, sameValue } from "../../platform/observable.ts";
 import type { PushDevice, PushKeys, PushPort } from "../../platform/push-port.ts";
-import type { App } from "../api/app.ts";
-import type { Device } from "../app-core/device.ts";
-import type { OpenSpace } from "../app-core/open-space.ts";
+import type { Engine } from "../../engine/engine.ts";
+import type { Device } from "../../engine/core/device.ts";
+import type { Space } from "../../engine/space.ts";
 import type { PersonalSettings } from "../../engine/core/settings.ts";
 import type { LeaderStatus } from "../../engine/core/status.ts";
 import { blockedIds, ownPreferences, signOutsOnly } from "./own-preferences.ts";
@@ -29,8 +29,8 @@ import { pushTexts } from "../../model/chat/push-texts.ts";
 
 interface LeaderPushOptions {
   readonly device: Device;
-  readonly app: Pick<App, "me"> & Partial<Pick<App, "lock">>;
-  readonly spaces: Observable<readonly OpenSpace[]>;
+  readonly app: Pick<Engine, "me"> & Partial<Pick<Engine, "lock">>;
+  readonly spaces: Observable<readonly Space[]>;
   readonly personal: Observable<PersonalSettings | undefined>;
   readonly status: Observable<LeaderStatus>;
   /**
@@ -47,7 +47,7 @@ export class LeaderPush {
   readonly #publishing: RetryingTask;
   /** A separate task, because publishing must not wait for the network. */
   readonly #subscribing: RetryingTask;
-  readonly #watched = new Map<OpenSpace, () => void>();
+  readonly #watched = new Map<Space, () => void>();
   /** Keyed by the subscription's secret. */
   readonly #renewedAtMs = new Map<string, number>();
   readonly #undo: readonly ((() => void) | undefined)[];

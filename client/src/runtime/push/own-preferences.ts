@@ -2,7 +2,7 @@
 import { levelOf, quietKey } from "../../model/settings/notify-settings.ts";
 import type { PushPreferences } from "../../model/settings/push-preferences.ts";
 import type { PersonalSettings } from "../../engine/core/settings.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { outKey } from "../../engine/api/devices.ts";
 import { goneKey, isSignedOut } from "../../engine/devices/signed-out.ts";
 import { blockFilter } from "../../model/settings/block-filter.ts";

@@ -9,7 +9,7 @@ import { isOthersTask } from "../../model/chat/assignment.ts";
 import { alerted } from "../../model/chat/member-mentions.ts";
 import { pushText } from "../../model/chat/notification-text.ts";
 import { isQuietIn } from "../../model/settings/push-preferences.ts";
-import type { OpenSpace } from "../app-core/open-space.ts";
+import type { Space } from "../../engine/space.ts";
 import { textOf } from "../messages/amended-messages.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import { nameOfStamp } from "../messages/message-views.ts";
@@ -30,14 +30,14 @@ function englishNames(names: readonly string[]): string {
 
 /** At most one push for each recipient: messages that are sent together are announced together. */
 export function planPushes(
-  space: OpenSpace,
+  space: Space,
   channel: DocumentId,
   sent: readonly AmendedMessage[],
   recipients: readonly Recipient[],
 ): PlannedPush[] {
   const { core } = space;
-  const row = space.channels.get().find(({ id }) => id === channel);
-  const note = row === undefined ? space.noteCommentedIn(channel) : undefined;
+  const row = space.chat.channels.get().find(({ id }) => id === channel);
+  const note = row === undefined ? space.comments.noteOf(channel) : undefined;
   if (note?.trashed === true) return [];
   const isDirect = note === undefined && core.record.get().kind === "direct";
   const members = [...core.membership.get().members.keys()];

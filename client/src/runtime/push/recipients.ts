@@ -6,7 +6,7 @@ import type { DeviceId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import { isRevokedDevice } from "@skein/shared/space/membership-revocation.ts";
 import type { PushPreferences, PushTarget } from "../../model/settings/push-preferences.ts";
 import { decodePreferences } from "../../model/settings/decode-push-preferences.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 export interface Recipient extends Pick<
   PushPreferences,

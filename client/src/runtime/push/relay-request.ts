@@ -1,7 +1,7 @@
 /** Sends push subscriptions and notifications to a space's relay over HTTP. */
 import type { PushOffer } from "@skein/shared/protocol/push.ts";
 import { originOf, requestWithPass } from "../../engine/relays/request-with-pass.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 const timeoutMs = 15_000;
 /** Browsers fail `keepalive` requests beyond this much in flight. */

@@ -17,7 +17,7 @@ import {
 } from "@skein/shared/protocol/push.ts";
 import { isImported } from "../../model/chat/imported.ts";
 import { derived, type Observable } from "../../platform/observable.ts";
-import type { OpenSpace } from "../app-core/open-space.ts";
+import type { Space } from "../../engine/space.ts";
 import type { LeaderStatus, SpaceStatus } from "../../engine/core/status.ts";
 import { amendedMessages } from "../messages/amended-messages.ts";
 import { awaitingPush } from "../../engine/receipts/awaiting-push.ts";
@@ -25,6 +25,7 @@ import { type PlannedPush, planPushes } from "./previews.ts";
 import { type Recipient, recipientsIn, subscribedSpaceOf } from "./recipients.ts";
 import { isTemporary, requestPush } from "./relay-request.ts";
 import type { RetryingTask } from "../../platform/scheduler.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 /** A device that is in use gets a push only if it does not confirm the message within this time. */
 const confirmWithinMs = 4_000;
@@ -35,24 +36,20 @@ const ageMsMax = 7 * 86_400_000;
 const messagesPerChannelMax = 200;
 const workName = "sending pushes";
 
-const cursorKeyOf = ({ tag, replica }: OpenSpace["core"]): readonly string[] => [
-  tag,
-  "pushed",
-  replica,
-];
+const cursorKeyOf = ({ tag, replica }: SpaceCore): readonly string[] => [tag, "pushed", replica];
 
-const storedCursor = (core: OpenSpace["core"]): Promise<number | undefined> =>
+const storedCursor = (core: SpaceCore): Promise<number | undefined> =>
   core.device.kv.read(
     [stores.receipts],
     async (tx) => (await tx.get(stores.receipts, cursorKeyOf(core))) as number | undefined,
   );
 
 /** Whether a sender that starts now would look for messages to announce. */
-export const hasUnsentPushes = async (core: OpenSpace["core"]): Promise<boolean> =>
+export const hasUnsentPushes = async (core: SpaceCore): Promise<boolean> =>
   ((await storedCursor(core)) ?? Infinity) < core.head.get();
 
 /** Whether closing the device now would delay a push until its next start. */
-export const isSendingPushes = ({ device }: OpenSpace["core"]): boolean =>
+export const isSendingPushes = ({ device }: SpaceCore): boolean =>
   device.scheduler.pending.includes(workName);
 
 const batchesOf = <T>(all: readonly T[], size: number): T[][] =>
@@ -61,7 +58,7 @@ const batchesOf = <T>(all: readonly T[], size: number): T[][] =>
   );
 
 export class PushSender {
-  readonly #space: OpenSpace;
+  readonly #space: Space;
   readonly #status: () => SpaceStatus | undefined;
   readonly #task: RetryingTask;
   readonly #undo: readonly (() => void)[];
@@ -82,7 +79,7 @@ export class PushSender {
   #relayHolds = true;
   #ticket: string | undefined;
 
-  constructor(space: OpenSpace, status: Observable<LeaderStatus>) {
+  constructor(space: Space, status: Observable<LeaderStatus>) {
     const { core } = space;
     this.#task = core.device.scheduler.retrying(() => {
       const seq = this.#lastOwnApplied;

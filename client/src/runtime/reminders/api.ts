@@ -34,12 +34,3 @@ export interface Reminders {
   /** Removes a notice from all tabs. */
   dismiss(id: string): void;
 }
-
-declare module "../../engine/core/tabs.ts" {
-  interface FeatureMessages {
-    /** The leader's reminder state. */
-    reminders: { state: ReminderState };
-    /** A follower asks for that state, or for a notice to be removed from it. */
-    "ask reminders": { dismissed?: string };
-  }
-}

@@ -10,7 +10,7 @@ import {
   cancellationsPerRequestMax,
 } from "@skein/shared/protocol/scheduled-push.ts";
 import { decodePreferences } from "../../model/settings/decode-push-preferences.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { PersonalSettings } from "../../engine/core/settings.ts";
 import type { LeaderStatus } from "../../engine/core/status.ts";
 import { subscribedSpaceOf } from "../push/recipients.ts";

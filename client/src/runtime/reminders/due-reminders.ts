@@ -13,7 +13,7 @@ import { sameValue } from "../../platform/observable.ts";
 import type { NotificationPort } from "../../platform/ports.ts";
 import type { RetryingTask, Timer } from "../../platform/scheduler.ts";
 import type { ReminderNotice } from "./api.ts";
-import type { Device } from "../app-core/device.ts";
+import type { Device } from "../../engine/core/device.ts";
 import type { NamedReminder } from "./workspace-reminders.ts";
 
 interface DueOptions {

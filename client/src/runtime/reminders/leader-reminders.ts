@@ -11,8 +11,8 @@ import { derived, type Observable, sameValue } from "../../platform/observable.t
 import type { NotificationPort } from "../../platform/ports.ts";
 import type { CoalescedTask, RetryingTask } from "../../platform/scheduler.ts";
 import type { ReminderDelivery, ReminderState } from "./api.ts";
-import type { Device } from "../app-core/device.ts";
-import type { OpenSpace } from "../app-core/open-space.ts";
+import type { Device } from "../../engine/core/device.ts";
+import type { Space } from "../../engine/space.ts";
 import type { PersonalSettings } from "../../engine/core/settings.ts";
 import type { LeaderStatus } from "../../engine/core/status.ts";
 import { Cancellations } from "./cancellations.ts";
@@ -24,14 +24,14 @@ import {
   isMember,
   knowsAllReminders,
   readReminders,
-  type ReminderSpaces,
   wasRemoved,
   type WorkspaceReminders,
 } from "./workspace-reminders.ts";
+import type { OpenSpaces } from "../../engine/open-spaces.ts";
 
 interface LeaderRemindersOptions {
   readonly device: Device;
-  readonly held: ReminderSpaces;
+  readonly held: OpenSpaces;
   readonly personal: PersonalSettings;
   readonly status: Observable<LeaderStatus>;
   readonly port: NotificationPort;
@@ -60,8 +60,8 @@ export class LeaderReminders {
   /** A separate task, so that a removal does not wait for notes to be read. */
   readonly #cancelling: RetryingTask;
   readonly #cancellations = new Cancellations();
-  readonly #watched = new Map<OpenSpace, readonly (() => void)[]>();
-  readonly #schedules = new Map<OpenSpace, RelaySchedule>();
+  readonly #watched = new Map<Space, readonly (() => void)[]>();
+  readonly #schedules = new Map<Space, RelaySchedule>();
   readonly #stops: readonly (() => void)[];
   /** Workspaces whose relay lacks a change by the user, who may be about to close the app. */
   readonly #urgent = new Set<SpaceTag>();
@@ -118,7 +118,7 @@ export class LeaderReminders {
     await device.typing.longPause();
     if (this.#now.isClosed || !this.#isStale) return;
     // Unlike reading, this indexes a backlog only between inputs. The update retries a failure.
-    const withNotes = held.all.get().filter(({ tree }) => tree.get().notes.length > 0);
+    const withNotes = held.all.get().filter(({ catalog: { tree } }) => tree.get().notes.length > 0);
     await Promise.allSettled(withNotes.map(async (space) => (await space.tasks()).prepare()));
     this.#now.request();
   }
@@ -164,7 +164,7 @@ export class LeaderReminders {
     this.#later();
   }
 
-  #watch(space: OpenSpace): (() => void)[] {
+  #watch(space: Space): (() => void)[] {
     const { personal, status } = this.#options;
     const { core, tag } = space;
     let isChecked = false;

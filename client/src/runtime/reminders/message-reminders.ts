@@ -9,7 +9,7 @@ import {
   messageReminderKey,
 } from "../../model/reminders/reminder-settings.ts";
 import { stampOfName } from "../chat/api.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { textOf } from "../messages/amended-messages.ts";
 import { ChannelAmendments } from "../messages/channel-amendments.ts";
 import { textToShow } from "../messages/mention-text.ts";

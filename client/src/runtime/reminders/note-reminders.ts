@@ -16,7 +16,7 @@ import { assigneesOf, type Task, taskText } from "../../model/tasks/task.ts";
 import { taskSummary } from "../../model/tasks/task-summary.ts";
 import { dateText, shownSummary } from "../../model/text/date-text.ts";
 import type { TaskList } from "../tasks/api.ts";
-import type { OpenSpace } from "../app-core/open-space.ts";
+import type { Space } from "../../engine/space.ts";
 import { rosterOf } from "../messages/member-roster.ts";
 
 type Settings = ReadonlyMap<string, string>;
@@ -25,11 +25,11 @@ type Settings = ReadonlyMap<string, string>;
 const tasksShownMax = 5;
 
 export async function readNoteReminders(
-  space: OpenSpace,
+  space: Space,
   settings: Settings,
 ): Promise<{ readonly sources: RemindersIn[]; readonly isComplete: boolean }> {
   await space.catalog.untilCurrent();
-  const { notes } = space.tree.get();
+  const { notes } = space.catalog.tree.get();
   const wantsTasks = settings.get(taskRemindersKey) !== taskRemindersOff;
   const isNeeded = notes.some(({ id }) => wantsTasks || settings.has(eventReminderKey(space, id)));
   const list = isNeeded ? await (await space.events()).read() : undefined;
@@ -44,7 +44,7 @@ export async function readNoteReminders(
 }
 
 async function eventSources(
-  space: OpenSpace,
+  space: Space,
   { eventsByNote }: TaskList,
   settings: Settings,
 ): Promise<RemindersIn[]> {
@@ -53,7 +53,7 @@ async function eventSources(
     if (leadTime === "none") return [];
     return {
       event,
-      title: space.tree.get().get(note)?.title.trim() || t("Untitled"),
+      title: space.catalog.tree.get().get(note)?.title.trim() || t("Untitled"),
       place: { kind: "note", space: space.tag, note } as const,
       leadMs: Number(leadTime) * 60_000,
       isSilenced: (key: string) => settings.get(silencedKey(space, note, key)) === "1",
@@ -66,7 +66,7 @@ async function eventSources(
 }
 
 /** A note's tasks that are due on the same day share one reminder. */
-function taskSources({ core, tag, members }: OpenSpace, { byNote }: TaskList): RemindersIn[] {
+function taskSources({ core, tag, members }: Space, { byNote }: TaskList): RemindersIn[] {
   const nowMs = core.device.env.clock.now();
   // It may still be yesterday on another of the user's devices.
   const [firstDay, lastDay] = [localDay(nowMs, -1), localDay(nowMs, aheadDays)];

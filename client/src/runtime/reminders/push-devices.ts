@@ -3,7 +3,7 @@ import { toHex } from "@skein/shared/bytes/bytes.ts";
 import type { DeviceId, MemberId } from "@skein/shared/id/id.ts";
 import { isRevokedDevice } from "@skein/shared/space/membership-revocation.ts";
 import type { PushTarget } from "../../model/settings/push-preferences.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { PersonalSettings } from "../../engine/core/settings.ts";
 import { isSignedOut } from "../../engine/devices/signed-out.ts";
 import { preferencesOf } from "../push/recipients.ts";

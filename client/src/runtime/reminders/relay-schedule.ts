@@ -9,7 +9,7 @@ import { isZone, ownZone } from "../../model/events/event-time.ts";
 import { reminderName } from "../../model/reminders/reminder-name.ts";
 import type { PushTarget } from "../../model/settings/push-preferences.ts";
 import type { ReminderDelivery } from "./api.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { PersonalSettings } from "../../engine/core/settings.ts";
 import { isTemporary, requestOffer, requestPush } from "../push/relay-request.ts";
 import { rowIdOf, scheduleSecretOf } from "../push/schedule-secret.ts";

@@ -1,47 +1,18 @@
 /** Shares the leader tab's reminder state with every tab, and starts its service in the leader. */
-import { Cell, type Observable, sameValue, until } from "../../platform/observable.ts";
-import type { App } from "../api/app.ts";
+import { Cell, sameValue, until } from "../../platform/observable.ts";
+import type { Engine } from "../../engine/engine.ts";
 import type { Reminders, ReminderState } from "./api.ts";
-import type { Device } from "../app-core/device.ts";
-import type { LeaderStatus } from "../../engine/core/status.ts";
 import type { LeaderReminders } from "./leader-reminders.ts";
-import type { ReminderSpaces } from "./workspace-reminders.ts";
-
-interface Tab {
-  readonly device: Device;
-  readonly held: ReminderSpaces;
-  readonly link: { readonly status: Observable<LeaderStatus> };
-}
-
-export type RemindersHost = Pick<App, "reminders">;
-
-/** Starts the service after the first paint. It retries, because loading its code can fail. */
-export function leadReminders(device: Device, app: RemindersHost): { close(): void } {
-  const leading = new AbortController();
-  const starting = device.scheduler.retrying(async () => {
-    await device.shown;
-    const reminders = await app.reminders();
-    if (reminders instanceof TabReminders) await reminders.lead(leading.signal);
-    return true;
-  });
-  starting.request();
-  return {
-    close() {
-      starting.close();
-      leading.abort();
-    },
-  };
-}
 
 export class TabReminders implements Reminders {
   readonly state: Cell<ReminderState> = new Cell<ReminderState>({
     delivery: new Map(),
     notices: [],
   });
-  readonly #tab: Tab;
+  readonly #tab: Engine;
   #leader: LeaderReminders | undefined;
 
-  constructor(tab: Tab) {
+  constructor(tab: Engine) {
     const { tabs } = tab.device;
     this.#tab = tab;
     // This object lives as long as the channel, so the listeners need no removal.

@@ -3,22 +3,16 @@ import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { tagOfOwnSpace } from "@skein/shared/space/own-space.ts";
 import type { Reminder, RemindersIn } from "../../model/reminders/reminder.ts";
 import { messageRemindersIn } from "../../model/reminders/reminder-settings.ts";
-import type { OpenSpace } from "../app-core/open-space.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
-import type { IdleConversations } from "../conversations/idle-conversations.ts";
-import type { EngineCore } from "../../engine/core/engine-core.ts";
+import type { Space } from "../../engine/space.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { PersonalSettings } from "../../engine/core/settings.ts";
-import type { SpaceDirectory } from "../../engine/core/space-directory.ts";
 import { hostsGuests } from "../../engine/core/space-kind.ts";
 import type { LeaderStatus } from "../../engine/core/status.ts";
 import { listedIn } from "../../engine/devices/space-list.ts";
+import type { OpenSpaces } from "../../engine/open-spaces.ts";
 import { reminderIdOf } from "../push/schedule-secret.ts";
 import { messageLateMs, readMessageReminder } from "./message-reminders.ts";
 import { readNoteReminders } from "./note-reminders.ts";
-
-export interface ReminderSpaces extends SpaceDirectory<OpenSpace> {
-  readonly idle: IdleConversations | undefined;
-}
 
 export interface NamedReminder extends Reminder {
   readonly id: string;
@@ -42,14 +36,14 @@ export function wasRemoved({ record }: SpaceCore, personal: PersonalSettings): b
   return removed !== undefined && !left && !isLeftElsewhere && !personal.core.record.get().removed;
 }
 
-const spacesIn = (held: ReminderSpaces, workspace: SpaceTag): OpenSpace[] =>
+const spacesIn = (held: OpenSpaces, workspace: SpaceTag): Space[] =>
   held.all
     .get()
     .filter(({ tag, within }) => (within ?? tag) === workspace)
     .filter(({ core }) => isMember(core) && !hostsGuests(core));
 
 export async function readReminders(
-  held: ReminderSpaces,
+  held: OpenSpaces,
   personal: PersonalSettings,
   workspace: SpaceTag,
 ): Promise<WorkspaceReminders> {
@@ -61,7 +55,7 @@ export async function readReminders(
   const sources: RemindersIn[] = notes.flatMap((each) => each.sources);
   for (const wanted of messageRemindersIn(settings, nowMs - messageLateMs)) {
     // An idle conversation is read from the database, and stays idle.
-    const idle = held.idle?.all.get(wanted.space);
+    const idle = held.idleConversations?.all.get(wanted.space);
     const open = spaces.find(({ tag }) => tag === wanted.space);
     const core = idle?.parent.tag === workspace ? idle.core() : open?.core;
     const reminder = core && (await readMessageReminder(core, wanted));
@@ -90,7 +84,7 @@ export async function readReminders(
 }
 
 /** Whether this device has applied everything that the relay stores for a space. */
-export function hasCaughtUp({ spaces }: LeaderStatus, { tag }: Pick<EngineCore, "tag">): boolean {
+export function hasCaughtUp({ spaces }: LeaderStatus, { tag }: Pick<SpaceCore, "tag">): boolean {
   const status = spaces.get(tag);
   if (status?.network.kind !== "connected" || status.snapshots.coming > 0) return false;
   return status.hasAll === true || (status.equal && status.equalsRelay);
@@ -98,7 +92,7 @@ export function hasCaughtUp({ spaces }: LeaderStatus, { tag }: Pick<EngineCore, 
 
 /** A device that lacks a setting, a conversation or an entry would cancel valid reminders at the relay. */
 export function knowsAllReminders(
-  held: ReminderSpaces,
+  held: OpenSpaces,
   personal: PersonalSettings,
   status: LeaderStatus,
   workspace: SpaceTag,
@@ -109,7 +103,7 @@ export function knowsAllReminders(
   const here = new Set(held.cores.get().map(({ tag }) => tag));
   const isAwaited = (key: string): boolean => {
     const tag = tagOfOwnSpace(key);
-    if (tag === undefined || here.has(tag) || held.idle?.all.has(tag)) return false;
+    if (tag === undefined || here.has(tag) || held.idleConversations?.all.has(tag)) return false;
     const listing = listedIn(personal, tag);
     return listing !== "unknown" && listing?.state === "in" && listing.within === workspace;
   };

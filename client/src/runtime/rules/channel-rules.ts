@@ -18,25 +18,37 @@ import { understandSetting } from "@skein/shared/space/setting.ts";
 import { Cell, sameValue } from "../../platform/observable.ts";
 import { NoteDeletions } from "./note-deletions.ts";
 import { deletionKeyPrefix } from "../../engine/core/deletion-key.ts";
-import type { EngineCore, SpaceRules } from "../../engine/core/engine-core.ts";
+import type { SpaceRules, SpaceCore } from "../../engine/core/space-core.ts";
 
 type Operations = readonly (Stamp & RawOperation)[];
 
+declare module "../../engine/core/space-core.ts" {
+  interface SpaceCore {
+    readonly rules: ChannelRules;
+  }
+}
+
+/** The engine keeps the rules current from then on. */
+export function addRules(core: SpaceCore): Partial<SpaceCore> {
+  const rules = new ChannelRules(core);
+  return { rules, follower: rules };
+}
+
 const appliedMsMax = 10_000;
 
-export class ChannelRules implements SpaceRules {
+class ChannelRules implements SpaceRules {
   /** Changes when an answer may change for a reason other than the membership. */
   readonly version = new Cell(0);
   /** The last value that an owner gave each of the space's settings, as text. */
   readonly ownerSettings = new Cell<ReadonlyMap<string, string>>(new Map());
   readonly deletions: NoteDeletions;
   readonly close: () => void;
-  readonly #core: EngineCore;
+  readonly #core: SpaceCore;
   readonly #terms: OwnerTerms;
   readonly #settings = new Map<string, Operations[number]>();
   #restrictions: ReadonlyMap<string, readonly Restriction[]> = new Map();
 
-  constructor(core: EngineCore) {
+  constructor(core: SpaceCore) {
     this.#core = core;
     this.deletions = new NoteDeletions(core);
     this.#terms = new OwnerTerms((log) => core.signerOf(log));

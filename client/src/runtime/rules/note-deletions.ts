@@ -15,7 +15,7 @@ import {
 } from "@skein/shared/catalog/note-deletion.ts";
 import type { NoteMove } from "@skein/shared/catalog/note-move.ts";
 import { Cell, derived, type Observable, sameValue } from "../../platform/observable.ts";
-import type { EngineCore } from "../../engine/core/engine-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 /** What restoring a note needs from the leader tab. */
 interface RestoringLeader {
@@ -44,9 +44,9 @@ export class NoteDeletions {
   /** Set while this tab leads. */
   leader: RestoringLeader | undefined;
   readonly #valid = new Cell<readonly NoteDeletion[]>([]);
-  readonly #core: EngineCore;
+  readonly #core: SpaceCore;
 
-  constructor(core: EngineCore) {
+  constructor(core: SpaceCore) {
     this.#core = core;
     this.byNote = derived([this.#valid], deletionsByNote);
     this.originalsToErase = derived([this.moves, this.byNote], (moves, byNote) =>

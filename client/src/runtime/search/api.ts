@@ -1,5 +1,8 @@
 /** The results of a search. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { LeaderRequest } from "../../engine/core/leader-requests.ts";
+import type { TextQuery } from "../../model/search/text-query.ts";
+import type { FoundMentions } from "../notes/api.ts";
 
 export interface FoundTexts {
   /** Notes by relevance, then messages, newest first. */
@@ -34,3 +37,16 @@ export type FoundText =
       /** Its front matter, if it has any. */
       readonly properties?: string;
     };
+
+/** Only the leader has an index. The reply is undefined if the search could not run. */
+export const searchRequest: LeaderRequest<TextQuery, FoundTexts | undefined> = {
+  kind: "search",
+  fallback: undefined,
+  isIdempotent: true,
+};
+
+/** Finds the notes that link to this one or contain its title. */
+export const mentionsRequest: LeaderRequest<
+  { readonly note: DocumentId; readonly title: string },
+  FoundMentions | undefined
+> = { kind: "mentions", fallback: undefined, isIdempotent: true };

@@ -1,5 +1,5 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { ChannelIndexer } from "./channel-indexer.ts";
 // This import needs a bundler, so the SDK's search must not load this file.
 import { openIndex } from "./index-thread.ts";

@@ -25,7 +25,7 @@ import {
 import { amendedMessages, textOf } from "../messages/amended-messages.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import { shownMs } from "../../engine/core/shown-ms.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { textToShow } from "../messages/mention-text.ts";
 
 /** The number of messages per batch. After an edit, the next search rebuilds one batch. */

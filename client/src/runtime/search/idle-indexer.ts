@@ -1,6 +1,6 @@
 /** Fills the search cache of a space's long channels while the user is idle. It keeps no text in memory. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
 
 export interface IdleIndexerOptions {

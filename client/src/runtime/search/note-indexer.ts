@@ -7,7 +7,7 @@ import { NoteSession } from "@skein/shared/note/note-session.ts";
 import { linklessBlocks, linklessMarks } from "../../model/mentions/linkless.ts";
 import { isOnlyEvent, typedValuesIn } from "../../model/events/event-syntax.ts";
 import { propertiesLanguage, targetsOf } from "../../model/note/source-syntax.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { isMentionAddress } from "../../model/note/mention-address.ts";
 
 export interface NoteWords {

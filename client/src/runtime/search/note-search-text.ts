@@ -8,7 +8,7 @@ import {
 } from "@skein/shared/read-models/search-index-store.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { NoteWords } from "./note-indexer.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 /** The cache's schema version. Raise it when the output of `noteWords` changes. */
 const form = 2;

@@ -6,7 +6,7 @@ import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { TextQuery } from "../../model/search/text-query.ts";
 import type { FoundMentions } from "../notes/api.ts";
 import type { FoundTexts } from "./api.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { SpaceSearch } from "./space-search.ts";
 import { watchIdle } from "../../platform/user-idle.ts";
 import { IdleIndexer } from "./idle-indexer.ts";

@@ -23,7 +23,7 @@ import { nameOfStamp } from "../messages/message-views.ts";
 import type { NoteWords } from "./note-indexer.ts";
 import { updateKind } from "@skein/shared/device/placement.ts";
 import { shownMs } from "../../engine/core/shown-ms.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { textToShow } from "../messages/mention-text.ts";
 import { lineageOf } from "../../model/note/derived-ids.ts";
 import { translateMarkers } from "../../model/chat/markers.ts";

@@ -7,7 +7,7 @@ import { eventIn } from "../../model/events/event-content.ts";
 import { repeatedLines } from "../../model/events/repeated-lines.ts";
 import { concurrentCopies } from "../../model/tasks/concurrent-copies.ts";
 import { finishedTasksIn, openTasksIn } from "../../model/tasks/task-elements.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { IndexedNote } from "./stored-tasks.ts";
 
 const decoder = new TextDecoder();

@@ -6,7 +6,7 @@ import type { DocumentRow } from "@skein/shared/device/tail-rows.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { CalendarEvent } from "../../model/events/event.ts";
 import type { Task } from "../../model/tasks/task.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 /** Raise it when tasks are read differently. The row is then rebuilt. */
 const format = 4;

@@ -9,7 +9,7 @@ import type { Task } from "../../model/tasks/task.ts";
 import { Cell, derived, Events, type Observable, sameValue } from "../../platform/observable.ts";
 import type { SpaceTasks, TaskChange, TaskList, TaskResult } from "./api.ts";
 import { updateKind } from "@skein/shared/device/placement.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import { NoteFiles } from "../files/note-files.ts";
 import type { OpenNotes } from "../notes/open-notes.ts";

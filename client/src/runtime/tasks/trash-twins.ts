@@ -4,7 +4,7 @@ import { commentsOn } from "@skein/shared/note/comments-channel.ts";
 import { plainText } from "../../model/content/content.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
 import { isEventBlock } from "../../model/events/event-content.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import type { OpenNotes } from "../notes/open-notes.ts";
 

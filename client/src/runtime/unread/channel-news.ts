@@ -10,7 +10,7 @@ import { excerptAt } from "../../model/text/words.ts";
 import type { ChannelNews } from "../chat/api.ts";
 import { newsIn } from "./new-messages.ts";
 import { shownMs } from "../../engine/core/shown-ms.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { UnreadQuery } from "./unread-messages.ts";
 
 export interface UnreadSummary {

@@ -12,7 +12,7 @@ import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { ifBranch } from "@skein/shared/log/branch.ts";
 import { zeroHash } from "@skein/shared/log/chain.ts";
 import { DamagedEntries } from "@skein/shared/log/damage.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 export interface FarMessages {
   /** In channel order. */

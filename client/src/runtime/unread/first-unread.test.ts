@@ -4,7 +4,7 @@ import { keyOfId } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { FirstUnread } from "./first-unread.ts";
 import { Cell } from "../../platform/observable.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 const ben = "bb".repeat(16) as ReplicaId;
 const message = (seq: number): Message => ({

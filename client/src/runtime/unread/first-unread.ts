@@ -9,7 +9,7 @@ import { compareStamps, keyOfId } from "@skein/shared/crdt/crdt.ts";
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { Cell } from "../../platform/observable.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { unreadSince } from "../../engine/core/unread-since.ts";
 import { type UnreadHere, unreadMessages } from "./unread-messages.ts";
 

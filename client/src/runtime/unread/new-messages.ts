@@ -15,7 +15,7 @@ import { amendedMessages, textOf } from "../messages/amended-messages.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import { nameOfStamp } from "../messages/message-views.ts";
 import { farMessages } from "./far-messages.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { type UnreadQuery, unreadMessages } from "./unread-messages.ts";
 import { mayMentionEveryone, textToShow } from "../messages/mention-text.ts";
 

@@ -11,7 +11,7 @@ import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { ChannelNews } from "../chat/api.ts";
 import { Cell, sameValue } from "../../platform/observable.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { type Settings, UnreadFlags } from "./unread-flags.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
 

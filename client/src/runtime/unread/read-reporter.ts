@@ -3,7 +3,7 @@
  * a change of leader, it repeats what is not stored yet.
  */
 import type { DocumentId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
-import type { LeaderLink } from "../app-core/leader-link.ts";
+import type { LeaderLink } from "../../engine/core/leader-link.ts";
 import type { ReadMarks } from "./read-marks.ts";
 
 export class ReadReporter {

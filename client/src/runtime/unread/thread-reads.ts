@@ -7,7 +7,7 @@ import { covers } from "@skein/shared/clock/version-vector.ts";
 import type { OpId } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { sameValue } from "../../platform/observable.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { type NewMessage, newsIn } from "./new-messages.ts";
 import type { ReadMarks } from "./read-marks.ts";
 import type { ReadReporter } from "./read-reporter.ts";

@@ -6,10 +6,10 @@
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import type { OrderKey } from "@skein/shared/crdt/order-key.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
-import type { App } from "../api/app.ts";
+import type { Engine } from "../../engine/engine.ts";
 import type { Observable } from "../../platform/observable.ts";
 
-export type Settings = Pick<App, "setting" | "setSetting">;
+export type Settings = Pick<Engine, "setting" | "setSetting">;
 
 type Kind = "unread" | "read-ahead";
 

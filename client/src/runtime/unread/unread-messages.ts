@@ -3,7 +3,7 @@ import { type OrderKey, orderKey } from "@skein/shared/crdt/order-key.ts";
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { Unread } from "@skein/shared/read-models/message-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { unreadSince } from "../../engine/core/unread-since.ts";
 
 export interface UnreadQuery {

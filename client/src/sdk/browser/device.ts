@@ -2,7 +2,8 @@
 import type { Kv } from "@skein/shared/device/kv.ts";
 import type { Trouble } from "../../engine/api/trouble.ts";
 import { pagePlatform } from "../../engine/core/page-platform.ts";
-import { DocumentsApp, documentsDevice } from "../../runtime/compose/documents-app.ts";
+import { Engine } from "../../engine/engine.ts";
+import { documentsFeature } from "../../runtime/documents/feature.ts";
 import type { RelayOrigin } from "../../transport/address.ts";
 import { SkeinError } from "../errors.ts";
 import { hostPage } from "./page.ts";
@@ -15,7 +16,7 @@ import { eraseStorage, marksUnless } from "./erase-storage.ts";
 interface BrowserDevice {
   readonly kv: Kv;
   /** Only the first call counts. @param relay for new spaces. */
-  readonly start: (relay: RelayOrigin) => Promise<DocumentsApp>;
+  readonly start: (relay: RelayOrigin) => Promise<Engine>;
   readonly checkRelay: (relay: RelayOrigin) => Promise<void>;
   readonly close: () => Promise<void>;
   readonly erase: () => Promise<void>;
@@ -28,8 +29,8 @@ export async function openBrowserDevice(options: BrowserOptions): Promise<Browse
   const name = `skein:${encodeURIComponent(data.toWellFormed())}`;
   const page = hostPage();
   const ofPage = pagePlatform(page);
-  let app: DocumentsApp | undefined;
-  let starting: Promise<DocumentsApp> | undefined;
+  let app: Engine | undefined;
+  let starting: Promise<Engine> | undefined;
   let isClosed = false;
   let isErased = false;
   const opening = await ofPage.openKv({
@@ -63,7 +64,7 @@ export async function openBrowserDevice(options: BrowserOptions): Promise<Browse
     (app ?? kv).close();
   };
 
-  const start = async (relay: RelayOrigin): Promise<DocumentsApp> => {
+  const start = async (relay: RelayOrigin): Promise<Engine> => {
     const platform = {
       ...ofPage,
       marks: ofPage.marks && marksUnless(() => isErased, ofPage.marks),
@@ -75,7 +76,9 @@ export async function openBrowserDevice(options: BrowserOptions): Promise<Browse
       loadAutomerge: async (): Promise<void> => {},
       loadNotifications: undefined,
     };
-    app = new DocumentsApp(await documentsDevice({ name, platform, kv, relay, onBug }), erase);
+    // It starts no worker for cryptography, because a worker's URL would need the bundler's help.
+    const features = [documentsFeature(erase)];
+    app = await Engine.create({ name, platform, features, kv, relay, onBug });
     if (persist) {
       const stop = app.me.subscribe(() => {
         stop();

@@ -7,7 +7,8 @@ import { commitBackups } from "../documents/edit-backup.ts";
 import { SkeinError } from "../errors.ts";
 import { Lifetime } from "../lifetime.ts";
 import { openBrowserDevice } from "./device.ts";
-import type { DocumentsApp, DocumentsSpace } from "../../runtime/compose/documents-app.ts";
+import type { Engine } from "../../engine/engine.ts";
+import type { Space } from "../../engine/space.ts";
 import type { FullBrowserSkein, FullBrowserSpace } from "../types.ts";
 import type { BrowserOptions } from "./types.ts";
 import { checkJoined, spacesOf } from "../joined-spaces.ts";
@@ -18,7 +19,7 @@ export async function openInBrowser(unchecked: BrowserOptions): Promise<FullBrow
   checkEnvironment();
   const device = await openBrowserDevice(options);
   const life = new Lifetime();
-  const facade = await deviceFacade<DocumentsSpace, DocumentsApp, FullBrowserSpace>({
+  const facade = await deviceFacade<FullBrowserSpace>({
     ...device,
     options,
     relay,
@@ -39,7 +40,7 @@ export async function openInBrowser(unchecked: BrowserOptions): Promise<FullBrow
   return withChecks(facade, baseDeviceSignatures);
 }
 
-function spaceFacade(app: DocumentsApp, space: DocumentsSpace, life: Lifetime): FullBrowserSpace {
+function spaceFacade(app: Engine, space: Space, life: Lifetime): FullBrowserSpace {
   const facade = Object.assign(baseSpaceFacade(app, space, life), documentsFacade(space, life));
   return withChecks(facade, baseSpaceSignatures, (method) => checkJoined(space, method));
 }

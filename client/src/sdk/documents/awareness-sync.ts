@@ -11,7 +11,7 @@ import { Writer } from "@skein/shared/bytes/writer.ts";
 import { encodeWhisperContent } from "@skein/shared/gossip/whisper-content.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { Timer } from "../../platform/scheduler.ts";
-import type { SpaceAwareness } from "../../engine/core/engine-link.ts";
+import type { SpaceAwareness } from "../../engine/core/leader-link.ts";
 import { sharesLocation } from "../../engine/peers/location-privacy.ts";
 import { ProviderError } from "../errors.ts";
 import type { DocumentHost } from "./binding.ts";

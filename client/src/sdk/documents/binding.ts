@@ -1,15 +1,15 @@
 /** What a provider needs from a space, and from a CRDT library. */
-import type { EngineLink } from "../../engine/core/engine-link.ts";
+import type { LeaderLink } from "../../engine/core/leader-link.ts";
 import type { NotePeers } from "../../engine/core/note-peers.ts";
-import type { EngineCore } from "../../engine/core/engine-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { ProviderError } from "../errors.ts";
 
 /** Own entries are applied at once, unless the leader tab is being replaced. */
 export const appliedMsMax = 5_000;
 
 export interface DocumentHost {
-  readonly core: EngineCore;
-  readonly link: EngineLink;
+  readonly core: SpaceCore;
+  readonly link: LeaderLink;
   readonly peers: NotePeers;
   /** Runs a write when no other copy of this device is writing. */
   readonly inTurn?: (write: () => Promise<void>) => Promise<void>;

@@ -1,7 +1,7 @@
 /** Derives how far this device's changes to a document have got. */
 import { isBeyondCut } from "../../engine/core/cut-off.ts";
 import { lastRebase } from "../../engine/core/rebased.ts";
-import type { EngineCore } from "../../engine/core/engine-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { ProviderError } from "../errors.ts";
 import type { Delivery } from "../provider-types.ts";
 import type { DocumentHost } from "./binding.ts";
@@ -10,7 +10,7 @@ import { departureOf } from "./space-state.ts";
 /** An error is the reason why the latest edits were refused. */
 export type SaveState = "loading" | "unsaved" | "saved" | ProviderError;
 
-export const readOnlyError = (core: EngineCore): ProviderError =>
+export const readOnlyError = (core: SpaceCore): ProviderError =>
   new ProviderError(
     "read-only",
     `${departureOf(core) ?? "Readers cannot edit."} Other members will not get these changes.`,

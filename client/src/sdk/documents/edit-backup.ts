@@ -6,7 +6,7 @@ import { fromBase64Url, toBase64Url } from "@skein/shared/bytes/base64url.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Marks } from "../../platform/ports.ts";
 import { deletedDocuments, liveDocument } from "../../engine/core/deleted-documents.ts";
-import type { EngineCore } from "../../engine/core/engine-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { StoredDocument } from "../../engine/core/stored-document.ts";
 import type { DocumentHost } from "./binding.ts";
 import { canSave } from "./space-state.ts";
@@ -15,7 +15,7 @@ import { canSave } from "./space-state.ts";
  * A key continues with `document/format/random/generation.id/name`. Version 0.5.0 omits the id, and
  * 0.4.0 the last two parts.
  */
-const prefixOf = ({ device, replica }: EngineCore): string => `${device.name}/unsaved/${replica}/`;
+const prefixOf = ({ device, replica }: SpaceCore): string => `${device.name}/unsaved/${replica}/`;
 
 /** Has the browser ask before it closes the page. Returns a function that stops it. */
 export function confirmLeavingUnless(isSafe: () => boolean): () => void {
@@ -32,7 +32,7 @@ export class EditBackup {
   readonly #prefix: string;
   #writtenKey: string | undefined;
 
-  constructor(core: EngineCore, document: DocumentId, format: number) {
+  constructor(core: SpaceCore, document: DocumentId, format: number) {
     const { platform, env } = core.device;
     this.#storage = platform.marks;
     this.#prefix = `${prefixOf(core)}${document}/${format}/${toBase64Url(env.random.bytes(8))}`;

@@ -1,12 +1,12 @@
 /** Reads a space's connection state from the leader tab's status, in a provider's terms. */
-import type { EngineCore } from "../../engine/core/engine-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { hasOutdatedKeys } from "../../engine/keys/outdated-keys.ts";
 import { waitingForFirst } from "../../engine/members/own-role.ts";
 import type { ProviderStatus } from "../provider-types.ts";
 import type { DocumentHost } from "./binding.ts";
 
 /** Why this device is no longer in the space, if it is not. */
-export function departureOf(core: EngineCore): string | undefined {
+export function departureOf(core: SpaceCore): string | undefined {
   const { left, removed } = core.record.get();
   if (left !== undefined || core.isClosed) return "This device has left the space.";
   return removed === undefined
@@ -14,7 +14,7 @@ export function departureOf(core: EngineCore): string | undefined {
     : "This member was removed from the space, or this device was revoked.";
 }
 
-export const canSave = (core: EngineCore): boolean =>
+export const canSave = (core: SpaceCore): boolean =>
   core.mayWrite && departureOf(core) === undefined;
 
 export function connectionStatus({ core, link }: DocumentHost): ProviderStatus {

@@ -1,6 +1,6 @@
 /** Lists and revokes a person's devices. */
 import type { DeviceId } from "@skein/shared/id/id.ts";
-import type { EngineCore } from "../../engine/core/engine-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { OwnRevocations } from "../../engine/devices/own-revocations.ts";
 import { RevocationWatch } from "../../engine/keys/revocation-state.ts";
 import { ownDevices } from "../../engine/devices/own-devices.ts";
@@ -20,7 +20,7 @@ type ListedDevice = DeviceInfo & { readonly id: DeviceId };
 export async function listDevices(context: DeviceContext): Promise<ListedDevice[]> {
   const app = await startIfPossible(context);
   if (app?.me.get() === undefined) return [];
-  const { account, link } = app.engine;
+  const { account, link } = app;
   const personal = await personalOf(app);
   const { core } = personal;
   if (core.mayWrite) await core.untilApplied(core.head.get());
@@ -58,7 +58,7 @@ export async function revokeDevice(
   const { id, isThis } = pick("device", await listDevices(context), wanted);
   if (isThis) throw new SkeinError("invalid-input", "A device cannot revoke itself. Call `erase`.");
   const app = await context.start();
-  const { account, held } = app.engine;
+  const { account, held } = app;
   const personal = await personalOf(app);
   checkNotRevoked(personal);
   await checkMayManage(app, words);
@@ -77,8 +77,8 @@ export async function revokeDevice(
       (core) =>
         !isRemoved(core) && revocations.concerning(core).some(({ device }) => device === id),
     );
-  const stateIn = (core: EngineCore): string => RevocationWatch.of(core).ofOwn(id).state;
-  const isSettled = (core: EngineCore): boolean =>
+  const stateIn = (core: SpaceCore): string => RevocationWatch.of(core).ofOwn(id).state;
+  const isSettled = (core: SpaceCore): boolean =>
     stateIn(core) !== "sending" || isDisconnected(app, core);
   await poll(() => exposed.every(isSettled), signal, rotatedWithinMs);
   const pending = exposed

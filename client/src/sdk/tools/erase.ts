@@ -7,7 +7,8 @@ import { departureOf } from "../documents/space-state.ts";
 import { SkeinError } from "../errors.ts";
 import type { Lifetime } from "../lifetime.ts";
 import { pause } from "../pause.ts";
-import type { SdkApp, SdkSpace } from "../runtime-types.ts";
+import type { Engine } from "../../engine/engine.ts";
+import type { Space } from "../../engine/space.ts";
 import { isAtAbandonedRelay } from "./abandoned-relay.ts";
 import type { DeviceContext } from "./context.ts";
 import { uploadAll } from "./files.ts";
@@ -31,7 +32,7 @@ export async function erase(context: DeviceContext, force: boolean): Promise<voi
   await life.close();
   if (app !== undefined) {
     // A failing disk or relay must not prevent the erasure.
-    await app.engine.device.scheduler.within(
+    await app.device.scheduler.within(
       announcedWithinMs,
       announce(app).catch(() => {}),
     );
@@ -40,7 +41,7 @@ export async function erase(context: DeviceContext, force: boolean): Promise<voi
 }
 
 /** A copy from a credential never has the only keys. */
-function checkRecoverable({ engine: { held, device }, spaces }: SdkApp): void {
+function checkRecoverable({ held, device, spaces }: Engine): void {
   if (usesRecovery(held) || device.platform.staleCopy) return;
   if (spaces.get().some(({ tag }) => held.core(tag)?.record.get().removed === undefined))
     throw new SkeinError(
@@ -69,20 +70,20 @@ async function saveDocuments(life: Lifetime): Promise<void> {
   }
 }
 
-async function untilAllSent(app: SdkApp, life: Lifetime, signal: AbortSignal): Promise<void> {
-  const { held, link } = app.engine;
+async function untilAllSent(app: Engine, life: Lifetime, signal: AbortSignal): Promise<void> {
+  const { held, link } = app;
   const personal = held.personal.get();
   await Promise.all([personal?.ready, ...held.cores.get().map(({ ready }) => ready)]);
   const listsKeys = personal !== undefined && usesRecovery(held) && !isRemoved(personal.core);
-  const isSafe = (space: SdkSpace): boolean =>
+  const isSafe = (space: Space): boolean =>
     isRemoved(space.core) ||
     (isSent(space.core) &&
       space.core.outgoing.get().size === 0 &&
       (!listsKeys || isRecoverable(personal, space)));
   const deadlineMs = performance.now() + sentWithinMs;
   const hasTime = (): boolean => performance.now() < deadlineMs;
-  const reuploaded = new Set<SdkSpace>();
-  const findUnsent = async (): Promise<SdkSpace | undefined> => {
+  const reuploaded = new Set<Space>();
+  const findUnsent = async (): Promise<Space | undefined> => {
     await saveDocuments(life);
     // Conversations count too.
     const spaces = held.all.get().flatMap(({ tag }) => app.space(tag) ?? []);
@@ -122,8 +123,8 @@ async function untilAllSent(app: SdkApp, life: Lifetime, signal: AbortSignal): P
 }
 
 /** Tells the person's other devices. A copy from a credential stays silent, because its device lives on. */
-async function announce(app: SdkApp): Promise<void> {
-  const { held, device, account } = app.engine;
+async function announce(app: Engine): Promise<void> {
+  const { held, device, account } = app;
   const personal = held.personal.get();
   if (personal === undefined || !usesRecovery(held) || device.platform.staleCopy) return;
   if (isDisconnected(app, personal.core)) return;

@@ -12,7 +12,7 @@ import {
 import { filesDocument } from "../../engine/blobs/file-operations.ts";
 import { LocalFiles } from "../../engine/blobs/local-files.ts";
 import { type ProgramFile, programFiles } from "../../engine/blobs/program-files.ts";
-import type { EngineCore } from "../../engine/core/engine-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { steadyRead } from "../../engine/core/steady-reads.ts";
 import { applyChange, checkWritable } from "../apply-change.ts";
 import { contentToAttach } from "../attachment.ts";
@@ -37,7 +37,7 @@ const failures: Partial<Record<StallReason, readonly [SkeinErrorCode, string]>> 
   damaged: ["storage", "its only copy is corrupted. Withdraw it with `deleteFile`"],
 };
 
-const storeOf = ({ device, tag }: EngineCore): DeviceFileStore =>
+const storeOf = ({ device, tag }: SpaceCore): DeviceFileStore =>
   new DeviceFileStore(device.kv, tag);
 const nameOf = (file: Blob): string => (file instanceof File ? file.name : "");
 
@@ -81,7 +81,7 @@ async function upload(
   if ((await storeOf(core).say([object], core.device.env.clock.now())).length > 0) return;
   const files = [nameOfObject(object)];
   core.filesGoOut(files);
-  app.engine.link.wish({ kind: "send files", space: core.tag, files });
+  app.link.wish({ kind: "send files", space: core.tag, files });
 }
 
 export async function listFiles(context: SpaceContext, signal: AbortSignal): Promise<FileInfo[]> {
@@ -125,8 +125,7 @@ export async function download(
     if (!isFirst && !(await keepsWaiting(transfer?.stands))) return;
     let hasArrived = false;
     const stop = core.onFile.on((name) => (hasArrived ||= name === id));
-    if (transfer === undefined)
-      app.engine.link.wish({ kind: "fetch file", space: core.tag, object });
+    if (transfer === undefined) app.link.wish({ kind: "fetch file", space: core.tag, object });
     await poll(() => hasArrived, signal, recheckMs).finally(stop);
   }
 }
@@ -144,7 +143,7 @@ export async function deleteFile(
       core.append(filesDocument(core), () => [encodeDeletedFile(file.id)]),
     ),
   );
-  app.engine.link.wish({ kind: "leave file", space: core.tag, object: file.object });
+  app.link.wish({ kind: "leave file", space: core.tag, object: file.object });
 }
 
 /** Offers this device's files to a new relay. */
@@ -197,7 +196,7 @@ async function currentFiles(
   const document = filesDocument(core);
   await core.ready;
   while ((await core.device.models.pending(core.tag)).some((part) => part.document === document)) {
-    app.engine.link.wish({ kind: "want", space: core.tag, document });
+    app.link.wish({ kind: "want", space: core.tag, document });
     await pause(recheckMs, signal);
   }
   return (await steadyRead(core, () => programFiles(core))).filter(({ isDeleted }) => !isDeleted);

@@ -4,7 +4,7 @@ import { fetchConnectionReport } from "../../transport/relay-reports.ts";
 import type { FullBrowserSpace } from "../types.ts";
 import { spacesOf } from "../joined-spaces.ts";
 import { fold } from "../pick.ts";
-import type { SdkApp } from "../runtime-types.ts";
+import type { Engine } from "../../engine/engine.ts";
 import type { DeviceContext } from "./context.ts";
 import { exclusively, personalOf, untilArrived, untilListed } from "./personal-space.ts";
 import { unreachable } from "./relay-wait.ts";
@@ -20,14 +20,14 @@ export async function findOrCreateSpace<Space extends FullBrowserSpace>(
   // Waiting for the relay happens outside the lock, so that it delays no call that can work offline.
   const mustAsk = await exclusively(app, signal, async () => {
     if (app.me.get() !== undefined) await personalOf(app);
-    return usesRecovery(app.engine.held) && oldestNamed(app, name) === undefined;
+    return usesRecovery(app.held) && oldestNamed(app, name) === undefined;
   });
   if (mustAsk) await untilArrived(app, signal);
   return exclusively(app, signal, async () => {
     const found = oldestNamed(app, name);
     if (found !== undefined) return facade.space(found);
     // With a token, `createSpace` waits for the relay without a limit.
-    const { platform, relay } = app.engine.device;
+    const { platform, relay } = app.device;
     if (token !== undefined && (await fetchConnectionReport(platform, relay)) === "unreachable")
       throw unreachable(relay);
     const created = await facade.createSpace(name, options);
@@ -38,7 +38,7 @@ export async function findOrCreateSpace<Space extends FullBrowserSpace>(
 }
 
 /** All of a person's devices agree on the order, and a space that is joined later never wins. */
-function oldestNamed(app: SdkApp, name: string): string | undefined {
+function oldestNamed(app: Engine, name: string): string | undefined {
   return spacesOf(app)
     .filter((space) => fold(space.name.get()) === fold(name) && !isRemoved(space.core))
     .map(({ tag, core }) => ({ tag, sinceMs: core.record.get().sinceMs }))

@@ -7,14 +7,14 @@ import { isGiven } from "@skein/shared/space/link-endings.ts";
 import { revokeInvite as revoke } from "../../engine/invites/revoke-invite.ts";
 import { applyChange, checkWritable } from "../apply-change.ts";
 import { SkeinError } from "../errors.ts";
-import type { SdkSpace } from "../runtime-types.ts";
+import type { Space } from "../../engine/space.ts";
 import type { InviteInfo } from "../tool-types.ts";
 import type { SpaceContext } from "./context.ts";
 import { isCurrent, isDisconnected, poll } from "./waits.ts";
 import type { Invite } from "@skein/shared/space/membership.ts";
 import { numberOfRole } from "@skein/shared/crypto/access-keys.ts";
 
-export async function listInvites({ core }: SdkSpace): Promise<InviteInfo[]> {
+export async function listInvites({ core }: Space): Promise<InviteInfo[]> {
   await core.ready;
   if (core.mayWrite) await core.untilApplied(core.head.get());
   const membership = core.membership.get();
@@ -50,7 +50,7 @@ export async function revokeInvite(
   if (found.by !== core.me && space.myRole.get() !== "owner")
     throw new SkeinError("refused", "Only owners can revoke another member's invite.");
   const outcome = await life.write(() =>
-    applyChange(space, inTurn, () => revoke(core, app.engine.link, found.invite)),
+    applyChange(space, inTurn, () => revoke(core, app.link, found.invite)),
   );
   if (outcome.kind === "failed")
     throw new SkeinError("refused", `The invite was not revoked: ${outcome.detail}.`);
@@ -59,7 +59,7 @@ export async function revokeInvite(
 }
 
 /** The problem to report when a member opens a link that offers more than their role. */
-export function unchangedRole(space: SdkSpace, link: string): SkeinError | undefined {
+export function unchangedRole(space: Space, link: string): SkeinError | undefined {
   const [role, offered] = [space.myRole.get(), findInvite(space, link)?.role];
   if (offered === undefined || numberOfRole[offered] <= numberOfRole[role]) return undefined;
   return new SkeinError(
@@ -68,7 +68,7 @@ export function unchangedRole(space: SdkSpace, link: string): SkeinError | undef
   );
 }
 
-function findInvite({ core }: SdkSpace, wanted: string): Invite | undefined {
+function findInvite({ core }: Space, wanted: string): Invite | undefined {
   const link = parseInviteLink(wanted);
   const hash = link.kind === "refusal" ? undefined : inviteCodeHash(core.device.suite, link.code);
   return core.membership

@@ -2,7 +2,7 @@
 import { memberLabels } from "@skein/shared/crypto/member-seed.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { spaceOfSecret } from "@skein/shared/space/new-space.ts";
-import type { EngineDevice } from "../../engine/core/engine-device.ts";
+import type { Device } from "../../engine/core/device.ts";
 import { isChangingKeys } from "../../engine/keys/outdated-keys.ts";
 import { Meeting } from "../../transport/meeting.ts";
 import { SkeinError } from "../errors.ts";
@@ -10,7 +10,7 @@ import { waitForRelay } from "./relay-wait.ts";
 
 /** Rejects unless the relay has the personal space that derives from `seed`. */
 export async function checkKnownWords(
-  device: EngineDevice,
+  device: Device,
   seed: Uint8Array<ArrayBuffer>,
   signal: AbortSignal,
 ): Promise<void> {

@@ -5,14 +5,14 @@ import { nextStep } from "@skein/shared/space/parting-steps.ts";
 import type { PersonalSettings } from "../../engine/core/settings.ts";
 import { opensSpace } from "../../engine/devices/own-spaces.ts";
 import { listedIn, recordOf } from "../../engine/devices/space-list.ts";
-import type { SdkApp } from "../runtime-types.ts";
+import type { Engine } from "../../engine/engine.ts";
 
 /**
  * Includes the conversations, private notes and guest copies that `skein/browser` otherwise skips.
  * Returns the spaces that could not be opened, or that contain one.
  */
 export async function openListedSpaces(
-  { engine: { device, held } }: SdkApp,
+  { device, held }: Engine,
   personal: PersonalSettings,
 ): Promise<SpaceTag[]> {
   await held.whole;

@@ -1,7 +1,7 @@
 /** Moves a space to another relay (docs/moving.md). */
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { programFiles } from "../../engine/blobs/program-files.ts";
-import type { EngineCore } from "../../engine/core/engine-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import {
   certificatesToBring,
   rememberedToken,
@@ -16,7 +16,8 @@ import { applyChange } from "../apply-change.ts";
 import { SkeinError } from "../errors.ts";
 import { outdatedError } from "../outdated.ts";
 import { checkOrigin } from "../origin-check.ts";
-import type { SdkApp, SdkSpace } from "../runtime-types.ts";
+import type { Engine } from "../../engine/engine.ts";
+import type { Space } from "../../engine/space.ts";
 import { rememberToken } from "../tokens.ts";
 import type { SpaceContext } from "./context.ts";
 import { download, uploadAll } from "./files.ts";
@@ -27,7 +28,7 @@ import { personalOf } from "./personal-space.ts";
 
 const listedWithinMs = 10_000;
 
-export const relayOf = ({ core }: Pick<SdkSpace, "core">): RelayOrigin =>
+export const relayOf = ({ core }: Pick<Space, "core">): RelayOrigin =>
   core.record.get().relays[0] ?? core.device.relay;
 
 export async function moveTo(
@@ -61,16 +62,15 @@ export async function moveTo(
     if (announces) await leaveRelay(context, relay, signal);
     await core.changeRecord((record) => movedRecord(record, relay));
   }
-  app.engine.link.wish({ kind: "connect now" });
+  app.link.wish({ kind: "connect now" });
   // Until then, the status and the upload would concern the old relay.
   await poll(() => hasSwitched(app, core), signal);
   await uploadAll(context);
   await sync({ signal });
-  if (former !== relay && usesRecovery(app.engine.held))
-    await untilMoveListed(context, former, signal);
+  if (former !== relay && usesRecovery(app.held)) await untilMoveListed(context, former, signal);
 }
 
-function hasSwitched(app: SdkApp, core: EngineCore): boolean {
+function hasSwitched(app: Engine, core: SpaceCore): boolean {
   const network = statusOf(app, core)?.network;
   return (
     network !== undefined && "relay" in network && network.relay === relayName(relayOf({ core }))
@@ -94,7 +94,7 @@ async function untilMoveListed(
 }
 
 async function register(
-  { device, record }: EngineCore,
+  { device, record }: SpaceCore,
   relay: RelayOrigin,
   given: string | undefined,
 ): Promise<void> {

@@ -7,7 +7,8 @@ import { opensSpace } from "../../engine/devices/own-spaces.ts";
 import { usesRecovery } from "../../engine/devices/recovery-use.ts";
 import { isListed, listedIn } from "../../engine/devices/space-list.ts";
 import { SkeinError } from "../errors.ts";
-import type { SdkApp, SdkSpace } from "../runtime-types.ts";
+import type { Engine } from "../../engine/engine.ts";
+import type { Space } from "../../engine/space.ts";
 import type { DeviceContext } from "./context.ts";
 import { waitForRelay } from "./relay-wait.ts";
 import { isCurrent, isDisconnected, isRemoved, isSent, poll, statusOf } from "./waits.ts";
@@ -16,7 +17,7 @@ import { isCurrent, isDisconnected, isRemoved, isSent, poll, statusOf } from "./
 const newKeysWithinMs = 5_000;
 
 /** Undefined on a new device without a relay. */
-export const startIfPossible = ({ start }: DeviceContext): Promise<SdkApp | undefined> =>
+export const startIfPossible = ({ start }: DeviceContext): Promise<Engine | undefined> =>
   start().catch((error: unknown) => {
     if (error instanceof SkeinError && error.code === "no-relay") return undefined;
     throw error;
@@ -24,19 +25,19 @@ export const startIfPossible = ({ start }: DeviceContext): Promise<SdkApp | unde
 
 /** Runs one task of the device at a time, after loading what other tabs have stored. */
 export function exclusively<Result>(
-  app: SdkApp,
+  app: Engine,
   signal: AbortSignal,
   task: () => Promise<Result>,
 ): Promise<Result> {
-  const { device, account } = app.engine;
+  const { device, account } = app;
   return device.platform.locks.request(`${device.name}/account`, { signal }, async () => {
     await account.readRecords();
     return task();
   });
 }
 
-export async function personalOf(app: SdkApp): Promise<PersonalSettings> {
-  const { held, account } = app.engine;
+export async function personalOf(app: Engine): Promise<PersonalSettings> {
+  const { held, account } = app;
   if (app.me.get() === undefined)
     throw new SkeinError("not-found", "This device belongs to nobody yet. Call `recover` first.");
   if (held.personal.get() === undefined) await held.foundPersonal(account.current);
@@ -52,7 +53,7 @@ export function checkNotRevoked({ core }: PersonalSettings): void {
 
 /** Waits for a condition that needs the personal space's relay. Rejects if it refuses or is unreachable. */
 export async function untilAtRelay(
-  app: SdkApp,
+  app: Engine,
   personal: PersonalSettings,
   isDone: () => boolean,
   signal: AbortSignal,
@@ -76,7 +77,7 @@ export async function untilAtRelay(
     {
       relay,
       network: () => statusOf(app, core)?.network,
-      connectNow: () => app.engine.link.wish({ kind: "connect now" }),
+      connectNow: () => app.link.wish({ kind: "connect now" }),
       isDone: check,
     },
     signal,
@@ -84,8 +85,8 @@ export async function untilAtRelay(
 }
 
 /** Waits until this device has opened every space that the relay's copy lists. */
-export async function untilArrived(app: SdkApp, signal: AbortSignal): Promise<void> {
-  const { device, held } = app.engine;
+export async function untilArrived(app: Engine, signal: AbortSignal): Promise<void> {
+  const { device, held } = app;
   const personal = await personalOf(app);
   const isKnown = (): boolean => {
     const network = statusOf(app, personal.core)?.network;
@@ -106,24 +107,20 @@ export async function untilArrived(app: SdkApp, signal: AbortSignal): Promise<vo
   }
 }
 
-function isInList(personal: PersonalSettings, { tag }: Pick<SdkSpace, "tag">): boolean {
+function isInList(personal: PersonalSettings, { tag }: Pick<Space, "tag">): boolean {
   const listing = listedIn(personal, tag);
   return listing === "unknown" || listing?.state === "in";
 }
 
 /** Whether the words restore the space, or have no need to. */
-export const isRecoverable = (personal: PersonalSettings, { core }: SdkSpace): boolean =>
+export const isRecoverable = (personal: PersonalSettings, { core }: Space): boolean =>
   isRemoved(core) ||
   core.record.get().left !== undefined ||
   (isInList(personal, core) && isSent(personal.core));
 
 /** Waits until the words restore the space, if they are in use and their relay is reachable. */
-export async function untilListed(
-  app: SdkApp,
-  space: SdkSpace,
-  signal: AbortSignal,
-): Promise<void> {
-  if (!usesRecovery(app.engine.held)) return;
+export async function untilListed(app: Engine, space: Space, signal: AbortSignal): Promise<void> {
+  if (!usesRecovery(app.held)) return;
   const personal = await personalOf(app);
   const isFutile = (): boolean =>
     [personal.core, space.core].some((core) => isDisconnected(app, core));

@@ -5,7 +5,7 @@ import { recoveryKey } from "../../engine/devices/recovery-use.ts";
 import type { FullBrowserSpace } from "../types.ts";
 import { spacesOf } from "../joined-spaces.ts";
 import { SkeinError } from "../errors.ts";
-import type { SdkApp } from "../runtime-types.ts";
+import type { Engine } from "../../engine/engine.ts";
 import type { DeviceContext } from "./context.ts";
 import { checkKnownWords } from "./known-words.ts";
 import {
@@ -31,7 +31,7 @@ export async function recoveryWords(
     );
   const personal = await personalOf(app);
   checkNotRevoked(personal);
-  const words = await app.engine.account.recoveryWords();
+  const words = await app.account.recoveryWords();
   if (words === undefined)
     throw new SkeinError("not-found", "This device does not store the recovery words.");
   if (personal.bytesOf(recoveryKey) === undefined)
@@ -68,8 +68,8 @@ export async function recover<Space extends FullBrowserSpace>(
   const app = await start();
   await exclusively(app, signal, async () => {
     if (app.me.get() === undefined) {
-      await checkKnownWords(app.engine.device, given.seed, signal);
-      await life.write(() => app.engine.account.link(words));
+      await checkKnownWords(app.device, given.seed, signal);
+      await life.write(() => app.account.link(words));
     }
     if (!(await areOwnWords(app, words)))
       throw new SkeinError(
@@ -80,12 +80,12 @@ export async function recover<Space extends FullBrowserSpace>(
   await untilArrived(app, signal);
   const stored = (await personalOf(app)).get("name").get();
   const name = options.name ?? stored ?? defaultName;
-  await life.write(() => (name === stored ? app.engine.account.called(name) : app.rename(name)));
+  await life.write(() => (name === stored ? app.account.called(name) : app.rename(name)));
   // A space may name a relay that is gone. The caller then needs it for `moveTo`.
   for (const { core } of spacesOf(app))
     await poll(() => isCurrent(app, core) || isDisconnected(app, core), signal);
   // A program may close right away, which would leave the seed in its folder until the next start.
-  await poll(() => !app.engine.account.current.isSeedTemporary, signal, seedDeletedWithinMs);
+  await poll(() => !app.account.current.isSeedTemporary, signal, seedDeletedWithinMs);
   return facade.spaces();
 }
 
@@ -93,7 +93,7 @@ export async function forgetRecoveryWords({ start }: DeviceContext, words: strin
   const app = await start();
   checkNotRevoked(await personalOf(app));
   await checkOwnWords(app, words);
-  const { account } = app.engine;
+  const { account } = app;
   if (account.custody.get() === "none") return;
   await (
     await account.manager()
@@ -101,19 +101,19 @@ export async function forgetRecoveryWords({ start }: DeviceContext, words: strin
 }
 
 /** Rejects unless `words` are this person's, or are omitted on a device that stores them. */
-export async function checkMayManage(app: SdkApp, words: string | undefined): Promise<void> {
+export async function checkMayManage(app: Engine, words: string | undefined): Promise<void> {
   if (words !== undefined) return checkOwnWords(app, words);
-  if (!["words", "keys"].includes(app.engine.account.custody.get()))
+  if (!["words", "keys"].includes(app.account.custody.get()))
     throw new SkeinError(
       "invalid-input",
       "This device does not store the recovery words. Pass them as `words`.",
     );
 }
 
-async function checkOwnWords(app: SdkApp, words: string): Promise<void> {
+async function checkOwnWords(app: Engine, words: string): Promise<void> {
   if (!(await areOwnWords(app, words)))
     throw new SkeinError("invalid-input", "`words` are not this person's recovery words.");
 }
 
-const areOwnWords = async ({ engine }: SdkApp, words: string): Promise<boolean> =>
+const areOwnWords = async (engine: Engine, words: string): Promise<boolean> =>
   (await seedOfWords(engine.device, engine.account.current, words)) !== undefined;

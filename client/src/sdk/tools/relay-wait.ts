@@ -1,6 +1,6 @@
 /** Waits for something that needs a relay, and gives up if the relay stays unreachable. */
 import type { Network } from "../../engine/api/sync.ts";
-import type { EngineDevice } from "../../engine/core/engine-device.ts";
+import type { Device } from "../../engine/core/device.ts";
 import { isChangingKeys } from "../../engine/keys/outdated-keys.ts";
 import type { RelayOrigin } from "../../transport/address.ts";
 import { SkeinError } from "../errors.ts";
@@ -24,7 +24,7 @@ export const unreachable = (relay: RelayOrigin): SkeinError =>
 
 /** Only time without a connection is limited, because a download can take any time. */
 export async function waitForRelay(
-  { platform }: EngineDevice,
+  { platform }: Device,
   { relay, network, connectNow, isDone }: RelayWait,
   signal: AbortSignal,
 ): Promise<void> {

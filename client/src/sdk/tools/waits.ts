@@ -1,9 +1,9 @@
 /** Waits for conditions that depend on several parts of the runtime. */
-import type { EngineCore } from "../../engine/core/engine-core.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { SpaceStatus } from "../../engine/core/status.ts";
 import { isChangingKeys } from "../../engine/keys/outdated-keys.ts";
 import { pause } from "../pause.ts";
-import type { SdkApp } from "../runtime-types.ts";
+import type { Engine } from "../../engine/engine.ts";
 
 const pollMs = 25;
 
@@ -21,23 +21,23 @@ export async function poll(
   return true;
 }
 
-export const statusOf = (app: SdkApp, { tag }: EngineCore): SpaceStatus | undefined =>
-  app.engine.link.status.get().spaces.get(tag);
+export const statusOf = (app: Engine, { tag }: SpaceCore): SpaceStatus | undefined =>
+  app.link.status.get().spaces.get(tag);
 
-export const isRemoved = ({ record }: EngineCore): boolean => record.get().removed !== undefined;
+export const isRemoved = ({ record }: SpaceCore): boolean => record.get().removed !== undefined;
 
 /** Whether the space is neither connected to its relay nor about to be. */
-export function isDisconnected(app: SdkApp, core: EngineCore): boolean {
+export function isDisconnected(app: Engine, core: SpaceCore): boolean {
   const network = statusOf(app, core)?.network;
   if (isRemoved(core) || core.isClosed) return true;
   return network !== undefined && !network.kind.startsWith("connect") && !isChangingKeys(network);
 }
 
-export const isSent = ({ pending, sent, head }: EngineCore): boolean =>
+export const isSent = ({ pending, sent, head }: SpaceCore): boolean =>
   pending === 0 && sent.get().storedTo >= head.get();
 
 /** Whether this device has applied all that the relay has. */
-export function isCurrent(app: SdkApp, core: EngineCore): boolean {
+export function isCurrent(app: Engine, core: SpaceCore): boolean {
   const status = statusOf(app, core);
   if (status?.network.kind !== "connected") return false;
   // `equalsRelay` alone also holds while stored entries wait for their authors to be verified.

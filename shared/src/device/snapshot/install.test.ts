@@ -69,17 +69,19 @@ async function readWhole(device: Device): Promise<Record<string, unknown>> {
   const { models } = device;
   const all: Record<string, unknown> = {
     channels: await models.channels(space),
-    parked: (await models.parked(space)).map(withoutTime),
-    clocks: await models.clocks(space),
-    pending: await models.pending(space),
+    parked: (await models.documents.parked(space)).map(withoutTime),
+    clocks: await models.documents.clocks(space),
+    pending: await models.documents.pending(space),
   };
   for (const [name, document] of Object.entries(documents)) {
     const messages = (await allMessages(models, document, space)) as MessageRecord[];
     all[`${name} messages`] = messages.map(withoutTime);
     const backwards = await models.messagesBefore(space, document, undefined, 1e9);
     expect(backwards.messages.map(orderKey)).toEqual(messages.map(orderKey));
-    all[`${name} operations`] = (await models.operations(space, document)).map(withoutTime);
-    const { snapshot, updates, pending } = await models.document(space, document);
+    all[`${name} operations`] = (await models.documents.operations(space, document)).map(
+      withoutTime,
+    );
+    const { snapshot, updates, pending } = await models.documents.document(space, document);
     const lines =
       snapshot === undefined ? [] : new TextDecoder().decode(snapshot.bytes).split("\n");
     all[`${name} updates`] = [...lines, ...updates.map(lineOf)].sort();
@@ -151,7 +153,7 @@ describe("a database initialised from a snapshot", () => {
 
         const rest = shuffled(beyond(entries, vectorOf(manifest)), roll, vectorOf(manifest));
         for (;;) {
-          const pending = await device.models.pending(space);
+          const pending = await device.models.documents.pending(space);
           expect(await device.store.isPartial(space)).toBe(pending.length > 0);
           if (pending.length === 0 && rest.length === 0) break;
           if (rest.length > 0 && (pending.length === 0 || roll(2) === 0)) {
@@ -268,7 +270,7 @@ const behind = (key: ReturnType<typeof orderKey>) => {
 
 /** The state of an incomplete install, which must be equal after equal steps. */
 const readPending = async ({ models }: Device): Promise<unknown> => ({
-  pending: await models.pending(space),
+  pending: await models.documents.pending(space),
   channels: await models.channels(space),
 });
 

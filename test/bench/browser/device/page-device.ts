@@ -1,9 +1,10 @@
 /** The app's runtime on IndexedDB, with one open channel and no interface. */
 import { until } from "@skein/client/platform/observable.ts";
 import type { OpenChannel } from "@skein/client/runtime/chat/api.ts";
-import { type LiveApp, openApp } from "@skein/client/runtime/compose/app.ts";
-import { browserPlatform } from "@skein/client/runtime/compose/platform.ts";
-import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import type { Engine } from "@skein/client/engine/engine.ts";
+import { openApp } from "@skein/client/runtime/open-app.ts";
+import { browserPlatform } from "@skein/client/runtime/browser-platform.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import { countWork, type KvWork } from "../../../support/kv-work.ts";
 import { type DeviceActions, floorSealer, messageText } from "../../device/actions.ts";
 
@@ -11,20 +12,20 @@ let channel: OpenChannel;
 let work: KvWork;
 let sent = 0;
 
-async function start(name: string): Promise<LiveApp> {
+async function start(name: string): Promise<Engine> {
   const platform = { ...browserPlatform(), newPeerSocket: undefined };
   const app = await openApp({ platform });
   await app.introduce(name);
   return app;
 }
 
-async function follow(space: LiveSpace | undefined): Promise<LiveSpace> {
+async function follow(space: Space | undefined): Promise<Space> {
   if (space === undefined) throw new Error("the space did not open");
   await until(space.sync, () => space.sync.get().equal);
-  await until(space.channels, () => space.channels.get().length > 0);
-  const [general] = space.channels.get();
+  await until(space.chat.channels, () => space.chat.channels.get().length > 0);
+  const [general] = space.chat.channels.get();
   if (general === undefined) throw new Error("the space has no channel");
-  channel = await space.openChannel(general.id);
+  channel = await space.chat.open(general.id);
   // As the message list does, observe the rows and stay at their end.
   channel.messages.subscribe(() => {});
   channel.hasNewer.subscribe(() => void channel.toNewest());

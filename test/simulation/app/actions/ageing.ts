@@ -19,8 +19,8 @@ async function postDisappearing(turn: Turn): Promise<void> {
   const { workspace, disappearing } = turn.model;
   skipUnless(turn.offersWriting(workspace));
   const [space, name] = [turn.space(workspace), turn.sim.token("channel")];
-  const id = await turn.attempt(space.createChannel(name));
-  await turn.attempt(space.setStays(id, 7));
+  const id = await turn.attempt(space.catalog.createChannel(name));
+  await turn.attempt(space.catalog.setStays(id, 7));
   const channel = new Channel(workspace, id, turn.did(`creates ${name} for disappearing messages`));
   disappearing.push(await post(turn, channel));
 }

@@ -41,12 +41,12 @@ async function converse(turn: Turn, kind: "direct" | "private"): Promise<void> {
     others: others.map(({ id }) => id),
   };
   const tag = await turn.attempt(
-    turn.app.converse(model.workspace.tag, conversation),
+    turn.app.conversations.start(model.workspace.tag, conversation),
     turn.is("reader"),
   );
   if (model.audiences.some((audience) => audience.tag === tag)) return;
   const audience = addAudience(turn, kind, tag, others);
-  const channel = new Channel(audience, turn.pick(turn.space(audience).channels.get()).id);
+  const channel = new Channel(audience, turn.pick(turn.space(audience).chat.channels.get()).id);
   model.channels.push(channel);
   await turn.sim.until("a new conversation does not open", () => turn.offersWriting(audience));
   await post(turn, channel);
@@ -101,7 +101,10 @@ export const audiences: Feature = {
     weight: 2,
     async run(turn) {
       skipUnless(turn.space(turn.model.workspace).members.get().length > 0);
-      const tag = await turn.attempt(turn.app.onlyMe(turn.model.workspace.tag), turn.is("reader"));
+      const tag = await turn.attempt(
+        turn.app.conversations.onlyMe(turn.model.workspace.tag),
+        turn.is("reader"),
+      );
       if (turn.model.audiences.every((audience) => audience.tag !== tag)) {
         addAudience(turn, "only me", tag, []);
       }
@@ -114,7 +117,10 @@ export const audiences: Feature = {
       await turn.prepareRuling();
       const [audience, { model }] = [pickPrivateChannel(turn), turn];
       const person = turn.otherMember((each) => hasRole(audience, each, "reader") === "no");
-      await turn.attempt(turn.space(audience).admit([person.id]), turn.is("owner", audience));
+      await turn.attempt(
+        turn.space(audience).people.admit([person.id]),
+        turn.is("owner", audience),
+      );
       const act = turn.did(`adds ${person.name} to ${audience.name}`);
       model.rule(act, audience, person, "owner", () => counts(model, act, audience, "owner"));
     },
@@ -134,7 +140,7 @@ export const audiences: Feature = {
       const [note, to, { model }] = [await pickNote(turn), pickAudience(turn), turn];
       skipUnless(to !== note.audience);
       const sharing = await turn.attempt(
-        turn.app.openSharing(note.place.space, note.place.note),
+        turn.app.sharing.open(note.place.space, note.place.note),
         "yes",
       );
       // Its guest links have to be revoked first.

@@ -24,7 +24,7 @@ async function call(turn: Turn): Promise<void> {
       .live.get()
       .some((each) => each.channel === channel.id);
   const blocks = ({ tabs }: Device, { person }: Device): boolean =>
-    tabs[0]!.app.space(model.workspace.tag)?.blocked.get().has(person.id) === true;
+    tabs[0]!.app.space(model.workspace.tag)?.people.blocked.get().has(person.id) === true;
   const join = async (device: Device): Promise<void> => {
     const controls = await callsOn.get(device)!.controls();
     controls.join(place, { video: false, joinsOnly: device !== caller });

@@ -17,7 +17,7 @@ export const isListed = (turn: Turn, { audience, id }: Channel): boolean =>
   turn.offersWriting(audience) &&
   turn
     .space(audience)
-    .channels.get()
+    .chat.channels.get()
     .some((row) => row.id === id);
 
 /** It may be announcement-only: every device has to enforce that, whatever the views offer. */
@@ -36,7 +36,7 @@ export async function post(
   channel: Channel,
   attachment?: Attachment,
 ): Promise<Message> {
-  const open = await turn.space(channel.audience).openChannel(channel.id);
+  const open = await turn.space(channel.audience).chat.open(channel.id);
   const token = turn.sim.token("message");
   const result = await open.post(token, undefined, attachment && [attachment.file]);
   if (result.kind !== "posted") throw new Refused(result.kind, mayWriteIn(turn, channel));
@@ -73,7 +73,7 @@ export async function withMessage(
   const message = turn.pick(
     turn.model.messages.filter((each) => isWanted(each) && isListed(turn, each.channel)),
   );
-  const open = await turn.space(message.channel.audience).openChannel(message.channel.id);
+  const open = await turn.space(message.channel.audience).chat.open(message.channel.id);
   try {
     const row = open.messages.get().find(({ text }) => text.startsWith(message.token));
     skipUnless(row !== undefined && !row.pending && row.isRefused !== true);
@@ -119,7 +119,7 @@ export const publishing: Feature = {
     async run(turn) {
       const [channel, topic] = [pickChannel(turn), turn.sim.token("topic")];
       await turn.attempt(
-        turn.space(channel.audience).describeChannel(channel.id, { topic }),
+        turn.space(channel.audience).chat.describe(channel.id, { topic }),
         mayWriteIn(turn, channel),
       );
       const act = turn.did(`sets ${topic} in ${channel.audience.name}`);
@@ -136,7 +136,7 @@ export const chat: Feature = {
       const { workspace, channels } = turn.model;
       skipUnless(turn.offersWriting(workspace));
       const name = turn.sim.token("channel");
-      const id = await turn.attempt(turn.space(workspace).createChannel(name));
+      const id = await turn.attempt(turn.space(workspace).catalog.createChannel(name));
       channels.push(new Channel(workspace, id, turn.did(`creates ${name}`)));
     },
   },

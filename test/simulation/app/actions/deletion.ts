@@ -8,10 +8,10 @@ import { listedNotes, pickNote, setTrashed } from "./notes.ts";
 
 export async function deleteNote(turn: Turn, note: Note): Promise<void> {
   const plan = await turn.attempt(
-    turn.app.planDeletion(note.place.space, [note.place.note]),
+    turn.app.sharing.planDeletion(note.place.space, [note.place.note]),
     "yes",
   );
-  const isAllowed = turn.space(note.audience).mayDeleteNotes.get();
+  const isAllowed = turn.space(note.audience).deletion.isAllowed.get();
   // The originals are deleted first, so a refusal can come after some are gone.
   const act = turn.did(`deletes ${note.title} in ${note.audience.name}`);
   const known = new Set([...act.sees, ...turn.model.history.unpublishedBy(turn.device)]);

@@ -18,8 +18,10 @@ async function linkDevice(turn: Turn): Promise<Device> {
   const { sim } = turn;
   skipUnless(sim.devices.length < sim.devicesMax && sim.isConnected(turn.device));
   const profile = await sim.newProfile();
-  const here = asLinking(await turn.app.link(undefined, { secret: turn.person.recoveryWords }));
-  const sides = [here, asLinking(await profile.tab.app.link(here.shown?.link))];
+  const here = asLinking(
+    await turn.app.account.link(undefined, { secret: turn.person.recoveryWords }),
+  );
+  const sides = [here, asLinking(await profile.tab.app.account.link(here.shown?.link))];
   const untilBoth = (kind: string): Promise<void> =>
     sim.until("linking stalls", () => sides.every(({ state }) => state.get().kind === kind));
   await untilBoth("comparing");
@@ -62,7 +64,7 @@ export const revocation: Feature = {
       const target = linked.length > 0 ? turn.pick(linked) : await linkDevice(turn);
       if (turn.random.chance(0.25)) await createLink(turn);
       await turn.prepareRuling();
-      const manager = await turn.app.deviceManager();
+      const manager = await turn.app.devices.manager();
       const result = await turn.attempt(
         manager.revoke(target.id, turn.person.recoveryWords),
         "yes",
@@ -82,7 +84,7 @@ export const recovery: Feature = {
     weight: 0.5,
     by: managers,
     async run(turn) {
-      const manager = await turn.app.deviceManager();
+      const manager = await turn.app.devices.manager();
       const protection = { here: { kind: "none" }, removesElsewhere: true } as const;
       await turn.attempt(manager.protect(turn.person.recoveryWords, protection), "yes");
       turn.log("confirms the recovery words");
@@ -91,18 +93,19 @@ export const recovery: Feature = {
   recoverFromWords: {
     weight: 1,
     by: managers,
-    run: (turn) => replaceDevice(turn, ({ tab }) => tab.app.link(turn.person.recoveryWords)),
+    run: (turn) =>
+      replaceDevice(turn, ({ tab }) => tab.app.account.link(turn.person.recoveryWords)),
   },
   restoreBackup: {
     weight: 0.5,
     by: managers,
     async run(turn) {
       const { file } = await turn.attempt(
-        turn.app.backUp(backup, turn.person.recoveryWords),
+        turn.app.backups.backUp(backup, turn.person.recoveryWords),
         "yes",
       );
       turn.log("makes a backup");
-      await replaceDevice(turn, ({ tab }) => tab.app.restore(file, backup));
+      await replaceDevice(turn, ({ tab }) => tab.app.backups.restore(file, backup));
     },
   },
 };

@@ -25,11 +25,11 @@ export const discarding: Feature = {
     async run(turn) {
       const [audience, name] = [pickAudience(turn), turn.sim.token("folder")];
       const space = turn.space(audience);
-      const id = await turn.attempt(space.createFolder(name), turn.is("editor", audience));
+      const id = await turn.attempt(space.catalog.createFolder(name), turn.is("editor", audience));
       const recordDeletion = await created(turn, audience, [name]);
       skipUnless(turn.offersWriting(audience));
-      await turn.attempt(space.trashNote(id, true), turn.is("editor", audience));
-      await turn.attempt(space.deleteNotes([id]), turn.is("owner", audience));
+      await turn.attempt(space.catalog.trashNote(id, true), turn.is("editor", audience));
+      await turn.attempt(space.deletion.request([id]), turn.is("owner", audience));
       recordDeletion();
     },
   },

@@ -31,7 +31,7 @@ async function answerEvent(turn: Turn): Promise<void> {
   const { channel, answers } = event.card ?? (await invite(turn, event));
   const { audience } = channel;
   skipUnless(isListed(turn, channel));
-  const open = await turn.space(audience).openChannel(channel.id);
+  const open = await turn.space(audience).chat.open(channel.id);
   try {
     const row = cardIn(open.messages.get(), event);
     skipUnless(row !== undefined);

@@ -97,7 +97,7 @@ async function importCalendar(turn: Turn): Promise<void> {
   await run();
   const row = turn
     .space(audience)
-    .notes.get()
+    .catalog.notes.get()
     .find((each) => each.title === title);
   if (row === undefined && isAllowed === "yes") turn.sim.fail("an import omits an event", title);
   skipUnless(row !== undefined);

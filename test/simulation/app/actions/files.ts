@@ -40,7 +40,7 @@ export const files: Feature = {
       await turn.sim.sync();
       const isAllowed = all(mayChange(turn, from), mayChange(turn, to));
       const problems = await turn.attempt(
-        turn.app.copyFiles(from.place, to.place, names),
+        turn.app.sharing.copyFiles(from.place, to.place, names),
         isAllowed,
       );
       if (problems.size > 0) throw new Refused(JSON.stringify([...problems]), isAllowed);

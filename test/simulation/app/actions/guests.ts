@@ -14,7 +14,7 @@ async function withSharing(
   { place }: Note,
   task: (sharing: NoteSharing) => Promise<void>,
 ): Promise<void> {
-  const sharing = await turn.attempt(turn.app.openSharing(place.space, place.note), "yes");
+  const sharing = await turn.attempt(turn.app.sharing.open(place.space, place.note), "yes");
   await task(sharing).finally(() => sharing.close());
 }
 
@@ -90,7 +90,7 @@ export const guests: Feature = {
     by: ({ person }) => person.isGuest,
     async run(turn) {
       const isShown = ({ guests: copy }: Link): boolean =>
-        turn.offersWriting(copy) && turn.space(copy).notes.get().length > 0;
+        turn.offersWriting(copy) && turn.space(copy).catalog.notes.get().length > 0;
       const link = turn.pick(turn.model.links.filter(isShown));
       await type(turn, link.note, { link });
     },
@@ -113,7 +113,7 @@ export const guests: Feature = {
         skipUnless(
           turn
             .space(copy)
-            .invites.get()
+            .invites.rows.get()
             .every(({ revoked }) => revoked),
         );
         const url = await turn.attempt(

@@ -10,9 +10,9 @@ async function labelNote(turn: Turn): Promise<void> {
   const act = turn.began(`labels ${note.title} of ${note.audience.name} with ${tokens.join(" ")}`);
   note.labels.push({ tokens, act });
   const isAllowed = mayChange(turn, note);
-  await turn.attempt(space.renameNote(id, `${note.title} ${title}`), isAllowed);
-  await turn.attempt(space.tagNote(id, { add: [tag] }), isAllowed);
-  const comments = await space.openComments(id);
+  await turn.attempt(space.notes.rename(id, `${note.title} ${title}`), isAllowed);
+  await turn.attempt(space.catalog.tagNote(id, { add: [tag] }), isAllowed);
+  const comments = await space.comments.open(id);
   const { kind } = await comments.add(comment, undefined).finally(() => comments.close());
   if (kind !== "posted") throw new Refused(kind, isAllowed);
 }

@@ -142,7 +142,7 @@ export const invites: Feature = {
       const own = model.invites.filter(({ created }) => created.device.person === turn.person);
       const { id, name, isRevoked } = turn.pick(own);
       const isAllowed = all(turn.is("editor"), turn.reachesRelay);
-      const result = await turn.attempt(turn.space(model.workspace).revokeInvite(id), isAllowed);
+      const result = await turn.attempt(turn.space(model.workspace).invites.revoke(id), isAllowed);
       if (result.kind !== "done") throw new Refused(result.detail, isAllowed);
       const act = turn.did(`revokes ${name}`);
       isRevoked.write(act, true, () => counts(model, act, model.workspace, "editor"));

@@ -21,7 +21,7 @@ export const listedNotes = (turn: Turn, isTrashed = false): Note[] =>
       turn.offersWriting(audience) &&
       turn
         .space(audience)
-        .notes.get()
+        .catalog.notes.get()
         .some(({ id, trashed }) => id === place.note && trashed === isTrashed),
   );
 
@@ -35,7 +35,7 @@ export function mayChange(turn: Turn, { audience, isTrashed, isDeleted }: Note):
 async function createNote(turn: Turn): Promise<Note> {
   const [audience, title] = [pickAudience(turn), turn.sim.token("note")];
   const id = await turn.attempt(
-    turn.space(audience).createNote(title),
+    turn.space(audience).catalog.createNote(title),
     turn.is("editor", audience),
   );
   const note = new Note(title, audience, id, turn.did(`creates ${title} in ${audience.name}`));
@@ -64,7 +64,7 @@ export async function type(turn: Turn, note: Note, typing: Typing = {}): Promise
   const audience = link?.guests ?? note.audience;
   const open = await turn
     .space(audience)
-    .openNote(link ? guestNoteId(audience.tag) : note.place.note);
+    .notes.open(link ? guestNoteId(audience.tag) : note.place.note);
   // After a demotion the editor is read-only, and its document is a copy that is never saved.
   if (link === undefined && turn.space(audience).myRole.get() === "reader") {
     await open.close();
@@ -95,7 +95,7 @@ export async function type(turn: Turn, note: Note, typing: Typing = {}): Promise
 
 export async function setTrashed(turn: Turn, note: Note, isTrashed: boolean): Promise<void> {
   await turn.attempt(
-    turn.space(note.audience).trashNote(note.place.note, isTrashed),
+    turn.space(note.audience).catalog.trashNote(note.place.note, isTrashed),
     turn.is("editor", note.audience),
   );
   const act = turn.did(

@@ -15,7 +15,7 @@ async function withPoll(
 ): Promise<void> {
   const channel = pickChannel(turn);
   const { audience, id } = channel;
-  const open = await turn.space(audience).openChannel(id);
+  const open = await turn.space(audience).chat.open(id);
   try {
     // An event's card is a poll too, but the model has to record its answers.
     const row = open.messages

@@ -61,10 +61,10 @@ export const profiles: Feature = {
     by: mostlyOwners,
     async run(turn) {
       const space = turn.space(turn.model.workspace);
-      if (space.channels.get().length < 3) await chat["createChannel"]?.run(turn);
-      const { id } = turn.pick(space.channels.get().filter(({ general }) => !general));
+      if (space.chat.channels.get().length < 3) await chat["createChannel"]?.run(turn);
+      const { id } = turn.pick(space.chat.channels.get().filter(({ general }) => !general));
       await turn.attempt(
-        space.moveChannel(id, turn.pick(["first", "last"] as const)),
+        space.catalog.moveChannel(id, turn.pick(["first", "last"] as const)),
         turn.is("owner"),
       );
       turn.did("moves a channel");

@@ -43,7 +43,9 @@ async function readmit(turn: Turn): Promise<void> {
   const { model, sim } = turn;
   skipUnless(sim.isConnected(turn.device));
   await turn.prepareRuling();
-  const { removedMembers } = turn.space(model.workspace);
+  const {
+    people: { removed: removedMembers },
+  } = turn.space(model.workspace);
   const withDevices = (): readonly { readonly id: string }[] =>
     removedMembers.get().filter(({ id }) => sim.inUse.some(({ person }) => person.id === id));
   if (withDevices().length === 0) await changeRole(turn, undefined);

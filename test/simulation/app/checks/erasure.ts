@@ -59,7 +59,7 @@ export async function savedEdits({ model }: Simulation, { app }: Device): Promis
   const saved: Saved[] = [];
   for (const { space } of app.space(model.workspace.tag)?.allAudiences.get() ?? []) {
     if (space.kind.get() !== "private notes") continue;
-    for (const { id, title } of space.notes.get()) {
+    for (const { id, title } of space.catalog.notes.get()) {
       if (model.notes.every(({ place }) => place.note !== id))
         saved.push({ tag: space.tag, text: `${title} ${(await readNote(space, id)).text}` });
     }

@@ -4,7 +4,7 @@ import { pollResults } from "@skein/client/model/chat/poll-results.ts";
 import type { CalendarEvent, EventChange, EventTime } from "@skein/client/model/events/event.ts";
 import { timeText } from "@skein/client/model/events/event-time.ts";
 import type { Message } from "@skein/client/runtime/chat/api.ts";
-import type { Space } from "@skein/client/runtime/api/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { type Card, type PlannedEvent, seriesDays } from "../model/events.ts";
 import type { Model } from "../model/model.ts";
@@ -99,7 +99,7 @@ const cardExists = (model: Model, { act, channel, isDeleted }: Card): Verdict =>
   all(publishes(model, act, channel), not(endsTrue(isDeleted)));
 
 async function messagesBeside(space: Space, { channel }: Card): Promise<readonly Message[]> {
-  const open = await space.openChannel(channel.id);
+  const open = await space.chat.open(channel.id);
   const messages = open.messages.get();
   open.close();
   return messages;

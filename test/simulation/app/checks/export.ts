@@ -1,5 +1,5 @@
 /** An export contains everything that the device can read, or names what it omits. */
-import type { App } from "@skein/client/runtime/api/app.ts";
+import type { Engine } from "@skein/client/engine/engine.ts";
 import { exportWithPrivate } from "@skein/client/runtime/api/export-private.ts";
 import type { ExportTarget } from "@skein/client/runtime/api/transfer.ts";
 import { asText } from "../../../support/recoverable.ts";
@@ -8,7 +8,7 @@ import { hasRole } from "../model/rules.ts";
 import { readScreen } from "../screen.ts";
 import type { Simulation } from "../simulation.ts";
 
-export async function checkExport(sim: Simulation, device: Device, app: App): Promise<void> {
+export async function checkExport(sim: Simulation, device: Device, app: Engine): Promise<void> {
   const { audiences, workspace } = sim.model;
   const outer = app.space(workspace.tag);
   if (outer === undefined) return;

@@ -1,7 +1,7 @@
 /** A link that is offered admits, and one that is shown as ended does not. */
 import { openInvites } from "@skein/client/features/invites/invite-text.ts";
 import { guestNoteId } from "@skein/client/model/note/derived-ids.ts";
-import type { App } from "@skein/client/runtime/api/app.ts";
+import type { Engine } from "@skein/client/engine/engine.ts";
 import type { InviteRow } from "@skein/client/engine/api/invites.ts";
 import type { Device } from "../device.ts";
 import type { Invite, Link } from "../model/model.ts";
@@ -24,7 +24,7 @@ export async function checkLinks(sim: Simulation): Promise<void> {
     );
     for (const device of sim.inUse) {
       if (reads(model, model.workspace, device.person) !== "yes") continue;
-      const rows = device.app.space(model.workspace.tag)?.invites.get() ?? [];
+      const rows = device.app.space(model.workspace.tag)?.invites.rows.get() ?? [];
       checkRow(
         sim,
         device,
@@ -47,7 +47,7 @@ export async function checkLinks(sim: Simulation): Promise<void> {
 
 async function checkAddress(
   sim: Simulation,
-  visitor: App,
+  visitor: Engine,
   invite: Invite,
   verdict: Verdict,
 ): Promise<boolean> {
@@ -83,13 +83,13 @@ async function checkDialogs(
 ): Promise<void> {
   for (const device of sim.inUse) {
     if (reads(sim.model, link.note.audience, device.person) !== "yes") continue;
-    const links = (await device.app.space(link.note.audience.tag)?.readGuestLinks()) ?? [];
+    const links = (await device.app.space(link.note.audience.tag)?.guestLinks.read()) ?? [];
     const state = links.find(({ space }) => space === link.guests.tag)?.state;
     if (state === "ended" && admits) {
       sim.fail("a link that is shown as ended admits", `${invite.name} on ${device.name}`);
     }
     if (state !== "open") continue;
-    const rows = device.app.space(link.guests.tag)?.invites.get() ?? [];
+    const rows = device.app.space(link.guests.tag)?.invites.rows.get() ?? [];
     checkRow(
       sim,
       device,
@@ -100,7 +100,7 @@ async function checkDialogs(
   }
 }
 
-async function visit(sim: Simulation, visitor: App, link: Link, invite: Invite): Promise<void> {
+async function visit(sim: Simulation, visitor: Engine, link: Link, invite: Invite): Promise<void> {
   if (visitor.me.get() === undefined) await visitor.introduce("Visitor");
   await visitor.join(invite.url);
   const { tag } = link.guests;
@@ -108,7 +108,7 @@ async function visit(sim: Simulation, visitor: App, link: Link, invite: Invite):
     "a link that is offered does not lead to its note",
     async () => {
       const space = visitor.space(tag);
-      if (space === undefined || space.notes.get().length === 0) return false;
+      if (space === undefined || space.catalog.notes.get().length === 0) return false;
       const isMember = space.members.get().some(({ isMe }) => isMe);
       return isMember && (await readNote(space, guestNoteId(tag))).text !== "";
     },

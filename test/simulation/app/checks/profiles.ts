@@ -25,7 +25,7 @@ export async function checkProfiles(sim: Simulation, survey: Survey): Promise<vo
     for (const [person, photo] of photos) {
       const isShown =
         space.members.get().some(({ id }) => id === person.id) &&
-        !space.blocked.get().has(person.id);
+        !space.people.blocked.get().has(person.id);
       // Only a device that is still in use publishes the latest photo.
       const isCurrent = sim.inUse.some((each) => each.person === person);
       const allowed = isCurrent ? photo.final : photo.ever;

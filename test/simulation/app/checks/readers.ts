@@ -3,7 +3,7 @@
  * audience, and every device's keys are tried on the relay's store.
  */
 import { outsidersOf } from "@skein/client/features/notes/sharing/audience-text.ts";
-import type { Space } from "@skein/client/runtime/api/space.ts";
+import type { Space } from "@skein/client/engine/space.ts";
 import type { MemberId } from "@skein/shared/id/id.ts";
 import { Prng } from "@skein/shared/simulated/prng.ts";
 import { type } from "../actions/notes.ts";
@@ -31,9 +31,9 @@ export async function writeProbes(sim: Simulation): Promise<Probes> {
     );
   for (const audience of model.audiences.filter(({ kind }) => kind !== "guests")) {
     const space = writerIn(audience)?.app.space(audience.tag);
-    const [first] = space?.channels.get() ?? [];
+    const [first] = space?.chat.channels.get() ?? [];
     if (space === undefined || first === undefined) continue;
-    const [channel, token] = [await space.openChannel(first.id), sim.token("probe")];
+    const [channel, token] = [await space.chat.open(first.id), sim.token("probe")];
     await channel.post(token);
     channel.close();
     probes.set(audience, token);
@@ -120,7 +120,7 @@ async function checkGuestLabel(sim: Simulation, note: Note, people: Set<Person>)
   for (const { app, person, name } of guest ? sim.inUse : []) {
     const space = app.space(note.audience.tag);
     if (space === undefined || reads(sim.model, note.audience, person) !== "yes") continue;
-    await space.readGuestLinks();
+    await space.guestLinks.read();
     if (outsidersOf(space, note.place.note)?.hasGuests !== true) {
       sim.fail("a note's guests are not named", `${guest?.name} reads ${note.title}, on ${name}`);
     }

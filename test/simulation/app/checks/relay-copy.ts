@@ -27,7 +27,7 @@ export async function checkRelayCopy(sim: Simulation, survey: Survey, random: Pr
   await readAlone(sim, survey, () => join(inviter, link, "reader", "Newcomer"));
   await readAlone(sim, survey, async () => {
     const profile = await sim.newProfile();
-    await profile.tab.app.link(person.recoveryWords);
+    await profile.tab.app.account.link(person.recoveryWords);
     sim.log(`${sim.addDevice(person, profile).name} is recovered from words`);
   });
 }

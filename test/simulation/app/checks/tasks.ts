@@ -12,7 +12,7 @@ export async function checkAssignment(sim: Simulation, survey: Survey, line: Lin
     if (!space || !notes.some(({ id, trashed }) => id === note.place.note && !trashed)) continue;
     const where = `${token} on ${device.name}`;
     const { count = 0, mentions = [] } =
-      space.news.get().find((news) => news.note === note.place.note) ?? {};
+      space.chat.news.get().find((news) => news.note === note.place.note) ?? {};
     const unread = mentions.filter(({ excerpt, isTask }) => isTask && excerpt === token).length;
     const isAssignee =
       assignment.isTold &&
@@ -21,7 +21,7 @@ export async function checkAssignment(sim: Simulation, survey: Survey, line: Lin
     if (unread > Number(isAssignee) || count > mentions.length + others)
       sim.fail("a task is announced twice or to the wrong member", where);
     if (!isAssignee || unread === 1 || lineCounts(sim.model, line) !== "yes") continue;
-    const comments = await space.openComments(note.place.note);
+    const comments = await space.comments.open(note.place.note);
     const shown = comments.channel.messages.get();
     comments.close();
     if (!shown.some(({ text }) => text.endsWith(token))) {

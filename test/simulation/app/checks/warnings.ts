@@ -1,5 +1,5 @@
 /** A warning appears if, and only if, something was not saved. */
-import type { App } from "@skein/client/runtime/api/app.ts";
+import type { Engine } from "@skein/client/engine/engine.ts";
 import type { Device } from "../device.ts";
 import { isLinkOpen, lineCounts, reads } from "../model/rules.ts";
 import type { Simulation } from "../simulation.ts";
@@ -9,7 +9,7 @@ import { readersOf, type Survey } from "../survey.ts";
 export function checkUnsavedWarning(
   sim: Simulation,
   device: Device,
-  app: App,
+  app: Engine,
   token: string,
 ): void {
   const isWarned =
@@ -32,7 +32,7 @@ export async function checkWarnings(sim: Simulation, survey: Survey): Promise<vo
               ? []
               : [JSON.stringify(trouble)],
           ),
-        ...(await app.workJournal()).unfinished
+        ...(await app.devices.workJournal()).unfinished
           .get()
           .flatMap(({ message, text }) =>
             hasUnsentLine(sim, device, text) || isOfDemotion(sim, device, message) ? [] : [message],

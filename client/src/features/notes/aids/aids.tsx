@@ -130,7 +130,7 @@ export function Aids({ editor, note, readOnly, onLink, onUp, isFinding, onFindin
         onDue={() => setAsksDue(true)}
         notes={notes}
         space={space}
-        createNote={(title) => space.createNote(title)}
+        createNote={(title) => space.catalog.createNote(title)}
       />
       <BlockTools editor={editor} />
       {asksDue && (
@@ -168,9 +168,12 @@ function useTags(
   useEffect(() => {
     if (readOnly) return;
     return syncTypedTags(editor, {
-      all: () => space.tree.get().get(note)?.tags ?? [],
+      all: () => space.catalog.tree.get().get(note)?.tags ?? [],
       change: (change) =>
-        attempt(space.tagNote(note, change), t("The tags could not be changed. Please try again.")),
+        attempt(
+          space.catalog.tagNote(note, change),
+          t("The tags could not be changed. Please try again."),
+        ),
     });
   }, [editor, note, readOnly, space]);
 }

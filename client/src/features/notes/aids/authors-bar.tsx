@@ -30,7 +30,7 @@ const end = (authors: LiveAuthors) => authors.close();
 
 export function AuthorsBar({ editor, note, onClose }: AuthorsBarProps) {
   const space = useSpace();
-  const open = useCallback(() => space.openAuthors(note), [space, note]);
+  const open = useCallback(() => space.history.openAuthors(note), [space, note]);
   const authors = useOpen(open, end);
   return (
     <section className="authors-bar" aria-label={t("Authors")}>

@@ -20,7 +20,7 @@ import { type Completing, completingIn, rankMatches } from "./completing.ts";
 import { emojiCalled } from "./emoji-names.ts";
 import { Floating } from "./floating.tsx";
 import { TrackedPosition } from "../editor/place.ts";
-import type { Space } from "../../../runtime/api/space.ts";
+import type { Space } from "../../../engine/space.ts";
 import { type Alias, useAliases } from "../source/aliases.ts";
 import { tableActions } from "./table-actions.tsx";
 import { matchingNames } from "../../../model/chat/mentions.ts";
@@ -222,7 +222,7 @@ function useEntries(
     case undefined:
       return [];
     case "note":
-      return noteEntries(typed, notes, aliases, createNote, space?.tree.get());
+      return noteEntries(typed, notes, aliases, createNote, space?.catalog.tree.get());
     case "tag":
       return tagEntries(typed, notes);
     case "emoji":

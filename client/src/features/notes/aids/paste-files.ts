@@ -32,7 +32,7 @@ export async function copyPastedFiles(
   const [fromSpace = "", fromNote = ""] = attributeOf(first, "data-source").split("/");
   const from = { space: fromSpace as SpaceTag, note: fromNote as DocumentId };
   const names = [...labels.keys()];
-  const problems = await app
+  const problems = await app.sharing
     .copyFiles(from, { space: space.tag, note: note.id }, names)
     .catch((error: unknown) => {
       const isFull = error instanceof Error && "kind" in error && error.kind === "quota";

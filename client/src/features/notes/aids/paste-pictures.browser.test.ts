@@ -6,10 +6,10 @@ import * as Y from "yjs";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { defineNote } from "@skein/shared/note/note-schema.ts";
-import type { App } from "../../../runtime/api/app.ts";
+import type { Engine } from "../../../engine/engine.ts";
 import type { NotePlace } from "../../../runtime/audiences/sharing-api.ts";
 import type { OpenNote } from "../../../runtime/notes/api.ts";
-import type { Space } from "../../../runtime/api/space.ts";
+import type { Space } from "../../../engine/space.ts";
 import { Cell } from "../../../platform/observable.ts";
 import { noteEditor } from "../editor/note-editor.ts";
 import { keepPictures } from "./paste-pictures.ts";
@@ -41,7 +41,7 @@ async function pasted(
   const space = { files: async () => files } as unknown as Space;
   const copyFiles = async (from: NotePlace, _to: NotePlace, names: readonly string[]) =>
     new Map(from.space === "diary" ? [[names.at(-1), "unavailable"]] : []);
-  const app = { setting: () => new Cell(undefined), copyFiles } as unknown as App;
+  const app = { setting: () => new Cell(undefined), copyFiles } as unknown as Engine;
   let words: string | undefined;
   const end = Promise.withResolvers<string>();
   const nothing = () => {};

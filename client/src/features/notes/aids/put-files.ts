@@ -10,9 +10,9 @@ import {
 import { showNotice } from "../../../ui/notices.tsx";
 import { prepareFile } from "../../files/prepare/prepare-file.ts";
 import { largestOf, largestSetting } from "../../files/sizes.ts";
-import type { App } from "../../../runtime/api/app.ts";
+import type { Engine } from "../../../engine/engine.ts";
 import type { OpenNote } from "../../../runtime/notes/api.ts";
-import type { Space } from "../../../runtime/api/space.ts";
+import type { Space } from "../../../engine/space.ts";
 import { formatBytes, formatBytesOverLimit } from "../../../language/formatting.ts";
 import { attributesOf } from "../../../model/note/file-attributes.ts";
 import type { FileAttributes } from "../../../model/note/note-file.ts";
@@ -20,7 +20,7 @@ import { placeForFiles } from "../editor/place.ts";
 import { photoLocationSetting } from "../../../model/settings/photo-location.ts";
 
 export interface PuttingFiles {
-  readonly app: App;
+  readonly app: Engine;
   readonly space: Space;
   readonly note: OpenNote;
   readonly editor: Editor;
@@ -98,7 +98,7 @@ export async function storeNoteFile(
 
 /** Undefined if the file would share a location against the user's setting. */
 async function storeWithPreview(
-  app: App,
+  app: Engine,
   space: Space,
   file: File,
   onShare: (share: number) => void,

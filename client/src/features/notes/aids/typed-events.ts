@@ -6,7 +6,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../../language/t.ts";
 import { hasEventTime } from "../../../model/events/event-syntax.ts";
 import { propertiesLanguage } from "../../../model/note/source-syntax.ts";
-import type { Space } from "../../../runtime/api/space.ts";
+import type { Space } from "../../../engine/space.ts";
 import { showNotice } from "../../../ui/notices.tsx";
 
 const isProperties = (node: Node): boolean => node.attrs["language"] === propertiesLanguage;

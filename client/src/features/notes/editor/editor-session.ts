@@ -6,11 +6,11 @@ import type { Editor } from "@tiptap/core";
 import { t } from "../../../language/t.ts";
 import { formatNames } from "../../../language/formatting.ts";
 import { Cell, derived, type Observable, until } from "../../../platform/observable.ts";
-import type { App } from "../../../runtime/api/app.ts";
+import type { Engine } from "../../../engine/engine.ts";
 import { isOnDevice, linkableNotes } from "../../../runtime/audiences/api.ts";
 import { spaceOfNotes } from "../../../runtime/api/note-links.ts";
 import type { OpenNote } from "../../../runtime/notes/api.ts";
-import type { Space } from "../../../runtime/api/space.ts";
+import type { Space } from "../../../engine/space.ts";
 import { showNotice } from "../../../ui/notices.tsx";
 import type { PuttingFiles } from "../aids/put-files.ts";
 import { firstEdit } from "../../common/first-edit.ts";
@@ -22,7 +22,7 @@ import { placeForFiles } from "./place.ts";
 import { shownTitle } from "../../../model/note/note-labels.ts";
 
 interface Subject {
-  readonly app: App;
+  readonly app: Engine;
   readonly space: Space;
   readonly note: OpenNote;
 }
@@ -99,7 +99,7 @@ export class EditorSession {
 
   get #title(): string {
     const { space, note } = this.#subject;
-    const row = space.notes.get().find(({ id }) => id === note.id);
+    const row = space.catalog.notes.get().find(({ id }) => id === note.id);
     return shownTitle(row?.title);
   }
 

@@ -32,7 +32,7 @@ import { carriedStyle, normalizeHtml } from "../../../model/note/normalize-html.
 import { letterOf } from "../../../ui/keys.ts";
 import { sizeLimit } from "./size-limit.ts";
 import type { NotePlace } from "../../../runtime/audiences/sharing-api.ts";
-import type { Space } from "../../../runtime/api/space.ts";
+import type { LinkableNotes } from "../../../runtime/audiences/api.ts";
 
 export type PasteStatus =
   | { readonly kind: "pasting"; readonly share: number }
@@ -46,7 +46,7 @@ export type PasteStatus =
 /** The note that the editor shows. */
 export interface PasteTarget extends NotePlace {
   /** The notes that a pasted `[[title]]` can name. */
-  readonly linkable: Pick<Space, "notes" | "tree">;
+  readonly linkable: LinkableNotes;
 }
 
 export interface PasteOptions {

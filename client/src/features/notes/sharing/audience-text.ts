@@ -4,7 +4,7 @@ import type { KindOfSpace, SpaceDescription } from "../../../engine/api/space-ki
 import { readersInWords } from "../../../engine/api/space-text.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { hasGuests, type NoteAudience } from "../../../runtime/audiences/api.ts";
-import type { Space } from "../../../runtime/api/space.ts";
+import type { Space } from "../../../engine/space.ts";
 
 export interface Outsiders {
   readonly hasGuests: boolean;
@@ -25,7 +25,7 @@ export function outsidersOf(space: Space, note: DocumentId): Outsiders | undefin
   return (
     links && {
       hasGuests: hasGuests(links, note),
-      isPublished: space.tree.get().get(note)?.published !== undefined,
+      isPublished: space.catalog.tree.get().get(note)?.published !== undefined,
     }
   );
 }

@@ -120,7 +120,7 @@ function LinkRow({ link, sharing, mayRenew, isCreating }: LinkRowProps): ReactNo
   const [isRenewing, setIsRenewing] = useState(false);
   const [isConfirming, setIsConfirming] = useState(false);
   const nowMs = useNow(60_000);
-  const invites = useMaybeObservable(own?.invites) ?? [];
+  const invites = useMaybeObservable(own?.invites.rows) ?? [];
   const open = openInvites(invites, nowMs);
   const url = open.find((invite) => invite.url)?.url;
   const members = useMaybeObservable(own?.members) ?? [];

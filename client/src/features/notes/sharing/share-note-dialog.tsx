@@ -37,7 +37,7 @@ export function ShareNoteDialog({ note, onClose }: ShareNoteProps): ReactNode {
   const space = useSpace();
   const sharing = useSharing(note);
   const mayWrite = useMayWrite();
-  const title = shownTitle(useObservable(space.tree).get(note)?.title);
+  const title = shownTitle(useObservable(space.catalog.tree).get(note)?.title);
   const description = useObservable(space.description);
   const audiences = useAudiences(description);
   const current = audienceOf(description);
@@ -47,7 +47,7 @@ export function ShareNoteDialog({ note, onClose }: ShareNoteProps): ReactNode {
   const [isBusy, setBusy] = useState(false);
   const [problem, setProblem] = useState<string>();
   const chosen = audiences.find(({ value }) => value === choice && value !== space.tag) ?? current;
-  const mayDelete = useObservable(space.mayDeleteNotes);
+  const mayDelete = useObservable(space.deletion.isAllowed);
   const isNarrowing = description.kind !== "private notes" && chosen.value !== space.within;
   const options = audiences.map((one) =>
     outsiders && one.value === current.value
@@ -57,7 +57,10 @@ export function ShareNoteDialog({ note, onClose }: ShareNoteProps): ReactNode {
   const move = async (): Promise<void> => {
     setBusy(true);
     try {
-      const to = chosen.value === "me" ? await app.onlyMe(space.within ?? space.tag) : chosen.value;
+      const to =
+        chosen.value === "me"
+          ? await app.conversations.onlyMe(space.within ?? space.tag)
+          : chosen.value;
       if (sharing === undefined) return;
       const moved = await sharing.move(to);
       onClose();
@@ -141,7 +144,7 @@ function useAudiences(current: SpaceDescription): readonly Audience[] {
   const outer = spaceOfNotes(useAppNavigation().app, useSpace());
   const workspace = useObservable(outer.description);
   const inner = useObservable(outer.innerSpaces);
-  const offered = useObservable(outer.conversations)
+  const offered = useObservable(outer.conversations.rows)
     .filter(({ isDuplicate, parts }) => !isDuplicate && !parts?.some(isIn(current)))
     .flatMap((row) => inner.filter(isIn(row)));
   const all = [...offered, workspace];

@@ -42,7 +42,7 @@ export function AudienceButton({ note }: NoteProps): ReactNode {
 
 function LinkEnded({ note }: NoteProps): ReactNode {
   const { show } = useAppNavigation();
-  const hasUnsent = useObservable(useSpace().outbox).length > 0;
+  const hasUnsent = useObservable(useSpace().outbox.items).length > 0;
   return (
     <div className="note-news">
       <span role="alert">

@@ -8,7 +8,7 @@ import { useOpen } from "../../../ui/use-open.ts";
 import { useApp, useSpace } from "../../common/app-context.ts";
 import { type Outsiders, outsidersOf } from "./audience-text.ts";
 import { derived, sameValue } from "../../../platform/observable.ts";
-import type { Space } from "../../../runtime/api/space.ts";
+import type { Space } from "../../../engine/space.ts";
 
 const close = (sharing: NoteSharing | undefined): void => sharing?.close();
 
@@ -16,7 +16,7 @@ const close = (sharing: NoteSharing | undefined): void => sharing?.close();
 export function useSharing(note: DocumentId): NoteSharing | undefined {
   const [app, { tag }] = [useApp(), useSpace()];
   const opening = useOpen(
-    useCallback(async () => app.openSharing(tag, note), [app, tag, note]),
+    useCallback(async () => app.sharing.open(tag, note), [app, tag, note]),
     close,
   );
   return opening.kind === "open" ? opening.value : undefined;
@@ -25,7 +25,8 @@ export function useSharing(note: DocumentId): NoteSharing | undefined {
 /** Undefined while the note's readers are unknown. */
 export function useOutsiders(space: Space, note: DocumentId): Outsiders | undefined {
   const source = useMemo(
-    () => derived([space.guestLinks, space.tree], () => outsidersOf(space, note), sameValue),
+    () =>
+      derived([space.guestLinks, space.catalog.tree], () => outsidersOf(space, note), sameValue),
     [space, note],
   );
   return useObservable(source);

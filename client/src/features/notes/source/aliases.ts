@@ -1,7 +1,7 @@
 /** Finds notes by the aliases in their properties, through the search index. */
 import { useEffect, useState } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { Space } from "../../../runtime/api/space.ts";
+import type { Space } from "../../../engine/space.ts";
 
 export interface Alias {
   readonly note: DocumentId;
@@ -13,7 +13,7 @@ export async function findAliases(space: Space, typed: string): Promise<readonly
   const found = await space.search({
     // Untranslated: a property name.
     words: `alias ${typed}`,
-    in: space.notes.get().flatMap(({ id, trashed }) => (trashed ? [] : [id])),
+    in: space.catalog.notes.get().flatMap(({ id, trashed }) => (trashed ? [] : [id])),
     from: undefined,
     beforeMs: undefined,
     tags: undefined,

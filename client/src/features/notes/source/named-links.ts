@@ -5,10 +5,10 @@ import { ySyncPluginKey } from "@tiptap/y-tiptap";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { folderPath, linkLabel } from "../../../model/note/note-labels.ts";
 import { propertiesLanguage, stringOf } from "../../../model/note/source-syntax.ts";
-import type { Space } from "../../../runtime/api/space.ts";
+import type { Space } from "../../../engine/space.ts";
 import { findAliases } from "./aliases.ts";
 import { partsIn } from "./source-parts.ts";
-import { linkableNotes, linkTarget } from "../../../runtime/audiences/api.ts";
+import { linkableNotes, type LinkableNotes, linkTarget } from "../../../runtime/audiences/api.ts";
 
 /** How many changes of the note tree are searched for a former title. */
 const changesMax = 5_000;
@@ -17,12 +17,9 @@ const changesMax = 5_000;
 const names = (link: string, title: unknown): boolean =>
   typeof title === "string" && `/${link.toLowerCase()}`.endsWith(`/${title.trim().toLowerCase()}`);
 
-export function byTitle(
-  space: Pick<Space, "notes" | "tree">,
-  link: string,
-): DocumentId | undefined {
-  const tree = space.tree.get();
-  const found = space.notes
+export function byTitle(linkable: LinkableNotes, link: string): DocumentId | undefined {
+  const tree = linkable.tree.get();
+  const found = linkable.notes
     .get()
     .filter(
       ({ id, title, trashed }) =>
@@ -35,10 +32,10 @@ export function byTitle(
 
 /** For links without a stored target: older apps store none, and a link can precede its note. */
 async function byFormerTitle(space: Space, link: string): Promise<DocumentId | undefined> {
-  const changed = (await space.noteActivity(changesMax)).flatMap(({ notes }) => notes);
+  const changed = (await space.catalog.activity(changesMax)).flatMap(({ notes }) => notes);
   return changed.find(
     ({ id, fields }) =>
-      space.tree.get().get(id)?.kind === "page" &&
+      space.catalog.tree.get().get(id)?.kind === "page" &&
       fields.some(({ name, before }) => name === "title" && names(link, before)),
   )?.id;
 }

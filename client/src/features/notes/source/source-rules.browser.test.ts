@@ -8,7 +8,7 @@ import { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import { readMarkdown } from "../../../model/export/read-markdown.ts";
 import { Cell, derived } from "../../../platform/observable.ts";
 import type { OpenNote } from "../../../runtime/notes/api.ts";
-import type { Space } from "../../../runtime/api/space.ts";
+import type { Space } from "../../../engine/space.ts";
 import { noteEditor } from "../editor/note-editor.ts";
 import { noteNamed, storeLinkTargets } from "./named-links.ts";
 import { editProperties } from "./source-commands.ts";

@@ -4,7 +4,7 @@ import type { Editor } from "@tiptap/core";
 import { Selection } from "@tiptap/pm/state";
 import { t } from "../../../language/t.ts";
 import { openLink } from "../../../model/note/links.ts";
-import type { Space } from "../../../runtime/api/space.ts";
+import type { Space } from "../../../engine/space.ts";
 import { attempt } from "../../../ui/attempt.ts";
 import { showNotice } from "../../../ui/notices.tsx";
 import { useAppNavigation } from "../../common/app-context.ts";

@@ -16,7 +16,7 @@ const pageSize = 100;
 
 export function ActivityDialog({ onClose }: { readonly onClose: () => void }) {
   const space = useSpace();
-  const tree = useObservable(space.tree);
+  const tree = useObservable(space.catalog.tree);
   const members = useObservable(space.members);
   const mayWrite = useMayWrite();
   const nowMs = useNow(60_000);
@@ -24,7 +24,7 @@ export function ActivityDialog({ onClose }: { readonly onClose: () => void }) {
   const [activity, setActivity] = useState<readonly NoteActivity[] | "failed">();
   useEffect(() => {
     let isOpen = true;
-    space.noteActivity(countMax).then(
+    space.catalog.activity(countMax).then(
       (read) => isOpen && setActivity(read),
       () => isOpen && setActivity("failed"),
     );
@@ -33,7 +33,7 @@ export function ActivityDialog({ onClose }: { readonly onClose: () => void }) {
     };
   }, [space, tree, countMax]);
   const undo = ({ hash }: NoteActivity) => {
-    space.takeBackActivity(hash).then(
+    space.catalog.takeBack(hash).then(
       (isDone) =>
         showNotice(
           isDone

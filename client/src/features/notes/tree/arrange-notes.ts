@@ -1,7 +1,7 @@
 /** Reorders notes and folders by dragging or by keyboard, with listeners on the whole list. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../../language/t.ts";
-import type { Space } from "../../../runtime/api/space.ts";
+import type { Space } from "../../../engine/space.ts";
 import { announce } from "../../../ui/announce.tsx";
 import { hasMod } from "../../../ui/keys.ts";
 import { showNotice } from "../../../ui/notices.tsx";
@@ -51,7 +51,7 @@ export function arrangeNotes(list: HTMLElement, space: Space, signal: AbortSigna
     // The area below a folder's own row belongs to its contents.
     const side = part < edge ? "before" : part <= 1 && part > 1 - edge ? "after" : "in";
     if (side === "in" && item.dataset["folder"] === undefined) return undefined;
-    const to = placeBeside(space.tree.get(), dragged, side, noteOf(item));
+    const to = placeBeside(space.catalog.tree.get(), dragged, side, noteOf(item));
     return to && { item, side, to };
   };
 
@@ -93,7 +93,7 @@ export function arrangeNotes(list: HTMLElement, space: Space, signal: AbortSigna
     event.preventDefault();
     event.stopPropagation();
     const note = noteOf(item);
-    const to = placeByKey(space.tree.get(), note, event.key);
+    const to = placeByKey(space.catalog.tree.get(), note, event.key);
     if (to === undefined) return announce(t("The note cannot move further in that direction."));
     void move(space, note, to).then((isMoved) => {
       if (isMoved) focus(list, note);
@@ -103,7 +103,7 @@ export function arrangeNotes(list: HTMLElement, space: Space, signal: AbortSigna
 
 async function move(space: Space, note: DocumentId, to: NotePlace): Promise<boolean> {
   try {
-    await space.moveNote(note, to.parent, to.place);
+    await space.catalog.moveNote(note, to.parent, to.place);
   } catch {
     showNotice(t("The note could not be moved. Please try again."));
     return false;
@@ -114,7 +114,7 @@ async function move(space: Space, note: DocumentId, to: NotePlace): Promise<bool
 }
 
 function movedText(space: Space, note: DocumentId, { parent, place }: NotePlace): string {
-  const titleOf = (id: DocumentId): string => shownTitle(space.tree.get().get(id)?.title);
+  const titleOf = (id: DocumentId): string => shownTitle(space.catalog.tree.get().get(id)?.title);
   const title = titleOf(note);
   if (parent === undefined) {
     if (place === "first") return t("“{title}” is now in the list, first.", { title });

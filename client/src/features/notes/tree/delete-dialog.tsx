@@ -27,19 +27,23 @@ export function DeleteDialog({
   onClose,
 }: Deletion & { readonly onClose: () => void }): ReactNode {
   const space = useSpace();
-  const tree = useObservable(space.tree);
-  const trashed = useShown(space.tree, (now) => notes.filter((note) => now.is("trashed", note)));
+  const tree = useObservable(space.catalog.tree);
+  const trashed = useShown(space.catalog.tree, (now) =>
+    notes.filter((note) => now.is("trashed", note)),
+  );
   const count = trashed.filter((note) => tree.get(note)?.kind === "page").length;
   const { app } = useAppNavigation();
   const kind = useObservable(space.kind);
   const planning = useOpen(
-    useCallback(() => app.planDeletion(space.tag, trashed), [app, space, trashed]),
+    useCallback(() => app.sharing.planDeletion(space.tag, trashed), [app, space, trashed]),
     leaveOpen,
   );
   const plan = planning.kind === "open" ? planning.value : undefined;
   const lineages = new Set(trashed.map(lineageOf));
   const hasMoved = useObservable(spaceOfNotes(app, space).allAudiences).some((audience) =>
-    audience.space.notes.get().some((row) => !row.trashed && lineages.has(lineageOf(row.id))),
+    audience.space.catalog.notes
+      .get()
+      .some((row) => !row.trashed && lineages.has(lineageOf(row.id))),
   );
   const erase = async (): Promise<void> => {
     await plan?.run();

@@ -19,8 +19,8 @@ export function useNewNote(): NewNote {
   const [busy, setBusy] = useState(false);
   const makeIn = (folder: DocumentId | undefined) => {
     setBusy(true);
-    space
-      .createNote("", folder)
+    space.catalog
+      .createNote("", { parent: folder })
       .then((note) => {
         openFresh(go, space.tag, note);
       })
@@ -29,7 +29,7 @@ export function useNewNote(): NewNote {
   };
   const makeFrom = (template: DocumentId) => {
     setBusy(true);
-    space
+    space.notes
       .newFromTemplate(template)
       .then((note) => {
         if (note === undefined) {

@@ -22,16 +22,16 @@ export function useNoteActions({ id, title }: CatalogNote): NoteActions {
   const { go } = useAppNavigation();
   const name = shownTitle(title);
   const failed = t("The note could not be moved. Please try again.");
-  const archive = (archived: boolean) => attempt(space.archiveNote(id, archived), failed);
+  const archive = (archived: boolean) => attempt(space.catalog.archiveNote(id, archived), failed);
   return {
     name,
     rename(to) {
       if (to === undefined || to === title || to === translatedTitle(title)) return;
-      attempt(space.renameNote(id, to), t("The note could not be renamed."));
+      attempt(space.notes.rename(id, to), t("The note could not be renamed."));
     },
     duplicate() {
-      const copied = space
-        .duplicateNote(id, withoutIsolates(t("{name} (copy)", { name })))
+      const copied = space.notes
+        .duplicate(id, withoutIsolates(t("{name} (copy)", { name })))
         .then((copy) => {
           if (copy !== undefined) return go({ kind: "note", space: space.tag, note: copy });
           return showNotice(
@@ -56,7 +56,7 @@ export function useNoteActions({ id, title }: CatalogNote): NoteActions {
     },
     trash() {
       const read = documentOf(placeOf(location.hash.slice(1)));
-      if (read !== undefined && space.tree.get().isWithin(read, id)) {
+      if (read !== undefined && space.catalog.tree.get().isWithin(read, id)) {
         go({ kind: "space", space: space.within ?? space.tag, list: "notes" });
       }
       void trashWithUndo(space, id, name);

@@ -39,7 +39,7 @@ export function NewFolderDialog({
   const create = async () => {
     setBusy(true);
     try {
-      const folder = await space.createFolder(name.trim(), parent);
+      const folder = await space.catalog.createFolder(name.trim(), parent);
       for (const each of [parent, folder]) if (each) setOpen(space.tag, each, true);
       draft.discard();
       onClose();
@@ -74,9 +74,12 @@ export function NewFolderDialog({
 /** The icon is shared with all members, like the title. */
 export function NoteIconDialog({ note, onClose }: Closes & { readonly note: DocumentId }) {
   const space = useSpace();
-  const { title, icon } = useObservable(space.tree).get(note) ?? {};
+  const { title, icon } = useObservable(space.catalog.tree).get(note) ?? {};
   const choose = (chosen: string | undefined) => {
-    attempt(space.setNoteIcon(note, chosen), t("The icon could not be changed. Please try again."));
+    attempt(
+      space.catalog.setNoteIcon(note, chosen),
+      t("The icon could not be changed. Please try again."),
+    );
     onClose();
   };
   return (
@@ -107,7 +110,7 @@ const shownMax = 200;
 
 export function MoveNoteDialog({ note, onClose }: Closes & { readonly note: DocumentId }) {
   const space = useSpace();
-  const tree = useObservable(space.tree);
+  const tree = useObservable(space.catalog.tree);
   const [typed, setTyped] = useState("");
   const title = shownTitle(tree.get(note)?.title);
   const here = tree.parentOf(note);
@@ -118,7 +121,7 @@ export function MoveNoteDialog({ note, onClose }: Closes & { readonly note: Docu
     const before = placeOfNote(tree, note);
     const failed = t("The note could not be moved. Please try again.");
     attempt(
-      space.moveNote(note, folder, "last").then(() => {
+      space.catalog.moveNote(note, folder, "last").then(() => {
         if (folder !== undefined) setOpen(space.tag, folder, true);
         showNotice(
           folder === undefined
@@ -126,7 +129,7 @@ export function MoveNoteDialog({ note, onClose }: Closes & { readonly note: Docu
             : t("“{title}” is now in “{folder}”.", { title, folder: label }),
           {
             label: t("Undo"),
-            run: () => attempt(space.moveNote(note, before.parent, before.place), failed),
+            run: () => attempt(space.catalog.moveNote(note, before.parent, before.place), failed),
           },
         );
       }),

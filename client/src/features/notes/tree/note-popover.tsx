@@ -44,7 +44,7 @@ export function NotePopover({
   const space = useSpace();
   const { makeIn } = useNewNote();
   const mayWrite = useMayWrite();
-  const isFavourite = useObservable(space.favourites).includes(id);
+  const isFavourite = useObservable(space.notes.favourites).includes(id);
   const StarIcon = isFavourite ? StarOff : Star;
   const entry = (label: string, icon: MenuEntry["icon"], onAction: () => void): MenuEntry => ({
     id: label,
@@ -57,7 +57,7 @@ export function NotePopover({
     <StarIcon aria-hidden />,
     () =>
       attempt(
-        space.setFavourite(id, !isFavourite),
+        space.notes.setFavourite(id, !isFavourite),
         t("The favourites could not be changed. Please try again."),
       ),
   );
@@ -66,7 +66,7 @@ export function NotePopover({
     <FilePlus2 aria-hidden />,
     () => {
       const failed = t("The note could not be changed. Please try again.");
-      attempt(space.makeTemplate(id, !template), failed);
+      attempt(space.catalog.makeTemplate(id, !template), failed);
       if (!template)
         showNotice(
           t("“{name}” is now a template. Use it from the menu above the notes.", { name }),

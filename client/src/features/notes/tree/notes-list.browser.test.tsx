@@ -6,8 +6,8 @@ import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { CatalogNote } from "@skein/shared/catalog/catalog-view.ts";
 import type { Place } from "@skein/shared/catalog/catalog.ts";
 import { NoteTree } from "@skein/shared/catalog/note-tree.ts";
-import type { App } from "../../../runtime/api/app.ts";
-import type { Space } from "../../../runtime/api/space.ts";
+import type { Engine } from "../../../engine/engine.ts";
+import type { Space } from "../../../engine/space.ts";
 import { Cell } from "../../../platform/observable.ts";
 import { Announcer } from "../../../ui/announce.tsx";
 import {
@@ -55,7 +55,7 @@ function show(notes: readonly CatalogNote[]): () => readonly (string | undefined
   const root = createRoot(document.querySelector("#here") ?? document.body);
   onTestFinished(() => root.unmount());
   const space = spaceWith(notes);
-  const app = { shown: Promise.resolve(), isRevoked: new Cell(false) } as unknown as App;
+  const app = { shown: Promise.resolve(), isRevoked: new Cell(false) } as unknown as Engine;
   root.render(
     <AppNavigationContext value={{ app } as AppNavigation}>
       <SpaceContext value={space}>

@@ -72,25 +72,25 @@ interface SectionProps extends ListProps {
 function Section({ place, heading = false, audience, continues = false }: SectionProps) {
   const space = useSpace();
   const ways = useAppNavigation();
-  const tree = useObservable(space.tree);
+  const tree = useObservable(space.catalog.tree);
   const { make, busy } = useNewNote();
   const current = place.kind === "note" ? place.note : undefined;
   const open = useObservable(openFolders(space.tag));
   const mayWrite = useMayWrite();
   const isRevoked = useObservable(ways.app.isRevoked);
-  const sort = useObservable(space.noteSort);
-  const changed = useObservable(sort === "changed" ? space.noteTimes : noTimes);
+  const sort = useObservable(space.notes.sort);
+  const changed = useObservable(sort === "changed" ? space.notes.times : noTimes);
   const shown: Shown = { tree, current, open, sort, changed };
   // Reordering is only possible while the list is sorted manually.
   const list = useArranging(mayWrite && sort === "hand");
   useEffect(() => {
     // Expand the folders above the open note.
-    let above = current && space.tree.get().parentOf(current);
-    for (; above !== undefined; above = space.tree.get().parentOf(above)) {
+    let above = current && space.catalog.tree.get().parentOf(current);
+    for (; above !== undefined; above = space.catalog.tree.get().parentOf(above)) {
       setOpen(space.tag, above, true);
     }
   }, [space, current]);
-  const favourites = useObservable(space.favourites)
+  const favourites = useObservable(space.notes.favourites)
     .flatMap((id) => tree.get(id) ?? [])
     .filter(({ id, kind }) => kind === "page" && tree.isListed(id))
     .toSorted((a, b) => compareText(a.title, b.title));
@@ -190,7 +190,10 @@ interface PageLinkProps {
 }
 
 function PageLink({ place, list, icon, label }: PageLinkProps) {
-  const { tag, originalsToDelete, mayDeleteNotes } = useSpace();
+  const {
+    tag,
+    deletion: { awaitingOwner: originalsToDelete, isAllowed: mayDeleteNotes },
+  } = useSpace();
   const requests = useObservable(originalsToDelete).length;
   const mustDecide = useObservable(mayDeleteNotes) && list === "trash" && requests > 0;
   const isCurrent = place.kind === "space" && place.space === tag && place.list === list;

@@ -16,8 +16,8 @@ export function NotesPopover(opened: Opened): ReactNode {
   const space = useSpace();
   const { show } = useAppNavigation();
   const mayWrite = useMayWrite();
-  const tree = useObservable(space.tree);
-  const sort = useObservable(space.noteSort);
+  const tree = useObservable(space.catalog.tree);
+  const sort = useObservable(space.notes.sort);
   const { makeFrom } = useNewNote();
   const templates = tree.notes.filter(({ id, template }) => template && tree.isListed(id));
   const sorts = noteSorts.map((each): MenuEntry => ({
@@ -25,7 +25,7 @@ export function NotesPopover(opened: Opened): ReactNode {
     label: sortLabels[each],
     icon: <ArrowDownWideNarrow aria-hidden />,
     isCurrent: each === sort,
-    onAction: () => attempt(space.sortNotes(each), t("The order could not be saved.")),
+    onAction: () => attempt(space.notes.setSort(each), t("The order could not be saved.")),
   }));
   const others: MenuEntry[] = [
     {

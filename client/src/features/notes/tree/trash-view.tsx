@@ -24,11 +24,11 @@ export function TrashView() {
   const { go } = useAppNavigation();
   const mayWrite = useMayWrite();
   const [countMax, setCountMax] = useState(rowsAtOnce);
-  const tree = useObservable(space.tree);
+  const tree = useObservable(space.catalog.tree);
   const rows = flaggedRows(tree, "trashed");
-  const mayDelete = useObservable(space.mayDeleteNotes);
+  const mayDelete = useObservable(space.deletion.isAllowed);
   const [deletion, setDeletion] = useState<Deletion>();
-  const moved = useObservable(space.originalsToDelete);
+  const moved = useObservable(space.deletion.awaitingOwner);
   const all = rows.map(({ note }) => note.id);
   return (
     <>
@@ -105,7 +105,7 @@ export function TrashView() {
                       onPress={() =>
                         setDeletion({
                           title: t("Delete “{name}” permanently?", { name }),
-                          notes: all.filter((each) => space.tree.get().isWithin(each, id)),
+                          notes: all.filter((each) => space.catalog.tree.get().isWithin(each, id)),
                         })
                       }
                     >

@@ -1,0 +1,344 @@
+/**
+ * Runs the engine of one space in the leader tab, the one tab of a device that syncs. It routes
+ * commands from all tabs, and events from the `Replica`, to the space's services and features.
+ */
+import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
+import type { Answer, RelayRequest, SpaceAccess } from "@skein/shared/device/link.ts";
+import type { Installation } from "@skein/shared/device/snapshot/installation.ts";
+import type { AppliedState, ReadyEntry } from "@skein/shared/device/store.ts";
+import type { DocumentId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
+import type { Split, StoredRegister } from "@skein/shared/log/store.ts";
+import type { Signal } from "@skein/shared/protocol/signal.ts";
+import { readReplicaBase, type Replica, type ReplicaHost } from "@skein/shared/replica.ts";
+import type { Handover } from "@skein/shared/space/handover-format.ts";
+import type { Listed } from "@skein/shared/sync/comparison.ts";
+import type { Session } from "@skein/shared/sync/session.ts";
+import type { Events } from "../../platform/observable.ts";
+import type { Sleeper } from "../../transport/alarm.ts";
+import type { PeerSpace } from "../../transport/peer-mesh.ts";
+import type { Network } from "../api/sync.ts";
+import type { CarriedSignals } from "../peers/carried-signals.ts";
+import type { AwarenessNews } from "../core/leader-link.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import type { PeerFacts, SpaceStatus } from "../core/status.ts";
+import type { LeaderKeys } from "../keys/leader-keys.ts";
+import type { ConnectionWatch } from "../peers/connection-watch.ts";
+import type { LeaderPresence } from "../peers/leader-presence.ts";
+import type { LeaderMarks } from "../receipts/leader-marks.ts";
+import { storePrivateMark } from "../receipts/private-mark.ts";
+import { combineContent, noticeNameOf } from "../spaces/engine-snapshots.ts";
+import { hasAllOf, isIdle, statusOf } from "../spaces/leader-status.ts";
+import { OwnRegisters } from "../spaces/own-registers.ts";
+import { peerSpaceOf } from "../spaces/peer-space.ts";
+import { replayParked } from "../spaces/replay-parked.ts";
+import { spaceAccess } from "../spaces/space-access.ts";
+import { BurstPace } from "./burst-pace.ts";
+import { type EngineStart, EngineServices } from "./engine-services.ts";
+import type { CopyCoordinator } from "../core/copy-coordinator.ts";
+import type { LeaderTab } from "./leader-tab.ts";
+import type { LeaderPart } from "../feature.ts";
+
+export interface EngineHost {
+  /** The space's status may have changed. */
+  onChanged(): void;
+  /** The time of the next `tick` (`wakeAtMs`) may be earlier. Nothing else has changed. */
+  onDue(): void;
+  /** Another tab is now the leader, so this one must release everything. */
+  onDeposed(): void;
+  onAwareness(space: SpaceTag, news: AwarenessNews): void;
+  /** Another device sent a WebRTC signal to set up a direct connection. */
+  onSignal(from: ReplicaId, signal: Signal): void;
+  /**
+   * A device of this space forwarded a WebRTC signal for one of its conversations (private channels
+   * and direct messages, each a nested space).
+   */
+  onCarried(from: ReplicaId, code: Uint8Array): void;
+  /** For a conversation, the enclosing space, while its leader services run. */
+  outer(): LedSpace | undefined;
+  /** Stores a read mark that only the user's own devices see. Resolves once it is on disk. */
+  keepMark(document: DocumentId, vector: VersionVector): Promise<void>;
+  /** The space that a conversation belongs to. */
+  parentOf(core: SpaceCore): SpaceCore | undefined;
+  /** The personal space, which the user's devices share. */
+  personal(): SpaceCore | undefined;
+  /** The keys that authenticate the space at relays have changed. */
+  onAccess(space: LedSpace): void;
+  /** Sends a request to the space's relay. */
+  request(request: RelayRequest): Promise<Answer>;
+}
+
+export class LedSpace implements ReplicaHost, Sleeper {
+  readonly core: SpaceCore;
+  readonly leader: LeaderTab;
+  readonly host: EngineHost;
+  readonly replica: Replica;
+  readonly presence: LeaderPresence;
+  readonly marks: LeaderMarks;
+  readonly connections: ConnectionWatch;
+  readonly carried: CarriedSignals;
+  readonly keys: LeaderKeys;
+  readonly onStoredRegister: Events<void>;
+  readonly services: EngineServices;
+  readonly #bursts: BurstPace;
+  readonly #copies: CopyCoordinator | undefined;
+
+  /** Loads the space's stored state and starts its services. */
+  static async begin(
+    core: SpaceCore,
+    leader: LeaderTab,
+    parts: readonly LeaderPart[],
+    host: EngineHost,
+  ): Promise<LedSpace> {
+    const leaderEpoch = leader.epoch;
+    for (const part of parts) if (part.prepare) await part.prepare(core);
+    await core.ready;
+    await replayParked(core, leaderEpoch, () => host.onDeposed());
+    const base = await readReplicaBase(core.device.store, core.tag, core.replica);
+    core.goesOnIn(base.ownLog);
+    const registers = new OwnRegisters(core);
+    await registers.load(base.registers);
+    const noticeName = await noticeNameOf(core);
+    return new LedSpace(leader, parts, host, { core, leaderEpoch, base, registers, noticeName });
+  }
+
+  private constructor(
+    leader: LeaderTab,
+    parts: readonly LeaderPart[],
+    host: EngineHost,
+    start: EngineStart,
+  ) {
+    this.core = start.core;
+    this.leader = leader;
+    this.host = host;
+    this.#bursts = new BurstPace(this.core.device.env.clock, this.core.device.scheduler);
+    const content = combineContent(parts.flatMap((part) => part.snapshots?.(this) ?? []));
+    const services = new EngineServices(this, host, start, content);
+    this.services = services;
+    this.replica = services.replica;
+    this.presence = services.presence;
+    this.marks = services.marks;
+    this.connections = services.connections;
+    this.carried = services.carried;
+    this.keys = services.keys;
+    this.onStoredRegister = services.broadcast.onRegister;
+    this.#copies = this.core.device.platform.newCopyCoordinator?.(this.core, this.replica);
+    services.register(this.#copies ?? {});
+    const endBurst = (): void => this.#bursts.interrupt();
+    services.register({ close: this.core.onAwaited.on(endBurst) });
+    // A new member is listed before their entry is applied, and a greeting must depend on it.
+    services.register({ close: this.core.membership.subscribe(endBurst) });
+    for (const part of parts) Object.assign(this, part.inSpace?.(this));
+  }
+
+  /** The connections to relays and peers. */
+  readonly sessions = (): Iterable<Session> => this.replica.exchange.sessions;
+
+  /** Announces entries that a feature has added to the read models. */
+  announce(entries: readonly ReadyEntry[]): void {
+    this.onApplied(entries, this.replica.applied);
+  }
+
+  /** The credentials that open the space at a relay. */
+  access(isPeer = false): Promise<SpaceAccess> {
+    return spaceAccess(this.core, this.replica.exchange, this.keys, isPeer);
+  }
+
+  /** The space's interface for direct connections to other devices. */
+  async peerSpace(): Promise<PeerSpace> {
+    return peerSpaceOf(this.services, await this.access(true), (session) =>
+      this.services.met([...session.proven], this.replica.exchange.sessions.size === 1),
+    );
+  }
+
+  /** Whether the peer has listed its logs, and all of its valid entries are applied here. */
+  hasAllOf(session: Session): boolean {
+    return hasAllOf(this.services, session);
+  }
+
+  /**
+   * Whether all stored entries are applied, and no register write, key change or repair is waiting.
+   */
+  get isIdle(): boolean {
+    return isIdle(this.services);
+  }
+
+  status(network: Network, peers: PeerFacts): SpaceStatus {
+    // No event follows if an entry's author stays unknown, so ask for another status update.
+    if (this.services.progress.isIdentifyingAuthors) this.host.onChanged();
+    return statusOf(this.services, network, peers);
+  }
+
+  /** Called when a relay accepts this device. `present` lists the replicas connected there. */
+  metAtRelay(present: readonly ReplicaId[]): void {
+    this.#copies?.onWelcome(present);
+    this.services.met(present, true);
+  }
+
+  /** Called with each status update while no relay is connected or connecting. */
+  whileDisconnected(): void {
+    for (const feature of this.services.features) feature.whileDisconnected?.();
+  }
+
+  /** Call this before the device goes offline, possibly for a long time. */
+  beforeLeaving(): void {
+    this.replica.beforeLeaving();
+  }
+
+  // Commands from any tab
+
+  markRead(document: DocumentId, vector: VersionVector): void {
+    this.services.effects.start(this.marks.read(document, vector), () => {});
+  }
+
+  /**
+   * On the personal space: stores a read mark for another space's document. Resolves once it is on
+   * disk.
+   */
+  keepMark(document: DocumentId, vector: VersionVector): Promise<void> {
+    return storePrivateMark(this.core, this.marks, document, vector);
+  }
+
+  setName(name: string): void {
+    this.services.desk.setProfile(name);
+    this.replica.tick();
+    this.host.onChanged();
+  }
+
+  async setPhoto(photo: Uint8Array): Promise<void> {
+    await this.services.registers.readBack({ kind: "photo" }, this.replica);
+    if (this.services.desk.setPhoto(photo)) this.host.onDue();
+  }
+
+  setPush(preferences: Uint8Array): void {
+    if (!this.services.desk.setPush(preferences)) return;
+    this.replica.tick();
+    this.host.onDue();
+  }
+
+  /** Publishes conversation keys for devices that have not joined those conversations yet. */
+  handOver(handovers: readonly Handover[]): void {
+    this.services.desk.setHandovers(handovers);
+    this.replica.tick();
+    this.host.onChanged();
+  }
+
+  /** Prioritizes the snapshot parts of a document that the user is waiting for. */
+  want(document: DocumentId): void {
+    this.services.snapshots.keeper.want(document);
+  }
+
+  onInvited(): void {
+    this.services.snapshots.keeper.onInvited();
+  }
+
+  /** Starts the repair of a corrupted entry by reading it. The read is expected to fail. */
+  mend(replica: ReplicaId, seq: number): void {
+    this.replica.exchange.read(replica, seq, 1).catch(() => {});
+  }
+
+  compare(): void {
+    this.replica.exchange.compare();
+  }
+
+  wakeAtMs(): number {
+    return this.services.wakeAtMs();
+  }
+
+  tick(): void {
+    this.services.tick();
+  }
+
+  close(): void {
+    this.services.close();
+  }
+
+  // ReplicaHost
+
+  onArriving(entry: ReadyEntry): boolean {
+    return this.#showsEarly(entry) && this.services.broadcast.arriving(entry);
+  }
+
+  turnToApply(entries: readonly ReadyEntry[]): Promise<void> | undefined {
+    if (!entries.every((entry) => this.#showsEarly(entry))) this.#bursts.interrupt();
+    return this.#bursts.next(entries.length);
+  }
+
+  #showsEarly(entry: ReadyEntry): boolean {
+    return this.services.features.some((feature) => feature.showsEarly?.(entry));
+  }
+
+  onApplying(entries: readonly ReadyEntry[]): void {
+    this.core.onApplying.emit(entries);
+  }
+
+  onApplied(entries: readonly ReadyEntry[], state: AppliedState): void {
+    const { effects, broadcast } = this.services;
+    effects.start(broadcast.applied(entries, state), () => this.onChanged());
+  }
+
+  onChanged(): void {
+    this.services.comingIn.tick();
+    this.services.firstDevices.look();
+    this.host.onChanged();
+  }
+
+  onRegister(register: StoredRegister): void {
+    const { effects, broadcast, noticeName, snapshots, comingIn, registers } = this.services;
+    effects.start(broadcast.registered(register), () => {
+      if (register.name === noticeName) snapshots.keeper.onNotice();
+      this.keys.onRegister();
+      if (this.core.hasLeft) comingIn.tick();
+    });
+    effects.start(registers.received(register, this.replica), () => this.host.onDue());
+  }
+
+  onWhisper(session: Session, publicKey: Uint8Array, whisper: Uint8Array): void {
+    const { exchange } = this.replica;
+    if (this.services.passingOn.take(exchange.sessions, session, publicKey, whisper)) return;
+    this.#copies?.onWhisper(publicKey, whisper);
+    this.presence.hear(session, publicKey, whisper);
+  }
+
+  beforeLending(): Promise<void> | undefined {
+    const waits = [...this.services.features, this.keys].map((each) => each.beforeLending?.());
+    return waits.reduce((all, next) => (all && next ? all.then(() => next) : (all ?? next)));
+  }
+
+  onOwnStored(): void {
+    if (this.services.progress.markSent()) this.host.onChanged();
+    this.#copies?.onOwnStored();
+  }
+
+  onFork(replica: ReplicaId): void {
+    this.services.damage.sawFork(replica);
+    this.services.snapshots.keeper.onFork();
+  }
+
+  onSplit(replica: ReplicaId): void {
+    this.core.goesOnIn(this.replica.ownLog);
+    this.services.snapshots.keeper.onSplit();
+    this.onFork(replica);
+  }
+
+  foundation(split: Split): Installation | undefined {
+    return this.services.snapshots.keeper.foundation(split);
+  }
+
+  onListed(session: Session, listed: Listed): void {
+    this.services.snapshots.keeper.onListed(session, listed);
+    for (const feature of this.services.features) feature.onListed?.(session, listed);
+  }
+
+  onHoles(replica: ReplicaId): void {
+    this.services.damage.sawHoles(replica);
+    for (const feature of this.services.features) feature.onHoles?.(replica);
+  }
+
+  onStoreTrouble(error: unknown): void {
+    this.core.device.troubles.storage(`replica ${this.core.tag}`, error);
+  }
+
+  onDeposed(): void {
+    this.host.onDeposed();
+  }
+}

@@ -1,0 +1,80 @@
+/** The user's devices, which share their spaces and settings. */
+import type { Arrival, DeviceManager, OwnDevice } from "../../engine/api/devices.ts";
+import type { SpaceRelay } from "../../engine/api/relay.ts";
+import type { Revocations } from "../../engine/api/revocation.ts";
+import type { WorkJournal } from "../../engine/api/work.ts";
+import { personalSpace } from "../../engine/core/space-directory.ts";
+import type { Feature } from "../../engine/feature.ts";
+import { lazily } from "../../platform/lazy.ts";
+import type { Observable } from "../../platform/observable.ts";
+
+declare module "../../engine/engine.ts" {
+  interface Engine {
+    readonly devices: {
+      /** This device comes first. */
+      own(): Promise<Observable<readonly OwnDevice[]>>;
+      manager(): Promise<DeviceManager>;
+      revocations(): Promise<Revocations>;
+      /** On a newly linked device, the progress of finding the user's spaces. */
+      arrival(): Promise<Observable<Arrival>>;
+      /** Returns the same object on every call. */
+      workJournal(): Promise<WorkJournal>;
+      /** Version, storage and connection details for a bug report, without content or keys. */
+      diagnostics(): Promise<string>;
+    };
+  }
+}
+
+declare module "../../engine/space.ts" {
+  interface Space {
+    /** For a conversation, the relay of the space that it belongs to. */
+    relay(): Promise<SpaceRelay>;
+  }
+}
+
+export const devicesFeature: Feature = {
+  name: "devices",
+  tab: ({ device, held, link, account, joining, storageWatch, role }) => ({
+    devices: {
+      async own() {
+        const { ownDevices } = await import("../../engine/devices/own-devices.ts");
+        return ownDevices(...personalSpace(held), link.status);
+      },
+      manager: () =>
+        account.manager(async () => {
+          for (const { tag } of held.away.get()) await joining.bringBack(tag);
+        }),
+      async revocations() {
+        const { LiveRevocations } = await import("../../engine/keys/revocations.ts");
+        return LiveRevocations.open(held);
+      },
+      async arrival() {
+        const { arrivalOf } = await import("../../engine/devices/arrival.ts");
+        return arrivalOf(...personalSpace(held), link.status);
+      },
+      workJournal: lazily(async () => {
+        const { openWorkJournal } = await import("../../engine/devices/work-journal.ts");
+        return openWorkJournal(device);
+      }),
+      async diagnostics() {
+        const { diagnose } = await import("../../engine/spaces/diagnostics.ts");
+        await storageWatch.look();
+        return diagnose({
+          device,
+          cores: held.cores.get(),
+          status: link.status.get(),
+          storage: storageWatch.state.get(),
+          troubles: device.troubles.all.get(),
+          isLeading: role.isLeading,
+        });
+      },
+    },
+  }),
+  space: ({ core }) => ({
+    async relay() {
+      const { spaceRelay } = await import("../../engine/relays/space-relay.ts");
+      return spaceRelay(core.outer?.() ?? core);
+    },
+  }),
+  loadLeader: () => import("./leader.ts"),
+};

@@ -1,0 +1,44 @@
+/** Events are notes with a date, which members answer in chat. */
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { Feature } from "../../engine/feature.ts";
+import { tasksFeature } from "../tasks/feature.ts";
+import type { SpaceEvents } from "./api.ts";
+
+declare module "../../engine/space.ts" {
+  interface Space {
+    events(): Promise<SpaceEvents>;
+    /**
+     * Trashes or restores a note, and tells those who are going to the events that this cancels or
+     * restores. Resolves with false if some could not be told.
+     */
+    trashAndAnnounce(note: DocumentId, trashed: boolean): Promise<boolean>;
+  }
+}
+
+export const eventsFeature: Feature = {
+  name: "events",
+  needs: [tasksFeature],
+  space: (space) => ({
+    async events() {
+      const [{ spaceEvents }, index] = await Promise.all([
+        import("./space-events.ts"),
+        space.tasks(),
+      ]);
+      return spaceEvents(space, index);
+    },
+    async trashAndAnnounce(note, trashed) {
+      const before = space.catalog.tree.get();
+      await space.catalog.trashNote(note, trashed);
+      const after = space.catalog.tree.get();
+      const changed = after.notes
+        .map(({ id }) => id)
+        .filter(
+          (id) => before.is("trashed", id) !== after.is("trashed", id) && after.isWithin(id, note),
+        );
+      // The note has moved even if the code for events cannot be loaded.
+      return import("./announce-edits.ts")
+        .then(({ announceTrash }) => announceTrash(space, changed, trashed))
+        .catch(() => false);
+    },
+  }),
+};

@@ -1,0 +1,33 @@
+/** Publishes and fetches the version histories that go with snapshots. */
+import type { LedSpace } from "../../engine/leader/led-space.ts";
+import type { SnapshotContent } from "../../engine/spaces/engine-snapshots.ts";
+import { LeaderHistories } from "./leader-histories.ts";
+
+declare module "../../engine/leader/led-space.ts" {
+  interface LedSpace {
+    readonly histories: LeaderHistories;
+  }
+}
+
+export function snapshots(space: LedSpace): Partial<SnapshotContent> {
+  return {
+    onArrived: () => space.histories.arrived(),
+    onKept: (job) => space.histories.kept(job),
+    onChanged: () => space.histories.look(),
+  };
+}
+
+export function inSpace({ core, replica, services, sessions }: LedSpace): Partial<LedSpace> {
+  const histories = new LeaderHistories({
+    core,
+    desk: services.desk,
+    idleAtMs: services.snapshots.idleAtMs,
+    sessions,
+    object: (ref) => services.snapshots.keeper.object(ref),
+    memberOf: services.snapshots.memberOf,
+    isSettled: () => services.snapshots.isSettled,
+    onDue: () => replica.tick(),
+  });
+  services.plugIn({ close: () => histories.close() });
+  return { histories };
+}

@@ -1,0 +1,61 @@
+/** The list of invites, join requests, and codes that people pass by hand. */
+import type { ReplicaId } from "@skein/shared/id/id.ts";
+import type { AskedRow, AskerRow, InviteRow } from "../../engine/api/invites.ts";
+import type { HandAnswer } from "../../engine/api/sync.ts";
+import { handRequest } from "../../engine/core/leader-requests.ts";
+import type { Feature } from "../../engine/feature.ts";
+import { askedRows } from "../../engine/invites/asked-rows.ts";
+import { askerRows, inviteRows } from "../../engine/invites/invite-rows.ts";
+import type { Observable } from "../../platform/observable.ts";
+import { answerRequest } from "./api.ts";
+
+declare module "../../engine/engine.ts" {
+  interface Engine {
+    /** Join requests from the user's devices, each listed until it is accepted or deleted. */
+    readonly asked: Observable<readonly AskedRow[]>;
+  }
+}
+
+declare module "../../engine/space.ts" {
+  interface Space {
+    readonly invites: {
+      readonly rows: Observable<readonly InviteRow[]>;
+      /** Pending join requests, oldest first. Empty unless the user is an owner. */
+      readonly askers: Observable<readonly AskerRow[]>;
+      /** Answers a join request. False if that could not be delivered; it then stays pending. */
+      answer(asker: ReplicaId, letsIn: boolean): Promise<boolean>;
+      revoke(
+        invite: string,
+      ): Promise<{ readonly kind: "done" } | { readonly kind: "failed"; readonly detail: string }>;
+      /** Creates a code to pass to another member by hand, to connect without a relay. */
+      makeHandCode(): Promise<HandAnswer>;
+      /** Like `makeHandCode`, for a non-member, who joins with the code. */
+      inviteByHand(): Promise<HandAnswer>;
+      /** Accepts another device's code. The result may contain a reply code for that device. */
+      takeHandCode(text: string): Promise<HandAnswer>;
+    };
+  }
+}
+
+export const joiningFeature: Feature = {
+  name: "joining",
+  tab: ({ held }) => ({ asked: askedRows(held.personal) }),
+  space: ({ core, link, tag }) => ({
+    invites: {
+      rows: inviteRows(core, link.status),
+      askers: askerRows(core, link.status),
+      answer: (asker, letsIn) => link.ask(answerRequest, tag, { asker, letsIn }),
+      async revoke(invite) {
+        const { revokeInvite } = await import("../../engine/invites/revoke-invite.ts");
+        return revokeInvite(core, link, invite);
+      },
+      makeHandCode: () => link.ask(handRequest, tag, undefined),
+      async inviteByHand() {
+        const { inviteByHand } = await import("../../engine/invites/invites.ts");
+        return inviteByHand(core, link);
+      },
+      takeHandCode: (text) => link.ask(handRequest, tag, text),
+    },
+  }),
+  loadLeader: () => import("./leader.ts"),
+};

@@ -1,0 +1,54 @@
+/** Sends and receives join requests, and exchanges the codes that people pass by hand. */
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import type { HandAnswer } from "../../engine/api/sync.ts";
+import { handRequest } from "../../engine/core/leader-requests.ts";
+import { JoinRequester } from "../../engine/invites/asked.ts";
+import { JoinRequestInbox } from "../../engine/invites/join-request-inbox.ts";
+import type { LeaderTab } from "../../engine/leader/leader-tab.ts";
+import { makeCode, takeCode } from "../../engine/peers/hand-codes.ts";
+import { answerRequest } from "./api.ts";
+
+export function inTab(leader: LeaderTab): Partial<LeaderTab> {
+  const { device, cores } = leader;
+  const { held, account } = leader.engine;
+  const { transport } = leader.network;
+  const onChanged = (): void => leader.changed();
+  const frontDesk = leader.register(new JoinRequestInbox({ device, cores, transport, onChanged }));
+  leader.register(
+    new JoinRequester({
+      device,
+      transport,
+      personal: held.personal,
+      me: () => account.current,
+      async enter({ tag, record }) {
+        const core = held.core(tag);
+        if (core === undefined) return held.enterOwn(tag, record);
+        const { rejoin } = await import("../../engine/invites/rejoin.ts");
+        await rejoin(core, record, held.personal.get()?.core);
+      },
+    }),
+  );
+  leader.answer(answerRequest, (space, { asker, letsIn }) =>
+    frontDesk.answer(space, asker, letsIn).catch(() => false),
+  );
+  leader.answer(handRequest, (space, code) => exchangeCode(leader, space, code));
+  return { frontDesk };
+}
+
+/** @param code a WebRTC offer or answer. Without it, an offer is made. */
+async function exchangeCode(
+  { spaces, network }: LeaderTab,
+  space: SpaceTag,
+  code: string | undefined,
+): Promise<HandAnswer> {
+  // Someone who joins by a code answers it at once, while the space is still opening.
+  const core = (await spaces.whenLed(space))?.core;
+  if (core === undefined) return handRequest.fallback;
+  const mesh = network.peers.mesh(space);
+  try {
+    return await (code === undefined ? makeCode(core, mesh) : takeCode(core, mesh, code));
+  } catch {
+    // The browser refused to connect, or another code was made meanwhile.
+    return handRequest.fallback;
+  }
+}

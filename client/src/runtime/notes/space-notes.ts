@@ -1,0 +1,123 @@
+/** Opens and copies a space's notes, and stores the user's favourites and sort order. */
+import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
+import type { Space } from "../../engine/space.ts";
+import { type NoteSort, noteSorts } from "../../model/note/note-sort.ts";
+import { derived, type Observable, sameValue } from "../../platform/observable.ts";
+import type { OpenNote } from "./api.ts";
+import { compactWhileLeading } from "./compaction.ts";
+import { Crossings } from "./crossings.ts";
+import { favouriteKey, favouritesIn, favouriteValue } from "./favourites.ts";
+import { noteTimes } from "./note-times.ts";
+import { OpenNotes } from "./open-notes.ts";
+
+const sortKey = (space: SpaceTag): string => `sort/${space}`;
+
+/** Unknown values count as not set. "hand" is the manual order. */
+const sortIn = (value: string | undefined): NoteSort =>
+  noteSorts.find((sort) => value === `1 ${sort}`) ?? "hand";
+
+export class SpaceNotes {
+  /** The notes that are in memory in this tab. */
+  readonly loaded: OpenNotes;
+  readonly crossings: Crossings;
+  /** Other members cannot see them. */
+  readonly favourites: Observable<readonly DocumentId[]>;
+  readonly sort: Observable<NoteSort>;
+  /** Each note's last edit time, in epoch milliseconds. Loaded only while it has a subscriber. */
+  readonly times: Observable<ReadonlyMap<DocumentId, number>>;
+  /**
+   * Grows when a reader's device undoes changes that others ignore. A note that is open keeps them
+   * until it is opened again.
+   */
+  readonly rewinds: Observable<number>;
+  readonly #space: Space;
+  #stopCompacting: (() => void) | undefined;
+
+  constructor(space: Space) {
+    const { core, tag, link, peers, catalog, engine } = space;
+    this.#space = space;
+    this.loaded = new OpenNotes({
+      core,
+      link,
+      peers,
+      readMark: (note) => space.reads.mark(note),
+      onSeen: (note, vector) => space.readReporter.read(note, vector),
+      onWanted: (note) => space.want(note),
+    });
+    this.crossings = new Crossings(
+      core,
+      this.loaded,
+      (id) => catalog.tree.get().get(id) !== undefined,
+    );
+    this.favourites = derived([engine.settings], (set) => favouritesIn(set, tag), sameValue);
+    this.sort = derived([engine.settings], (set) => sortIn(set?.get(sortKey(tag))));
+    this.times = noteTimes(core);
+    this.rewinds = this.loaded.rewinds;
+  }
+
+  async open(note: DocumentId): Promise<OpenNote> {
+    const open = await this.loaded.open(note);
+    void this.crossings.settle(note);
+    return open;
+  }
+
+  /** Also renames folders. */
+  async rename(note: DocumentId, title: string): Promise<void> {
+    await this.#space.catalog.renameNote(note, title);
+    this.loaded.renamed(note);
+  }
+
+  /** Adds a copy after the note. Undefined if it would lose parts that a newer app wrote. */
+  async duplicate(note: DocumentId, title: string): Promise<DocumentId | undefined> {
+    const { duplicateNote } = await import("./duplicate-note.ts");
+    const { catalog } = this.#space;
+    const tree = catalog.tree.get();
+    const { icon, tags } = tree.get(note) ?? {};
+    const place = { parent: tree.parentOf(note), place: { after: note } };
+    return duplicateNote(this.loaded, note, () =>
+      catalog.createNote(title, { ...place, icon, ...(tags && { tags }) }),
+    );
+  }
+
+  /** Resolves with undefined in the same case as `duplicate`. */
+  async newFromTemplate(template: DocumentId): Promise<DocumentId | undefined> {
+    const { duplicateNote } = await import("./duplicate-note.ts");
+    const { catalog } = this.#space;
+    const { title = "", icon, tags } = catalog.tree.get().get(template) ?? {};
+    const more = { icon, ...(tags && { tags }) };
+    return duplicateNote(this.loaded, template, () => catalog.createNote(title, more));
+  }
+
+  setFavourite(note: DocumentId, isOne: boolean): Promise<void> {
+    const { engine, tag } = this.#space;
+    return engine.setSetting(favouriteKey(tag, note), isOne ? favouriteValue : "");
+  }
+
+  setSort(sort: NoteSort): Promise<void> {
+    const { engine, tag } = this.#space;
+    return engine.setSetting(sortKey(tag), sort === "hand" ? "" : `1 ${sort}`);
+  }
+
+  /** The leader compacts long update histories, and settles crossed edits. */
+  lead(isLeading: boolean): void {
+    const { core, catalog, reads, leading } = this.#space;
+    this.#stopCompacting?.();
+    this.crossings.lead(isLeading);
+    this.#stopCompacting =
+      leading &&
+      compactWhileLeading({
+        core,
+        catalog,
+        readMark: (note) => reads.mark(note),
+        crossings: this.crossings,
+        onFenced: leading.onFenced,
+        leaderEpoch: leading.epoch,
+      });
+  }
+
+  close(): void {
+    this.#stopCompacting?.();
+    this.crossings.close();
+    this.loaded.close();
+  }
+}

@@ -1,0 +1,122 @@
+/** What the app shows and changes about a space's members, beyond their list and roles. */
+import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
+import type {
+  DeviceTrace,
+  FurtherDevice,
+  MemberHistory,
+  MemberRow,
+  RemovedMember,
+} from "../../engine/api/members.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
+import type { Engine } from "../../engine/engine.ts";
+import type { Feature } from "../../engine/feature.ts";
+import { acknowledgeDevices } from "../../engine/members/known-devices.ts";
+import { removedMembers, removers } from "../../engine/members/members.ts";
+import { verifiedKey, verifiedValue } from "../../engine/members/safety.ts";
+import type { Space } from "../../engine/space.ts";
+import { derived, type Observable } from "../../platform/observable.ts";
+import { furtherDevices, hasRevokedDevices } from "./further-devices.ts";
+
+declare module "../../engine/space.ts" {
+  interface Space {
+    readonly people: SpacePeople;
+  }
+}
+
+class SpacePeople {
+  /** Members that an owner removed, most recent first. */
+  readonly removed: Observable<readonly RemovedMember[]>;
+  /**
+   * Names of the owners who could permanently remove the user if the user's keys were stolen.
+   * Undefined if the user is no longer a member.
+   */
+  readonly removers: Observable<readonly string[] | undefined>;
+  /** Members who added a device since the last `knowDevices` call, or since this device joined. */
+  readonly furtherDevices: Observable<readonly FurtherDevice[]>;
+  readonly hasRevokedDevices: Observable<boolean>;
+  /** The members that the user has blocked, in any space. */
+  readonly blocked: Observable<ReadonlyMap<MemberId, unknown>>;
+  /** Whether read receipts are on in this space, for both sending and seeing them. */
+  readonly sharesReads: Observable<boolean>;
+  readonly #core: SpaceCore;
+  readonly #engine: Engine;
+
+  constructor({ core, engine }: Space) {
+    const { privacy } = core.device;
+    this.#core = core;
+    this.#engine = engine;
+    this.removed = removedMembers(core);
+    this.removers = removers(core);
+    this.furtherDevices = furtherDevices(core);
+    this.hasRevokedDevices = hasRevokedDevices(core);
+    this.blocked = privacy.blocks;
+    this.sharesReads = derived([privacy.sharing(core.tag)], (sharing) => sharing?.shares ?? true);
+  }
+
+  /** All current and former members, since former members' content remains. */
+  authors(): readonly Pick<MemberRow, "id" | "name" | "isMe">[] {
+    const core = this.#core;
+    const ids = [...core.membership.get().members.keys()];
+    return ids.map((id) => ({ id, name: core.nameOf(id), isMe: id === core.me }));
+  }
+
+  /** Adds members to a conversation. They can read its full history. */
+  async admit(members: readonly MemberId[]): Promise<void> {
+    const { admit } = await import("../../engine/keys/member-changes.ts");
+    return admit(this.#core, members);
+  }
+
+  /**
+   * Hands the primary role to another owner. In a space without ranks, naming oneself asks for the
+   * role, and naming an owner who has asked agrees to it. For `secret`, see `DeviceManager`.
+   */
+  async namePrimary(member: MemberId, secret?: string): Promise<void> {
+    const { namePrimary } = await import("../../engine/keys/ownership-changes.ts");
+    return namePrimary(this.#core, member, secret);
+  }
+
+  async restrictInvites(ownersOnly: boolean): Promise<void> {
+    const { restrictInvites } = await import("../../engine/keys/ownership-changes.ts");
+    return restrictInvites(this.#core, ownersOnly);
+  }
+
+  /** The history of joins, departures and devices. */
+  async history(): Promise<MemberHistory> {
+    return (await import("../moderation/member-history.ts")).memberHistory(this.#core);
+  }
+
+  async deviceTrace(replica: ReplicaId): Promise<DeviceTrace> {
+    return (await import("../moderation/device-trace.ts")).deviceTrace(this.#core, replica);
+  }
+
+  knowDevices(): Promise<void> {
+    return acknowledgeDevices(this.#core);
+  }
+
+  /**
+   * Digits that match on the member's devices unless there is a man in the middle: 60 for one
+   * member, or 30 for the whole member list. Undefined while the member's keys are unknown.
+   */
+  async safetyNumber(member: MemberId | undefined): Promise<string | undefined> {
+    const [{ safetyNumberOf }] = await Promise.all([
+      import("../../engine/members/safety-numbers.ts"),
+      this.#core.ready,
+    ]);
+    return safetyNumberOf(this.#core, member);
+  }
+
+  /** Applies only to this user, on all their devices. */
+  setVerified(member: MemberId, isVerified: boolean): Promise<void> {
+    return this.#engine.setSetting(verifiedKey(member), isVerified ? verifiedValue : "");
+  }
+
+  /** Applies to all the user's devices, before any further receipt. Resolves once stored. */
+  setSharesReads(shares: boolean): Promise<void> {
+    return this.#core.device.privacy.set(this.#core.tag, shares);
+  }
+}
+
+export const peopleFeature: Feature = {
+  name: "people",
+  space: (space) => ({ people: new SpacePeople(space) }),
+};
