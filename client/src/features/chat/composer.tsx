@@ -1,16 +1,9 @@
-/**
- * The input for writing, replying to and editing messages. Enter sends, Shift+Enter inserts a line
- * break, and the field grows with its text. The draft is saved on every keystroke and kept if
- * sending fails.
- */
-import { useContext, useEffect, useId, useLayoutEffect, useRef, useState } from "react";
+/** The input for writing, replying to and editing messages. */
+import { useContext, useEffect, useId, useRef, useState } from "react";
 import { ArrowUp, CalendarDays, ChartBar, Check, Mic, Paperclip } from "lucide-react";
-import { draftPost } from "@skein/shared/chat/post.ts";
-import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { messageDirection } from "../../model/chat/message-direction.ts";
-import type { OpenChannel, PostResult } from "../../runtime/chat/api.ts";
-import { Cell } from "../../platform/observable.ts";
+import type { OpenChannel } from "../../runtime/chat/api.ts";
 import { firstEdit } from "../common/first-edit.ts";
 import { useApp, useAppNavigation, useSpace } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
@@ -18,26 +11,22 @@ import { BareButton } from "../../ui/bare-button.tsx";
 import { IconButton } from "../../ui/button.tsx";
 import { useGrowing } from "../../ui/growing.ts";
 import { isComposing, isPlain, isSending } from "../../ui/keys.ts";
-import { formatBytes, formatBytesOverLimit } from "../../language/formatting.ts";
 import { Failure } from "../../ui/failure.tsx";
-import { focusWhenFree } from "../../ui/focus-when-free.ts";
 import { later, Meanwhile } from "../../ui/later.tsx";
-import { useLate, useMaybeObservable, useObservable } from "../../ui/observable.ts";
-import { troubleWords } from "../../runtime/api/problem-text.ts";
+import { useObservable } from "../../ui/observable.ts";
+import { beginRecording, pastedFiles } from "./choosing.ts";
 import {
-  beginRecording,
-  beginSending,
-  followChosen,
-  unreadableAttachmentsText,
-  choose as chooseFiles,
-  chosenIn,
-  pastedFiles,
-} from "./choosing.ts";
+  attachingThread,
+  useAttachments,
+  WaitingForFiles,
+  waitingForFiles,
+} from "./composer-attachments.tsx";
+import { postErrorText, typedAfter, withBold } from "./composer-text.ts";
 import { EmojiPanel } from "./emoji-panel.tsx";
-import { type Completion, completed, completionAt } from "../../model/chat/mentions.ts";
 import { translatedTitle } from "../../model/note/note-labels.ts";
 import { MemberNames, nameId, pressInNames } from "./member-names.tsx";
 import { MentionContext } from "./message-content.tsx";
+import { useInsertion } from "./composer-insertion.ts";
 import {
   toStoredNoteLinks,
   spaceOfNotes,
@@ -49,7 +38,6 @@ import { useStrayKeys } from "./stray-keys.ts";
 import type { Drafting } from "./thread-draft.ts";
 import { ComposerContextBar } from "./composer-context-bar.tsx";
 import { editableText } from "../../model/chat/member-mentions.ts";
-import { everyone } from "../../model/chat/inlines.ts";
 import { useMayModerate } from "../common/moderating.tsx";
 import { linkableNotes } from "../../runtime/audiences/api.ts";
 import "./composer.css";
@@ -60,17 +48,6 @@ const EventDialog = later(
   async () => (await import("../events/new-event-dialog.tsx")).ChatEventDialog,
 );
 const VoiceDialog = later(async () => (await import("../files/voice-dialog.tsx")).VoiceDialog);
-
-/** Channels where a message waits for its attachments. The wait can outlast the composer. */
-const waitingForFiles = new Cell<ReadonlySet<DocumentId>>(new Set());
-
-function setWaiting(channel: DocumentId, isWaiting: boolean): void {
-  const others = [...waitingForFiles.get()].filter((other) => other !== channel);
-  waitingForFiles.set(new Set(isWaiting ? [...others, channel] : others));
-}
-
-/** A channel has one list of attachments. It is in the composer that last added to it. */
-const attachingThread = new Cell<Drafting | undefined>(undefined);
 
 export interface ComposerProps {
   readonly channel: OpenChannel;
@@ -84,7 +61,11 @@ export interface ComposerProps {
   readonly beside?: Drafting;
 }
 
-/** The parent must remount this component (with a new `key`) for each edited message. */
+/**
+ * Enter sends, Shift+Enter inserts a line break, and the field grows with its text. The draft is
+ * saved on every keystroke and kept if sending fails. The parent must remount this component (with
+ * a new `key`) for each edited message.
+ */
 export function Composer({ channel, name, asked, onSent, thread, beside }: ComposerProps) {
   const app = useApp();
   const space = useSpace();
@@ -106,35 +87,22 @@ export function Composer({ channel, name, asked, onSent, thread, beside }: Compo
   if (before === undefined && edited && about)
     setBefore(toTypedNoteLinks(editableText(about, roster), notes.get(), tree.get()));
   const text = edited === undefined ? draft.text : (edited.text ?? before ?? "");
-  const [completion, setCompletion] = useState<Completion>();
-  const [chosen, setChosen] = useState(0);
   const [problem, setProblem] = useState<string>();
-  const isWaiting = useObservable(waitingForFiles).has(channel.id);
   const [isRecording, setRecording] = useState(false);
   const [creating, setCreating] = useState<"poll" | "event">();
   const CreateDialog = creating === "poll" ? PollDialog : EventDialog;
   const isBusy = useRef(false);
   const field = useRef<HTMLTextAreaElement>(null);
   const picker = useRef<HTMLInputElement>(null);
-  const ownsFiles = useObservable(attachingThread) === thread;
-  const chosenFiles = useMaybeObservable(ownsFiles ? chosenIn(channel.id) : undefined);
-  useEffect(() => thread && (() => attachingThread.set(undefined)), [thread]);
-  // An edit can change the text but not the attachments.
-  const attached = edited === undefined ? chosenFiles : undefined;
-  const hasFiles = (useMaybeObservable(attached?.all)?.length ?? 0) > 0;
+  const { showsWaiting, chosenFiles, attached, hasFiles, attachFiles, post } = useAttachments(
+    channel,
+    thread,
+    edited !== undefined,
+  );
   const isEmpty = text.trim() === "" && !(edited ? about?.files.length : hasFiles);
-  const attachFiles = (files: Iterable<File>) => {
-    attachingThread.set(thread);
-    attempt(chooseFiles(app, space, channel.id, files), t("The file could not be read."));
-  };
   const focusField = () => {
     if (hasMouse()) field.current?.focus();
   };
-
-  useEffect(() => {
-    const back = app.shown.then(() => followChosen(space, channel.id));
-    attempt(back, unreadableAttachmentsText);
-  }, [app, space, channel]);
 
   useStrayKeys(field);
   useGrowing(field, text);
@@ -153,42 +121,14 @@ export function Composer({ channel, name, asked, onSent, thread, beside }: Compo
     if (next !== "") channel.typing();
   };
 
-  const complete = (caret: number | undefined, value: string) => {
-    const offered = [...(roster?.offered ?? names), ...(isOwner ? [everyone] : [])];
-    setCompletion(
-      caret === undefined
-        ? undefined
-        : completionAt(value, caret, offered, () => titlesOf(notes.get(), tree.get())),
-    );
-    setChosen(0);
-  };
-
-  /** The caret position to set once an inserted name or emoji has been rendered. */
-  const caretAfter = useRef<number>(undefined);
-  useLayoutEffect(() => {
-    if (caretAfter.current === undefined) return;
-    field.current?.setSelectionRange(caretAfter.current, caretAfter.current);
-    caretAfter.current = undefined;
-  }, [text]);
-  const choose = (index: number) => {
-    const chosenName = completion?.names[index];
-    if (completion === undefined || chosenName === undefined) return;
-    const next = completed(text, completion, chosenName);
-    caretAfter.current = next.caret;
-    change(next.text);
-    setCompletion(undefined);
-    field.current?.focus();
-  };
-
-  const insert = (emoji: string) => {
-    const { selectionStart: from, selectionEnd: to } = field.current ?? {
-      selectionStart: text.length,
-      selectionEnd: text.length,
-    };
-    caretAfter.current = from + emoji.length;
-    change(`${text.slice(0, from)}${emoji}${text.slice(to)}`);
-    focusWhenFree(() => field.current);
-  };
+  const noteTitles = () => titlesOf(notes.get(), tree.get());
+  const { completion, setCompletion, chosen, setChosen, complete, choose, insert } = useInsertion(
+    field,
+    text,
+    change,
+    isOwner,
+    noteTitles,
+  );
 
   const leave = () => {
     setProblem(undefined);
@@ -198,26 +138,6 @@ export function Composer({ channel, name, asked, onSent, thread, beside }: Compo
       drafting.changeDraft({ edit: undefined });
     }
     field.current?.focus();
-  };
-
-  const post = async (content: string) => {
-    // Validate the text first, because the next step starts uploading the files.
-    const drafted = content.trim() === "" ? undefined : draftPost(content, 0);
-    if (drafted?.kind === "refused") return drafted;
-    setWaiting(channel.id, true);
-    const end = beginSending(app, space, channel.id);
-    let result: PostResult | undefined;
-    try {
-      const files = await attached?.say().finally(() => setWaiting(channel.id, false));
-      // A file could not be stored. The attachment list shows the error.
-      if (files === undefined) return undefined;
-      result = await attached?.post(files, content, (caption, album) =>
-        channel.post(caption, parentMessage, album),
-      );
-      return result;
-    } finally {
-      end(result?.kind === "posted");
-    }
   };
 
   const send = () => {
@@ -233,7 +153,7 @@ export function Composer({ channel, name, asked, onSent, thread, beside }: Compo
       edited
         ? channel.edit(edited.message, markdown)
         : hasFiles
-          ? post(markdown)
+          ? post(markdown, parentMessage)
           : channel.post(markdown, parentMessage);
     const sending = content.includes("*")
       ? withBold(content, before).then(deliver)
@@ -314,7 +234,7 @@ export function Composer({ channel, name, asked, onSent, thread, beside }: Compo
           {problem}
         </p>
       )}
-      {isWaiting && ownsFiles && <WaitingForFiles />}
+      {showsWaiting && <WaitingForFiles />}
       {isAbout && (
         <ComposerContextBar
           channel={channel.id}
@@ -474,50 +394,6 @@ export function Composer({ channel, name, asked, onSent, thread, beside }: Compo
       )}
     </form>
   );
-}
-
-/** If the conversion cannot load, the text is sent as typed. */
-const withBold = (text: string, before: string | undefined): Promise<string> =>
-  import("../../model/chat/typed-bold.ts").then(
-    ({ withTypedBold }) => withTypedBold(text, before),
-    () => text,
-  );
-
-/** The text to leave in the field after posting `sent`: all of it if the sent part was changed. */
-function typedAfter(sent: string, now: string): string {
-  const rest = now.slice(sent.length);
-  const isWordChanged = /\p{L}$/u.test(sent) && /^\p{L}/u.test(rest);
-  return now.startsWith(sent) && !isWordChanged ? rest.trimStart() : now;
-}
-
-/** The notice is delayed, because files are usually ready and it would only flash. */
-function WaitingForFiles() {
-  return (
-    <output className="composer-about">
-      {useLate() && t("This message will be sent when its files are ready.")}
-    </output>
-  );
-}
-
-function postErrorText(result: Exclude<PostResult, { kind: "posted" }>): string {
-  if (result.kind === "failed") {
-    const { title, advice } = troubleWords(result.trouble, undefined);
-    return t("{title}. {advice}", { title, advice });
-  }
-  switch (result.reason) {
-    case "empty":
-      return t("There is nothing to send.");
-    case "too long":
-      return t(
-        "This message is {size}; the limit is {limit}. Send it in parts or put it in a note.",
-        {
-          size: formatBytesOverLimit(result.bytes, result.bytesMax),
-          limit: formatBytes(result.bytesMax),
-        },
-      );
-    case "not text":
-      return t("This message contains invalid characters. Remove them and try again.");
-  }
 }
 
 const hasMouse = (): boolean => matchMedia("(pointer: fine)").matches;

@@ -1,0 +1,40 @@
+/** Prepares the text of a send: what is posted, what stays in the field, and the error message. */
+import { formatBytes, formatBytesOverLimit } from "../../language/formatting.ts";
+import { t } from "../../language/t.ts";
+import { troubleWords } from "../../runtime/api/problem-text.ts";
+import type { PostResult } from "../../runtime/chat/api.ts";
+
+/** If the conversion cannot load, the text is sent as typed. */
+export const withBold = (text: string, before: string | undefined): Promise<string> =>
+  import("../../model/chat/typed-bold.ts").then(
+    ({ withTypedBold }) => withTypedBold(text, before),
+    () => text,
+  );
+
+/** The text to leave in the field after posting `sent`: all of it if the sent part was changed. */
+export function typedAfter(sent: string, now: string): string {
+  const rest = now.slice(sent.length);
+  const isWordChanged = /\p{L}$/u.test(sent) && /^\p{L}/u.test(rest);
+  return now.startsWith(sent) && !isWordChanged ? rest.trimStart() : now;
+}
+
+export function postErrorText(result: Exclude<PostResult, { kind: "posted" }>): string {
+  if (result.kind === "failed") {
+    const { title, advice } = troubleWords(result.trouble, undefined);
+    return t("{title}. {advice}", { title, advice });
+  }
+  switch (result.reason) {
+    case "empty":
+      return t("There is nothing to send.");
+    case "too long":
+      return t(
+        "This message is {size}; the limit is {limit}. Send it in parts or put it in a note.",
+        {
+          size: formatBytesOverLimit(result.bytes, result.bytesMax),
+          limit: formatBytes(result.bytesMax),
+        },
+      );
+    case "not text":
+      return t("This message contains invalid characters. Remove them and try again.");
+  }
+}
