@@ -148,6 +148,7 @@ export class Browser {
       readonly onLocked?: AppOptions["onLocked"];
       readonly onHide?: AppOptions["onHide"];
       readonly first?: AppOptions["first"];
+      readonly features?: AppOptions["features"];
     } = {},
   ): Promise<Tab> {
     const { platform, number, visible, active, hiding, leaving, pageEnded } = this.page(options);
@@ -156,6 +157,7 @@ export class Browser {
       ...{ platform, onBug },
       ...(options.unlock && { unlock: options.unlock }),
       ...(options.onHide && { onHide: options.onHide }),
+      ...(options.features && { features: options.features }),
       ...(options.first && { first: options.first }),
       ...(options.onLocked && { onLocked: options.onLocked }),
     });
