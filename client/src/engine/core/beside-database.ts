@@ -15,6 +15,17 @@ interface Owner {
 export const keysOf = (marks: Marks): string[] =>
   Array.from({ length: marks.length }, (_, at) => marks.key(at) ?? "");
 
+/** Lists the keys that start with `prefix`, without that prefix. */
+export const namesUnder = (marks: Marks, prefix: string): string[] =>
+  keysOf(marks).flatMap((key) => (key.startsWith(prefix) ? key.slice(prefix.length) : []));
+
+/** Deletes a committed backup, unless its page has added edits or another tab was faster. */
+export function removeIfUnchanged(marks: Marks, key: string, text: string | null): boolean {
+  const isUnchanged = marks.getItem(key) === text;
+  if (isUnchanged) marks.removeItem(key);
+  return isUnchanged;
+}
+
 /** The key prefix shared by all spaces. `device` is the device's name. */
 export const besidePlaceOf = (device: string): string => `${device}/draft/`;
 
@@ -36,11 +47,8 @@ export function besideDatabase<T>(
   }
 }
 
-/** Lists the stored names that start with `beginning`, without that prefix. */
 export const namesBeside = (owner: Owner, beginning: string): string[] =>
-  besideDatabase(owner, beginning, (marks, begin) =>
-    keysOf(marks).flatMap((key) => (key.startsWith(begin) ? key.slice(begin.length) : [])),
-  ) ?? [];
+  besideDatabase(owner, beginning, namesUnder) ?? [];
 
 export function forgetBeside(owner: Owner, name: string): void {
   besideDatabase(owner, name, (marks, key) => marks.removeItem(key));

@@ -7,7 +7,12 @@ import { fromBase64Url, toBase64Url } from "@skein/shared/bytes/base64url.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { NoteOperation } from "@skein/shared/note/note-session.ts";
 import { t } from "../../language/t.ts";
-import { besideDatabase, forgetBeside, namesBeside } from "../../engine/core/beside-database.ts";
+import {
+  besideDatabase,
+  forgetBeside,
+  namesBeside,
+  removeIfUnchanged,
+} from "../../engine/core/beside-database.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { recordLostWrite } from "../../engine/core/interrupted-write.ts";
 import { noteEntries } from "../../engine/core/note-entries.ts";
@@ -61,17 +66,15 @@ export function backUpOnLeaving(core: SpaceCore, note: UnsavedNote): () => void 
 export async function commitNoteBackups(core: SpaceCore): Promise<void> {
   await core.ready;
   for (const name of namesBeside(core, "note/")) {
-    const read = (): string | null | undefined =>
-      besideDatabase(core, `note/${name}`, (marks, key) => marks.getItem(key));
-    const stored = read();
+    const stored = besideDatabase(core, `note/${name}`, (marks, key) => marks.getItem(key));
     if (!stored || core.isClosed) continue;
     const backup = JSON.parse(stored) as Backup;
     if (backup.nonce === toBase64Url(core.nonce)) continue;
     const isCommitted = await commit(core, name.split("/")[0] as DocumentId, backup);
-    // That page may still be open and have added edits, or another tab was faster.
-    if (read() !== stored) continue;
-    forgetBeside(core, `note/${name}`);
-    if (isCommitted || backup.text === undefined) continue;
+    const isRemoved = besideDatabase(core, `note/${name}`, (marks, key) =>
+      removeIfUnchanged(marks, key, stored),
+    );
+    if (!isRemoved || isCommitted || backup.text === undefined) continue;
     recordLostWrite(core, interruptedWarning(), backup.text);
     core.device.troubles.onLostWrite.emit();
   }

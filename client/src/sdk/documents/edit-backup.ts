@@ -5,6 +5,7 @@
 import { fromBase64Url, toBase64Url } from "@skein/shared/bytes/base64url.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Marks } from "../../platform/ports.ts";
+import { namesUnder, removeIfUnchanged } from "../../engine/core/beside-database.ts";
 import { deletedDocuments, liveDocument } from "../../engine/core/deleted-documents.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { StoredDocument } from "../../engine/core/stored-document.ts";
@@ -63,11 +64,11 @@ export class EditBackup {
 export async function commitBackups({ core, peers }: DocumentHost, document = ""): Promise<void> {
   const storage = core.device.platform.marks;
   if (storage === undefined || !canSave(core)) return;
-  const prefix = prefixOf(core);
-  const keys = Array.from({ length: storage.length }, (_, at) => storage.key(at) ?? "");
-  for (const key of keys.filter((each) => each.startsWith(prefix + document))) {
+  const prefix = prefixOf(core) + document;
+  for (const rest of namesUnder(storage, prefix)) {
+    const key = prefix + rest;
     try {
-      const [first, format, , place = "0", ...name] = key.slice(prefix.length).split("/");
+      const [first, format, , place = "0", ...name] = (document + rest).split("/");
       const [generation, pinned = first] = place.split(".");
       await core.ready;
       const id = pinned as DocumentId;
@@ -83,8 +84,7 @@ export async function commitBackups({ core, peers }: DocumentHost, document = ""
         for (const update of text.split(",")) stored.add(Number(format), fromBase64Url(update));
         await stored.commit();
       }
-      // That page may still be open, and may have added edits.
-      if (storage.getItem(key) === text) storage.removeItem(key);
+      removeIfUnchanged(storage, key, text);
     } catch (error) {
       core.device.onBug(error);
     }
