@@ -22,6 +22,7 @@ import type { StoredDraft } from "./draft.ts";
 import { forgetRemoval, noteRemoval, noteUndoable } from "./left-removals.ts";
 import { type MessageViews, nameOfStamp } from "../messages/message-views.ts";
 import { unsentWarning, warnIfInterrupted } from "../../engine/core/interrupted-write.ts";
+import type { Appending } from "@skein/shared/device/writer.ts";
 import { copiedPosts, watchMoves } from "../../engine/core/rebased.ts";
 import { deletionOf } from "../messages/deletion.ts";
 import { holdSending } from "../outbox/deletion-hold.ts";
@@ -73,9 +74,8 @@ export class ChannelWriter {
     parentName?: string,
     files: readonly AttachedFile[] = [],
   ): Promise<PostResult> {
-    const { core, channel, onTyping } = this.#options;
-    const { env } = core.device;
-    const timeMs = env.clock.now();
+    const { core, channel } = this.#options;
+    const timeMs = core.device.env.clock.now();
     const standsIn = files.length > 0 && text.trim() === "";
     const storedText = standsIn ? namesOf(files) : textToStore(core, text);
     const typed = standsIn ? storedText : withoutPollFooter(text);
@@ -83,62 +83,87 @@ export class ChannelWriter {
     if (drafted.kind === "refused") return Promise.resolve(drafted);
     this.#draft.sending();
     const key = `${core.device.tabs.id}:${channel}:${this.#written++}`;
-    const parent = this.#window.message(this.#host.keyHere(parentName ?? "") ?? "");
-    const operations = [drafted.operation];
-    const stamp = parent ? this.#amendments.stampOf(parent) : stampOfName(parentName ?? "");
-    if (stamp !== undefined) {
-      if (parent !== undefined) this.#amendments.know(parent);
-      this.#views.answering.set(key, stamp);
-      operations.push(encodeAmendment({ kind: "answer", message: stamp }));
-    }
+    const operations = [drafted.operation, ...this.#replyTo(parentName ?? "", key)];
     const sending = files.map((file, at) => ({ ...file, back: operations.length + at, standsIn }));
     operations.push(...sending.map(encodeFile));
-    let days = this.#options.staysDays();
-    const addExpiry = (): { disappears: boolean; after: number } => {
-      days = this.#options.staysDays();
-      if (days > 0) operations.push(encodeAmendment({ kind: "expire", writtenMs: timeMs, days }));
-      return { disappears: days > 0, after: core.catchUp.historyEnd };
-    };
-    const { catchUpCatalog } = this.#options;
-    const waiting = core.catchUp.knowsHistory
-      ? catchUpCatalog?.()
-      : core.catchUp.untilListed().then(catchUpCatalog);
-    const deferred = waiting?.then(addExpiry);
+    const expiry = this.#planExpiry(operations, timeMs);
     this.#views.sending.set(key, sending);
     this.#window.write(key, storedText, timeMs);
     // Start the write now, so that it overlaps with rendering.
-    const appending = core.append(channel, () => operations, deferred ? { deferred } : addExpiry());
+    const appending = core.append(channel, () => operations, expiry.apply());
     // Notify just after the caller continues, so that both updates are rendered together.
     queueMicrotask(() => this.#host.onChanged());
     // Jump to the end, where the new message is. It is sent even if that page cannot be read.
     this.#host.showNewest();
-    core.device.troubles.startSaving(drafted, () => typed);
-    const finish = (): void => core.device.troubles.finishSaving(drafted);
-    appending.then(finish, finish);
-    const cancelWarning =
-      days > 0
-        ? warnIfInterrupted(core, unsentWarning)
-        : warnIfInterrupted(
-            core,
-            () => unsentWarning(typed),
-            () => typed,
-          );
-    appending.then(cancelWarning, cancelWarning);
+    this.#warnWhileUnsaved(appending, typed, expiry.days() > 0);
     void appending.then(({ head, lamport, index }) => {
       const id = { replica: head.replica, seq: head.to, index };
       this.#committed(operations, id, lamport);
-      this.#window.commit(key, { id, lamport, timeMs, text: storedText });
-      this.#views.answering.delete(key);
-      this.#views.sending.delete(key);
-      this.#host.onChanged();
-      // Update the stored draft only now: until the commit, it was the only durable copy.
-      if (this.#host.isClosed() && files.length > 0) this.#draft.sentLate();
-      else this.#draft.keep();
-      // Send this last, so that it does not delay the message, which itself ends "is typing".
-      onTyping(false);
-      if (files.length > 0) this.#options.onFilesSent(files);
+      this.#showCommitted(key, { id, lamport, timeMs, text: storedText });
+      this.#finishComposing(files);
     });
     return Promise.resolve({ kind: "posted", message: key });
+  }
+
+  /** Shows the row `key` as a reply, and returns the operation that makes it one, if any. */
+  #replyTo(parentName: string, key: string): RawOperation[] {
+    const parent = this.#window.message(this.#host.keyHere(parentName) ?? "");
+    const stamp = parent ? this.#amendments.stampOf(parent) : stampOfName(parentName);
+    if (stamp === undefined) return [];
+    if (parent !== undefined) this.#amendments.know(parent);
+    this.#views.answering.set(key, stamp);
+    return [encodeAmendment({ kind: "answer", message: stamp })];
+  }
+
+  /** The expiry joins `operations` in `apply`, or later if the channel's lifetime is not known yet. */
+  #planExpiry(
+    operations: RawOperation[],
+    writtenMs: number,
+  ): { apply(): Appending; days(): number } {
+    const { core, staysDays, catchUpCatalog } = this.#options;
+    let days = staysDays();
+    const addExpiry = (): { disappears: boolean; after: number } => {
+      days = staysDays();
+      if (days > 0) operations.push(encodeAmendment({ kind: "expire", writtenMs, days }));
+      return { disappears: days > 0, after: core.catchUp.historyEnd };
+    };
+    const waiting = core.catchUp.knowsHistory
+      ? catchUpCatalog?.()
+      : core.catchUp.untilListed().then(catchUpCatalog);
+    const deferred = waiting?.then(addExpiry);
+    return { apply: () => (deferred ? { deferred } : addExpiry()), days: () => days };
+  }
+
+  #warnWhileUnsaved(appending: Promise<unknown>, text: string, disappears: boolean): void {
+    const { core } = this.#options;
+    const holder = {};
+    core.device.troubles.startSaving(holder, () => text);
+    const finish = (): void => core.device.troubles.finishSaving(holder);
+    appending.then(finish, finish);
+    const cancelWarning = disappears
+      ? warnIfInterrupted(core, unsentWarning)
+      : warnIfInterrupted(
+          core,
+          () => unsentWarning(text),
+          () => text,
+        );
+    appending.then(cancelWarning, cancelWarning);
+  }
+
+  #showCommitted(key: string, message: StoredMessage): void {
+    this.#window.commit(key, message);
+    this.#views.answering.delete(key);
+    this.#views.sending.delete(key);
+    this.#host.onChanged();
+  }
+
+  /** Call only after the commit: until then, the stored draft is the only durable copy. */
+  #finishComposing(files: readonly AttachedFile[]): void {
+    if (this.#host.isClosed() && files.length > 0) this.#draft.sentLate();
+    else this.#draft.keep();
+    // Send this last, so that it does not delay the message, which itself ends "is typing".
+    this.#options.onTyping(false);
+    if (files.length > 0) this.#options.onFilesSent(files);
   }
 
   async edit(message: string, text: string): Promise<PostResult> {
