@@ -1,17 +1,13 @@
 /**
- * A channel that is open in this tab. It holds a window (a contiguous range) of messages in memory
- * and updates it as log entries are applied. A new message shows at once, as unsaved until it is
+ * A channel that is open in this tab. It connects the parts that load, write and show a window (a
+ * contiguous range) of messages in memory. A new message shows at once, as unsaved until it is
  * committed. Amendments are the edits, deletions, reactions and pins of a message.
  */
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
-import { postOf } from "@skein/shared/chat/post.ts";
 import { orderKey } from "@skein/shared/crdt/order-key.ts";
-import { type Message as StoredMessage, messageOf } from "@skein/shared/crdt/op/channel.ts";
-import type { MessageRecord } from "@skein/shared/read-models/message-rows.ts";
-import type { ReadyEntry } from "@skein/shared/device/store.ts";
-import { keyOfId, type OpId, type Stamp } from "@skein/shared/crdt/crdt.ts";
+import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
+import { keyOfId, type OpId } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
-import { applyMax } from "@skein/shared/device/applying.ts";
 import {
   type Draft,
   type Message,
@@ -22,27 +18,19 @@ import {
   stampOfName,
 } from "./api.ts";
 import { ChannelAmendments } from "../messages/channel-amendments.ts";
-import { ChannelPages, firstPage } from "./channel-pages.ts";
+import { ChannelDraft, draftTargetOf, stampsOf } from "./channel-draft.ts";
+import { ChannelLoader } from "./channel-loader.ts";
+import { ChannelPages } from "./channel-pages.ts";
 import { ChannelReceipts } from "./channel-receipts.ts";
-import type { Read } from "../messages/channel-reads.ts";
 import { ChannelWindow } from "./channel-window.ts";
 import { ChannelWriter } from "./channel-writer.ts";
-import { isEditOf, StoredDraft } from "./draft.ts";
+import { StoredDraft } from "./draft.ts";
 import { FirstUnread, type ReadState } from "../unread/first-unread.ts";
 import { Cell, derived, type Observable } from "../../platform/observable.ts";
-import { type WindowRow, expiresMs, MessageViews, nameOfStamp } from "../messages/message-views.ts";
+import { type WindowRow, MessageViews, nameOfStamp } from "../messages/message-views.ts";
 import type { Removals } from "./removals.ts";
 import type { SendingFaults } from "../outbox/sending-faults.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
-
-/** The number of read messages that are loaded above the first unread one. */
-const unreadContext = 20;
-/** A late message can sort among older ones. If it is the first unread, this many more load. */
-const unreadPage = 500;
-/** The number of recent messages that fit on the smallest screen. */
-const inViewMessages = 6;
-/** Beyond the window's end, cached replies, files and amendments are dropped this often. */
-const pruneEveryOperations = 1_000;
 
 export interface ChannelOptions {
   readonly core: SpaceCore;
@@ -91,7 +79,8 @@ export class LiveChannel implements OpenChannel {
   readonly #draft: StoredDraft;
   readonly #unsubscribers: (() => void)[] = [];
   readonly #writer: ChannelWriter;
-  #unprunedOperations = 0;
+  readonly #channelDraft: ChannelDraft;
+  readonly #loader: ChannelLoader;
   #closed = false;
 
   /** @param isPreview do not wait for the space's members to load; see preview-channel.ts. */
@@ -105,10 +94,10 @@ export class LiveChannel implements OpenChannel {
       return live;
     }
     await core.know([{ kind: "read", document: channel }]);
-    await live.#begin();
+    await live.#loader.begin();
     // Each pin may need its own database read, so pins load after the list is shown.
     void Promise.all([core.ready, core.device.shown]).then(() =>
-      core.device.scheduler.after(0, () => live.#loadReferenced([])),
+      core.device.scheduler.after(0, () => live.#loader.loadReferenced([])),
     );
     return live;
   }
@@ -136,28 +125,30 @@ export class LiveChannel implements OpenChannel {
       files: (message) => this.#amendments.filesOf(message),
       changes: (message) => this.#amendments.of(message).changes,
     });
-    this.#pages = new ChannelPages({
+    const host = {
       core,
       channel,
       window: this.#window,
       amendments: this.#amendments,
+      views: this.#views,
+      keyHere: (message: string) => this.#keyHere(message),
+      isClosed: () => this.#closed,
+      inBackground: (reading: Promise<unknown>) => this.#inBackground(reading),
       onChanged: () => this.#changed(),
+    };
+    this.#pages = new ChannelPages({
+      ...host,
       onLeft: () => this.#forgetOthers(),
       isHidden: (message) =>
         this.#amendments.isRefused(message) && core.memberOf(message.id.replica) !== core.me,
       onWanted: options.onWanted,
     });
     this.#writer = new ChannelWriter(options, {
-      window: this.#window,
-      amendments: this.#amendments,
-      views: this.#views,
+      ...host,
       draft: this.#draft,
-      keyHere: (message) => this.#keyHere(message),
       stored: (message) => this.#stored(message),
-      isClosed: () => this.#closed,
       changeDraft: (change) => this.changeDraft(change),
       showNewest: () => this.#inBackground(this.toNewest()),
-      onChanged: () => this.#changed(),
     });
     this.olderComing = this.#pages.olderComing;
     const sources = [
@@ -182,7 +173,14 @@ export class LiveChannel implements OpenChannel {
       const message = stamp && this.#views.named(stamp, rows);
       return message && standing([message])[0];
     });
-    const readDraft = () => this.#inBackground(this.#readDraft());
+    this.#channelDraft = new ChannelDraft(core, this.#draft, { ...host, about: this.draftAbout });
+    this.#loader = new ChannelLoader({
+      ...host,
+      pages: this.#pages,
+      unread: this.#unread,
+      draft: this.#channelDraft,
+    });
+    const readDraft = () => this.#inBackground(this.#channelDraft.read());
     this.#unsubscribers.push(
       this.#draft.open(),
       this.draftAbout.subscribe(() => {
@@ -190,22 +188,22 @@ export class LiveChannel implements OpenChannel {
       }),
       // A change of permissions can invalidate an unpin, and so bring back a pin whose message was
       // never loaded.
-      core.rules.version.subscribe(() => this.#loadReferenced([])),
-      core.onArriving.on((entry) => this.#applied([entry])),
-      core.onApplied.on((entries) => this.#applied(entries)),
-      core.onHollow.on((entry) => this.#inBackground(this.#removeEntry(entry))),
+      core.rules.version.subscribe(() => this.#loader.loadReferenced([])),
+      core.onArriving.on((entry) => this.#loader.applied([entry])),
+      core.onApplied.on((entries) => this.#loader.applied(entries)),
+      core.onHollow.on((entry) => this.#inBackground(this.#loader.removeEntry(entry))),
       core.onAnew.on(() => {
         this.#window.beginAnew();
         this.#amendments.beginAnew();
         this.#changed();
       }),
       core.onMissed.on(() => {
-        const reading = this.#amendments.reads.run((read) => this.#readNewest(read));
+        const reading = this.#amendments.reads.run((read) => this.#loader.readNewest(read));
         void troubles.attempt(`channel ${channel}`, reading);
       }),
       core.onFilled.on((document) => {
         if (document !== channel) return;
-        this.#filled();
+        this.#loader.filled();
         if (draftTargetOf(this.draft.get()) && !this.draftAbout.get()) readDraft();
       }),
       // Another tab may have this channel open, so reload the draft on focus and store it on blur.
@@ -351,8 +349,7 @@ export class LiveChannel implements OpenChannel {
   }
 
   changeDraft(change: Partial<Draft>): void {
-    this.#inBackground(this.#readDraftTarget({ ...this.draft.get(), ...change }));
-    this.#draft.change(change);
+    this.#channelDraft.change(change);
   }
 
   close(): void {
@@ -374,189 +371,6 @@ export class LiveChannel implements OpenChannel {
     if (preview?.outline === undefined) return action();
     device.troubles.startSaving(action);
     return ready.then(action).finally(() => device.troubles.finishSaving(action));
-  }
-
-  async #begin(): Promise<void> {
-    const [unread] = await Promise.all([
-      this.#unread.find(),
-      this.#readDraft(),
-      this.#pages.older(firstPage),
-      this.#amendments.readPins(),
-    ]);
-    const more = unread.length + unreadContext - firstPage;
-    if (more > 0) await this.#pages.older(more);
-    const [first] = unread;
-    if (first === undefined) return;
-    const { oldest, hasOlder } = this.#window;
-    if (hasOlder && oldest !== undefined && oldest > orderKey(first))
-      await this.#pages.older(unreadPage);
-    this.#unread.begin(unread.find((message) => this.#isReadable(message)));
-  }
-
-  /** Also checks the expiry time, because a message can be expired before it is erased. */
-  #isReadable(message: StoredMessage): boolean {
-    const { core } = this.#options;
-    const amended = this.#amendments.of(message);
-    const untilMs = expiresMs(core, amended) ?? Infinity;
-    const isHidden =
-      this.#amendments.isRefused(message) ||
-      core.rules.isBlocked(core.memberOf(message.id.replica));
-    return !amended.isDeleted && !isHidden && untilMs > core.device.env.clock.now();
-  }
-
-  /** Removes an entry that was erased or cancelled. */
-  async #removeEntry({ replica, seq }: Pick<OpId, "replica" | "seq">): Promise<void> {
-    this.#followCopy({ replica, seq });
-    if (isEditOf(this.#options.core, this.draft.get(), { replica, seq })) this.#draft.endEdit();
-    this.#amendments.remove(replica, seq);
-    const { newest } = this.#window;
-    const wasHere = this.#window.remove(replica, seq);
-    if (wasHere) this.#changed();
-    const wasFirstUnread = this.#unread.forget(replica, seq);
-    // An empty window has no position to continue from, so it is reloaded.
-    if (wasHere && newest !== undefined && this.#window.length === 0 && this.#window.hasNewer) {
-      await this.#pages.around(newest);
-    }
-    if (wasFirstUnread) await this.#findUnread();
-  }
-
-  /**
-   * A message posted before the space's history arrived is cancelled and posted again
-   * (early-posts.ts). This points a drafted reply or edit at the copy.
-   */
-  #followCopy({ replica, seq }: Pick<OpId, "replica" | "seq">): void {
-    const { edit, answers } = this.draft.get();
-    if (replica !== this.#options.core.log || (edit ?? answers) === undefined) return;
-    const own = this.#window.messages.filter(({ id }) => id.replica === replica);
-    const old = own.find(({ id }) => id.seq === seq);
-    const copy = own.find(
-      ({ id, timeMs, text }) => id.seq > seq && timeMs === old?.timeMs && text === old.text,
-    );
-    if (old === undefined || copy === undefined) return;
-    const [from, to] = [this.#views.nameOf(old), this.#views.nameOf(copy)];
-    if (edit?.message === from) this.changeDraft({ edit: { ...edit, message: to } });
-    if (answers === from) this.changeDraft({ answers: to });
-  }
-
-  async #findUnread(): Promise<void> {
-    const first = (await this.#unread.find()).find((message) => this.#isReadable(message));
-    // The user may have marked a message as unread meanwhile.
-    if (this.firstUnread.get() === undefined) this.#unread.begin(first);
-  }
-
-  /** Loads the draft, and ends its edit if the message was deleted while the channel was closed. */
-  async #readDraft(): Promise<void> {
-    await this.#draft.read();
-    const { edit, answers } = this.draft.get();
-    const stamps = stampsOf([edit?.message, answers]);
-    const edited = stampOfName(edit?.message ?? "");
-    await this.#amendments.reads.run(async (read) => {
-      // Check this first: a message that cannot arrive any more, and is not found afterwards, is
-      // certainly gone.
-      const mayArrive =
-        edited !== undefined && edit?.text !== undefined && (await this.#mayArrive(edited));
-      await this.#amendments.readNamed(stamps);
-      if (read.isVoid || (mayArrive && this.#amendments.named(edited) === undefined)) return;
-      if (this.draftAbout.get()?.isDeleted !== false) this.#draft.endEdit();
-    });
-  }
-
-  /** Whether the message can still arrive, in a log entry or a part of an applied snapshot. */
-  async #mayArrive({ id }: Stamp): Promise<boolean> {
-    const { device, tag } = this.#options.core;
-    const { vector } = await device.store.applied(tag);
-    if (id.seq > (vector.get(id.replica) ?? 0)) return true;
-    return (await device.models.pending(tag)).some(({ document }) => document === this.id);
-  }
-
-  /** Loads the message that the draft edits or replies to, synchronously if in the window. */
-  async #readDraftTarget(draft: Draft): Promise<void> {
-    const stamp = draftTargetOf(draft);
-    if (stamp === undefined || this.#amendments.named(stamp) !== undefined) return;
-    const here = this.#window.message(this.#keyHere(nameOfStamp(stamp)) ?? "");
-    if (here !== undefined) this.#amendments.know(here);
-    else await this.#amendments.readNamed([stamp]);
-  }
-
-  /** Called when more history is stored. The first page loads now, and older ones on demand. */
-  #filled(): void {
-    this.#pages.olderComing.set(false);
-    this.#readAmendments();
-    if (this.#window.rows.length === 0) this.#inBackground(this.#reloadNewest());
-  }
-
-  /** Catches up on unannounced entries, after a leader tab died or a snapshot was installed. */
-  async #readNewest(read: Read): Promise<void> {
-    const { core, channel } = this.#options;
-    const shown = this.#window.messages;
-    for (const { id } of await this.#amendments.vanished(shown)) await this.#removeEntry(id);
-    const page = await core.device.queries.messagesBefore(core.tag, channel, undefined, applyMax);
-    const holeTo =
-      page.pending && (await core.device.queries.pendingTo(core.tag, channel, page.pending));
-    // The logs were reapplied during the read. The stale page would look like a gap, and the
-    // reapplied entries may not have been announced either.
-    if (read.isVoid) return this.#amendments.reads.run((next) => this.#readNewest(next));
-    if (this.#window.endBefore(page, holeTo)) {
-      if (this.#window.length === 0) return this.#reloadNewest();
-      // Keep the window, so that the user keeps their scroll position.
-      this.#changed();
-      return this.#readAmendments();
-    }
-    await this.#amendments.read(page.messages.filter(read.stands));
-    const news = page.messages.filter(
-      (message) => read.stands(message) && this.#window.add(message),
-    );
-    if (news.length > 0) this.#changed();
-    this.#readAmendments();
-  }
-
-  async #reloadNewest(): Promise<void> {
-    await Promise.all([this.#pages.newest(true), this.#readPinned()]);
-    if (this.firstUnread.get() === undefined) await this.#findUnread();
-  }
-
-  /** Reloads the amendments of all shown messages, because some may have come unannounced. */
-  #readAmendments(): void {
-    this.#inBackground(this.#amendments.readAgain(this.#window.messages));
-    this.#inBackground(this.#readPinned());
-  }
-
-  async #readPinned(): Promise<void> {
-    await this.#amendments.readPins();
-    await this.#amendments.readNamed(this.#amendments.pinned);
-  }
-
-  /** Loads the quoted messages, and those that were pinned since the last call. */
-  #loadReferenced(quoted: readonly Stamp[]): void {
-    const sought = [...quoted, ...this.#amendments.unsoughtPins];
-    if (this.#closed || sought.length === 0) return;
-    this.#inBackground(this.#amendments.readNamed(sought, this.#window.messages));
-  }
-
-  #applied(entries: readonly ReadyEntry[]): void {
-    let news = false;
-    const named: (Stamp | undefined)[] = [];
-    const about = draftTargetOf(this.draft.get());
-    for (const entry of entries) {
-      if (entry.document !== this.id) continue;
-      this.#amendments.addEntry(entry);
-      this.#unprunedOperations += entry.operations.length;
-      for (const message of messagesOf(entry)) {
-        this.#amendments.came(message);
-        named.push(this.#amendments.of(message).answers);
-        if (message.lamport === about?.lamport) named.push(about);
-        const isHere = this.#window.add(message);
-        if ((isHere || this.#window.isOlder(message)) && !this.#amendments.isRefused(message)) {
-          this.#unread.came(message, this.#window.isAmongNewest(message, inViewMessages));
-        }
-        news ||= isHere;
-      }
-    }
-    this.#loadReferenced(named.filter((stamp) => stamp !== undefined));
-    if (news) this.#changed();
-    if (!this.#window.hasNewer || this.#unprunedOperations < pruneEveryOperations) return;
-    this.#unprunedOperations = 0;
-    this.#inBackground(this.#pages.prune());
   }
 
   /** Drops cached state for messages that have left the window. */
@@ -589,20 +403,5 @@ export class LiveChannel implements OpenChannel {
     return this.#amendments.pinned
       .map((stamp) => this.#amendments.named(stamp))
       .find((stored) => stored && keyOfId(stored.id) === message);
-  }
-}
-
-const stampsOf = (names: readonly (string | undefined)[]): Stamp[] =>
-  names.flatMap((name) => stampOfName(name ?? "") ?? []);
-
-const draftTargetOf = ({ edit, answers }: Draft): Stamp | undefined =>
-  stampOfName(edit?.message ?? answers ?? "");
-
-export function* messagesOf(entry: ReadyEntry): Generator<MessageRecord> {
-  const { replica, seq, lamport, operations, appliedAtMs } = entry;
-  for (const [index, operation] of operations.entries()) {
-    const post = postOf(operation);
-    if (post === undefined) continue;
-    yield { ...messageOf({ id: { replica, seq, index }, lamport, op: post }), appliedAtMs };
   }
 }

@@ -4,7 +4,7 @@ import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts"
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { type Message, type OpenThread, stampOfName } from "./api.ts";
-import { messagesOf } from "./channel.ts";
+import { messagesOf } from "./channel-loader.ts";
 import { ChannelAmendments } from "../messages/channel-amendments.ts";
 import type { Read } from "../messages/channel-reads.ts";
 import { MessageViews, nameOfStamp, rowOf } from "../messages/message-views.ts";
