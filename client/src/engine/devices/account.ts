@@ -126,11 +126,16 @@ export class Account {
     await removeOther(personal, () => setSigned(personal, this.current, key, value));
   }
 
+  /**
+   * The twelve words that recover this identity on a new device. Undefined if the identity predates
+   * recovery words, if `secret` is wrong, or if `secret` is omitted and `custody` is not `words`.
+   */
   async recoveryWords(secret?: string): Promise<string | undefined> {
     const seed = await this.#seed(secret);
     return seed && (await import("@skein/shared/space/linking-secret.ts")).wordsOf(seed);
   }
 
+  /** Whether the relay refuses to store the list of spaces that recovery depends on. */
   isRecoveryRefused(): boolean {
     return (
       this.#link.status.get().spaces.get(personalSpace(this.#held)[0].tag)?.network.kind ===
@@ -138,6 +143,11 @@ export class Account {
     );
   }
 
+  /**
+   * Links two devices to one user. `carried` is the link or the twelve words that the other device
+   * shows; without it, this device shows them. On a device with no user yet, it also accepts
+   * recovery words.
+   */
   async link(
     carried?: string,
     { secret }: LinkOptions = {},

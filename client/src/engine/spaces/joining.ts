@@ -34,6 +34,7 @@ export class Joining {
     return "preview" in found ? acceptInvite(this.#device, this.#held, identity, found) : found;
   }
 
+  /** Sends a join request, for a link that needs approval. An owner answers when next online. */
   async ask(link: string): Promise<"asked" | InviteRefusal> {
     const { findInvite } = await import("../invites/invites.ts");
     const { ask } = await import("../invites/asked.ts");
@@ -42,10 +43,12 @@ export class Joining {
     return ask(this.#device, personalSpace(this.#held)[1], found);
   }
 
+  /** Cancels a pending join request, or deletes a finished one. */
   async forgetAsked(id: string): Promise<void> {
     await personalSpace(this.#held)[1].set(id, "");
   }
 
+  /** Undoes `putAway`. False if the user has left the space on another device. */
   async bringBack(tag: SpaceTag): Promise<boolean> {
     const { listedIn, recordOf } = await import("../devices/space-list.ts");
     const space = listedIn(personalSpace(this.#held)[1], tag);

@@ -38,7 +38,7 @@ export async function copyFiles(from: NoteRef, to: NoteRef, content: Content): P
   return ![...problems.values()].includes("unavailable");
 }
 
-/** Implements `App.copyFiles`. */
+/** Implements `Engine.sharing.copyFiles`. */
 export async function copyPastedFiles(
   held: OpenSpaces,
   from: NotePlace,

@@ -38,7 +38,7 @@ export interface DeletionPlan {
   /** One of the notes or of their originals has or had a guest link. */
   readonly hadGuests: boolean;
   /**
-   * Deletes the notes as `Space.deleteNotes` does, and also the originals whose `fate` is
+   * Deletes the notes as `SpaceDeletion.request` does, and also the originals whose `fate` is
    * "deleted".
    */
   run(): Promise<void>;

@@ -218,14 +218,20 @@ export class SpaceCatalog {
     return this.#edit((catalog, timeMs) => catalog.setNoteIcon(note, icon, timeMs));
   }
 
+  /** Moves a note, or a folder with its contents. A folder is never moved into itself. */
   moveNote(note: DocumentId, parent: DocumentId | undefined, place: Place): Promise<void> {
     return this.#edit((catalog, timeMs) => catalog.moveNote(note, parent, place, timeMs));
   }
 
+  /** Applies to all members. It behaves like the trash, but the note stays editable. */
   archiveNote(note: DocumentId, archived: boolean): Promise<void> {
     return this.#edit((catalog, timeMs) => catalog.archiveNote(note, archived, timeMs));
   }
 
+  /**
+   * Trashes or restores a note, or a folder with its contents. A note restored from a folder that
+   * stays in the trash is placed beside that folder.
+   */
   trashNote(note: DocumentId, trashed: boolean): Promise<void> {
     return this.#edit((catalog, timeMs) => catalog.trashNote(note, trashed, timeMs));
   }
@@ -297,6 +303,7 @@ export class SpaceCatalog {
     );
   }
 
+  /** Owners only, for all members. The first channel cannot move. */
   async moveChannel(channel: DocumentId, place: Place): Promise<void> {
     await this.#core.ready;
     // Untranslated: an error for programs.

@@ -26,7 +26,7 @@ export function partsOf(app: Pick<Engine, "space">, space: Space, id: DocumentId
   return [{ space, id }, ...(others ?? [])];
 }
 
-/** Like `Space.openChannel`, with the messages of all parts. New messages go to the first. */
+/** Like `SpaceChat.open`, with the messages of all parts. New messages go to the first. */
 export async function openTimeline(parts: readonly ChannelPart[]): Promise<OpenChannel> {
   const [only] = parts;
   if (only !== undefined && parts.length === 1) return only.space.chat.open(only.id);

@@ -32,7 +32,7 @@ interface SharedSession {
 }
 
 export class OpenNotes {
-  /** See `Space.rewinds`. */
+  /** See `SpaceNotes.rewinds`. */
   readonly rewinds = new Cell(0);
   readonly #renamedAt = new Cell<Readonly<Record<DocumentId, number>>>({});
   readonly #options: OpenNotesOptions;

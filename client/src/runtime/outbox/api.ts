@@ -19,7 +19,7 @@ export interface OutboxItem {
   /** The start of a message's current text, an emoji, or a note's title. */
   readonly label: string;
   readonly sinceMs: number;
-  /** It has never left this device, so `Space.takeBack` can cancel it. */
+  /** It has never left this device, so `SpaceOutbox.takeBack` can cancel it. */
   readonly canTakeBack: boolean;
 }
 
