@@ -3,6 +3,7 @@
  * (client/src/engine/keys/leader-keys.ts and key-change.ts) on a simulated core. The relay admits
  * devices, and stores and serves rotations, with the real relay's functions.
  */
+import { Scheduler } from "@skein/client/platform/scheduler.ts";
 import { changeMember, leave, type MemberChange } from "@skein/client/engine/keys/key-change.ts";
 import { HandedKeys } from "@skein/client/engine/core/handed-keys.ts";
 import {
@@ -501,6 +502,7 @@ export class SimKeys {
       onMissed: new Events<void>(),
       device: {
         ...{ suite, env, name: holder.replica },
+        scheduler: new Scheduler(),
         kv: {
           write: (_stores: unknown, _durability: unknown, body: (tx: object) => unknown) =>
             body(this.#transaction),

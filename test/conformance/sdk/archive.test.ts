@@ -1,6 +1,6 @@
 /** A relay on SQLite stores what was sent for years, and reclaims only what nobody needs. */
 import { expect, it, onTestFinished, vi } from "vitest";
-import { OpenSpaces } from "@skein/client/engine/open-spaces.ts";
+import { SpaceEntry } from "@skein/client/engine/spaces/space-entry.ts";
 import { readBacklog } from "@skein/client/runtime/conversations/idle-rows.ts";
 import { SpaceRecords } from "@skein/client/engine/core/space-records.ts";
 import { reclaim } from "@skein/client/runtime/files/reclaim.ts";
@@ -91,7 +91,7 @@ it("account recovery restores conversations that the member was added to while o
   await tab.app.leave(plans.tag);
   await expect.poll(() => spaceOf(tab, tag).conversations.all.get().length, patiently).toBe(1);
   await untilIdle({ apps: [tab.app] });
-  const offers = vi.spyOn(OpenSpaces.prototype, "takeOffer");
+  const offers = vi.spyOn(SpaceEntry.prototype, "takeOffer");
   onTestFinished(() => offers.mockRestore());
   const again = await world.recover(words);
   await vi.waitFor(() => expect(offers).toHaveResolvedTimes(2), patiently);

@@ -21,10 +21,10 @@ export class IdleWatches {
   }
 
   /**
-   * Call after any connection change. Each conversation is watched on the relay that its parent
+   * Called after any connection change. Each conversation is watched on the relay that its parent
    * space is connected to.
    */
-  look({ spaces }: LeaderStatus): void {
+  onStatus({ spaces }: LeaderStatus): void {
     for (const [parent, all] of Map.groupBy(this.#idle.all.values(), (idle) => idle.parent)) {
       const link = this.#transport.admittedAt(parent.tag);
       if (link !== undefined) {
