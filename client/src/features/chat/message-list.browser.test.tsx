@@ -188,11 +188,10 @@ function draw(channel: OpenChannel, wanted?: MessageJump, sentCount = 0): void {
     setSide: (side) => void sides.push(side),
   };
   const space = {
-    channels: new Cell(channels),
+    chat: { channels: new Cell(channels), news: new Cell([]) },
     members: new Cell([]),
-    news: new Cell([]),
     renames: new Cell([]),
-    blocked: new Cell(new Map()),
+    people: { blocked: new Cell(new Map()) },
     guestNote: new Cell(undefined),
     myRole: new Cell("owner"),
   } as unknown as Space;

@@ -30,10 +30,10 @@ it("a resolved comment is shown if it is unread, and does not vanish when it bec
     close: () => {},
   };
   const space = {
-    ...{ news, members: new Cell([]), myRole: new Cell("reader") },
-    ...{ rewinds: new Cell(0), guestNote: new Cell(undefined), blocked: new Cell(new Map()) },
-    authors: () => [],
-    openComments: () => Promise.resolve(comments),
+    ...{ chat: { news }, members: new Cell([]), myRole: new Cell("reader") },
+    ...{ notes: { rewinds: new Cell(0) }, guestNote: new Cell(undefined) },
+    people: { authors: () => [], blocked: new Cell(new Map()) },
+    comments: { open: () => Promise.resolve(comments) },
   };
   const root = createRoot(document.body.appendChild(document.createElement("div")));
   onTestFinished(() => {

@@ -43,8 +43,10 @@ function spaceWith(nodes: readonly SavedNode[], here: readonly string[] = []): S
   const head = { title: "Bees: a list", createdMs: 0, icon: "🐝", tags: ["garden"] };
   return {
     tag: "11".repeat(16) as SpaceTag,
-    openNote: async () => ({ doc, fragment: "content", files: { find }, close: async () => {} }),
-    tree: { get: () => new Map([[id, head]]) },
+    notes: {
+      open: async () => ({ doc, fragment: "content", files: { find }, close: async () => {} }),
+    },
+    catalog: { tree: { get: () => new Map([[id, head]]) } },
     files: async () => ({ open }),
   } as unknown as Space;
 }

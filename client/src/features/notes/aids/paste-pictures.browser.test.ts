@@ -41,7 +41,7 @@ async function pasted(
   const space = { files: async () => files } as unknown as Space;
   const copyFiles = async (from: NotePlace, _to: NotePlace, names: readonly string[]) =>
     new Map(from.space === "diary" ? [[names.at(-1), "unavailable"]] : []);
-  const app = { setting: () => new Cell(undefined), copyFiles } as unknown as Engine;
+  const app = { setting: () => new Cell(undefined), sharing: { copyFiles } } as unknown as Engine;
   let words: string | undefined;
   const end = Promise.withResolvers<string>();
   const nothing = () => {};

@@ -78,8 +78,7 @@ it("a link in a note's properties keeps its target when the target is renamed an
     ({ id, title, kind: "page", trashed: false }) as CatalogNote;
   const notes = new Cell([note("aa", "Mill nursery")]);
   const space = {
-    notes,
-    tree: derived([notes], (all) => new NoteTree(all)),
+    catalog: { notes, tree: derived([notes], (all) => new NoteTree(all)) },
     audiences: { get: (): unknown => [{ space }] },
   } as unknown as Space;
   const { doc, editor, type } = open();

@@ -42,10 +42,11 @@ function spaceWith(notes: readonly CatalogNote[]): Space {
   const renameNote = async (id: DocumentId, title: string) =>
     tree.set(new NoteTree(tree.get().notes.map((at) => (at.id === id ? { ...at, title } : at))));
   return {
-    ...{ tag: "garden" as SpaceTag, tree, notes: new Cell([]), favourites: new Cell([]) },
+    ...{ tag: "garden" as SpaceTag, myRole: new Cell("editor") },
+    catalog: { tree, notes: new Cell([]), moveNote },
     ...{ guestLinks: new Cell([]), guestNote: new Cell(undefined), audiences: new Cell([]) },
     allAudiences: new Cell([]),
-    ...{ noteSort: new Cell("hand"), myRole: new Cell("editor"), moveNote, renameNote },
+    notes: { favourites: new Cell([]), sort: new Cell("hand"), rename: renameNote },
   } as unknown as Space;
 }
 
