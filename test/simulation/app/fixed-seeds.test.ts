@@ -20,6 +20,19 @@ it.each(seeds)(
   },
 );
 
+it("a demoted member with changes that no relay accepts revokes a device without delay", async () => {
+  const steps = [
+    ["createLink", 8129, 0],
+    ["setRole", 6874, 20],
+    ["answerEvent", 154, 20],
+    ["revokeDevice", 7014, "sync"],
+  ] as const;
+  const world = { people: 3, diskMsMax: 40, cryptoMsMax: 5, outlivesRelay: false };
+  const { violations, lines } = await thread.run({ seed: 82000081, ...world, steps });
+  expect(lines.join("\n")).toMatch(/makes Ben reader[^]*Ben\/1 tab 0 revokes Ben\/2/u);
+  expect(violations).toEqual([]);
+});
+
 it("exercises every action at least once across the fixed seeds", () => {
   const total = sumOf(tallies);
   process.stdout.write(`${JSON.stringify(total, undefined, 2)}\n`);

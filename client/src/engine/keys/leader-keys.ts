@@ -265,7 +265,8 @@ export class LeaderKeys {
 
   tick(): void {
     const now = this.#now;
-    this.revocations?.tick(() => this.#hasReadAll);
+    const { mayWrite } = this.#options.core;
+    this.revocations?.tick(() => (mayWrite ? this.#hasReadAll : this.#lacking.isOver));
     const lacking = async () => this.#lacking.tick(await this.#epochs);
     lacking().catch((error: unknown) => this.#failed(error));
     this.#shortcut.tick(now);

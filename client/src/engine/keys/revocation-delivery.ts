@@ -4,6 +4,7 @@
  * read-only members, who have no log. The work is derived from stored state, so it survives
  * restarts.
  */
+import type { Session } from "@skein/shared/sync/session.ts";
 import type { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import type { Replica } from "@skein/shared/replica.ts";
@@ -28,6 +29,8 @@ interface DeliveryOptions {
   readonly replica: Replica;
   /** Whether `core` has taken in all that the replica has applied. */
   readonly isCurrent: () => boolean;
+  /** Whether all valid entries of that relay or peer are applied here. */
+  readonly hasAllOf: (session: Session) => boolean;
   readonly onDue: () => void;
 }
 
@@ -90,10 +93,13 @@ export class RevocationDelivery {
   }
 
   get #isInSync(): boolean {
-    const { replica, isCurrent } = this.#options;
+    const { core, replica, isCurrent, hasAllOf } = this.#options;
     const sessions = [...replica.exchange.sessions];
     const relays = sessions.filter(({ withRelay }) => withRelay);
-    const isEqual = (relays.length > 0 ? relays : sessions).some(({ equal }) => equal);
+    // A demoted member can hold entries that no relay accepts, so their logs never become equal.
+    const isEqual = (relays.length > 0 ? relays : sessions).some((session) =>
+      core.mayWrite ? session.equal : hasAllOf(session),
+    );
     return isEqual && replica.isAtRest && isCurrent();
   }
 

@@ -274,6 +274,7 @@ export class EngineServices extends LeaderServices {
         parent: host.parentOf(core),
         replica: this.replica,
         isCurrent: () => this.broadcast.pending === 0,
+        hasAllOf: (session) => space.hasAllOf(session) && this.progress.backlog().coming === 0,
         onDue: () => host.onDue(),
       }),
       isDeviceRevoked: () => {
