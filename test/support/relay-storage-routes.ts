@@ -18,7 +18,7 @@ export function serveStorage(world: AppWorld, relay: RelayHost, limits = relayLi
   const now = (): number => world.env.clock.now();
   relay.fetch = async (address, init) => {
     const [, tag, route] = /\/blobs\/(\w+)\/(\w+)$/.exec(address) ?? [];
-    if (tag === undefined) return others(address, init);
+    if (tag === undefined || !relay.isUp) return others(address, init);
     // Devices then transfer their blobs in frames.
     if (!["keep", "drop", "usage", "reclaim"].includes(route ?? ""))
       throw new TypeError("Failed to fetch");

@@ -62,11 +62,9 @@ export class Simulation {
     if (rotationBytesMax !== undefined) this.emptyRelay(rotationBytesMax);
     if (isLargeSpace === true) this.world.registers = { smallSpaceLogs: 2, renewMs: 1_000 };
     if (peers === true) this.world.peers = new PeerHub();
-    if (snapshots === true) {
-      // Only an owner's own snapshot leads to pruning, so the founder's first tab publishes sooner.
-      this.world.snapshots = { ...frequentSnapshots, publishEntries: 10 };
-      serveStorage(this.world, this.relay);
-    }
+    // Only an owner's own snapshot leads to pruning, so the founder's first tab publishes sooner.
+    if (snapshots === true) this.world.snapshots = { ...frequentSnapshots, publishEntries: 10 };
+    serveStorage(this.world, this.relay);
   }
 
   /** Restarts the relay without any data. */
