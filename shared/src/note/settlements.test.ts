@@ -2,8 +2,8 @@ import { expect, it } from "vitest";
 import * as Y from "yjs";
 import { recordSettlement, repeatedSettlements, settlementsIn } from "./settlements.ts";
 
-const settlement = { crossing: "7.3", client: 9, comments: ["a"], removed: 2, from: 4, to: 6 };
-const stored = { "crossing 7.3 9": { form: 1, comments: ["a"], removed: 2, from: 4, to: 6 } };
+const settlement = { crossing: "7.3", client: 9, comments: ["a"], removed: 2 };
+const stored = { "crossing 7.3 9": { form: 1, comments: ["a"], removed: 2 } };
 
 function noteWith(records: Record<string, unknown>): Y.Doc {
   const doc = new Y.Doc();

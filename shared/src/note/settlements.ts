@@ -13,40 +13,37 @@ export interface Settlement {
   readonly comments: readonly string[];
   /** The number of characters that it deleted. */
   readonly removed: number;
-  /** The clocks of `client` from `from` to before `to` are text that it wrote again. */
-  readonly from: number;
-  readonly to: number;
 }
 
 export const settlementPrefix = "crossing ";
 const form = 1;
 
-const recordsOf = (doc: Y.Doc): Y.Map<unknown> => doc.getMap("comments");
+export const recordsOf = (doc: Y.Doc): Y.Map<unknown> => doc.getMap("comments");
 const keyOf = ({ crossing, client }: Settlement): string =>
   `${settlementPrefix}${crossing} ${client}`;
 
 export function recordSettlement(doc: Y.Doc, settlement: Settlement): void {
-  const { comments, removed, from, to } = settlement;
-  recordsOf(doc).set(keyOf(settlement), { form, comments, removed, from, to });
+  const { comments, removed } = settlement;
+  recordsOf(doc).set(keyOf(settlement), { form, comments, removed });
 }
 
 export function forgetSettlement(doc: Y.Doc, settlement: Settlement): void {
   recordsOf(doc).delete(keyOf(settlement));
 }
 
-const isCount = (value: unknown): value is number =>
+export const isCount = (value: unknown): value is number =>
   Number.isSafeInteger(value) && Number(value) >= 0;
 
 export function settlementsIn(doc: Y.Doc): readonly Settlement[] {
   return [...recordsOf(doc)].flatMap(([key, value]) => {
     if (!key.startsWith(settlementPrefix) || typeof value !== "object" || value === null) return [];
     const [, crossing = "", writer] = key.split(" ");
-    const { comments, removed, from, to, ...rest } = value as Readonly<Record<string, unknown>>;
+    const { comments, removed, ...rest } = value as Readonly<Record<string, unknown>>;
     const client = Number(writer);
     if (rest["form"] !== form || !Array.isArray(comments)) return [];
-    if (!isCount(client) || !isCount(removed) || !isCount(from) || !isCount(to)) return [];
+    if (!isCount(client) || !isCount(removed)) return [];
     const names = comments.filter((each) => typeof each === "string");
-    return [{ crossing, client, comments: names, removed, from, to }];
+    return [{ crossing, client, comments: names, removed }];
   });
 }
 

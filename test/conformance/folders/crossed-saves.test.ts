@@ -8,65 +8,18 @@ import type { FullSpace } from "@skein/client/sdk/index.ts";
 import { runtimeOf } from "@skein/client/sdk/space.ts";
 import fc from "fast-check";
 import { expect, inject, it } from "vitest";
+import {
+  anyStory,
+  expectSettled,
+  original,
+  squeezed,
+  textOf,
+  typeStory,
+  versionsOf,
+  type Writer,
+} from "../../support/crossed-stories.ts";
 import { deliver, withFiles } from "../../support/synced-folder.ts";
-import { commentsIn, typeIn, type Typist } from "../../support/typist.ts";
-
-/** Each `_` is a place for a word. */
-const lines = [
-  "We need _ _ chairs on _.",
-  "_ _ _",
-  "_, and then (_) _!",
-  "# _ plan _ _",
-  "- _\n- [ ] buy _ _",
-  "| a | b | c |\n| --- | --- | --- |\n| oak | _ | _ _ |",
-  "Some **very _ _ bold** and _ more.",
-  "See [the plan](https://example.org/_/_) on _.",
-  "```\nlet _ = _ + _;\n```",
-];
-const places = [0, 1, 2];
-const writers = ["app", "sdk", "one", "two"] as const;
-type Writer = (typeof writers)[number];
-
-const anyStory = fc.record({
-  line: fc.constantFrom(...lines),
-  typing: fc.constantFrom("over", "again", "last letter", "one more"),
-  /** The places that each writer changes, in one or two steps. */
-  steps: fc.record({ app: anySteps(), sdk: anySteps(), one: anySteps(), two: anySteps() }),
-});
-type Story = typeof anyStory extends fc.Arbitrary<infer Value> ? Value : never;
-
-function anySteps(): fc.Arbitrary<number[][]> {
-  return fc.array(fc.subarray(places, { minLength: 1 }), { maxLength: 2 });
-}
-
-const original = places.map((place) => `old${place}x`);
-const textOf = ({ line }: Story, words: readonly string[]): string =>
-  `${words.reduce((text, word) => text.replace("_", word), line)}\n`;
-
-/** The words that a writer has after each of its steps. */
-function versionsOf(story: Story, writer: Writer): string[][] {
-  let words = original;
-  const next = (word: string, place: number, step: number): string => {
-    if (writer === "app" && story.typing === "last letter") return `${word.slice(0, -1)}${step}`;
-    if (writer === "app" && story.typing === "one more") return `${word}${step}`;
-    return `${writer}${place}v${step}`;
-  };
-  const isAddress = (place: number): boolean => story.line.includes("https:") && place < 2;
-  return story.steps[writer].map((changed, step) => {
-    const isChanged = (at: number): boolean =>
-      changed.includes(at) && !(writer === "app" && isAddress(at));
-    return (words = words.map((word, at) => (isChanged(at) ? next(word, at, step) : word)));
-  });
-}
-
-function typeWord(typist: Typist, { typing }: Story, old: string, word: string): void {
-  if (typing === "over") typist.typeOver(old, word);
-  else if (typing === "again") typist.retype(old, word);
-  else {
-    const kept = word.slice(0, -1);
-    typist.typeOver(old.slice(kept.length), word.slice(-1), kept);
-  }
-}
+import { commentsIn, typeIn } from "../../support/typist.ts";
 
 async function setOffline(device: FullSpace, isOffline: boolean): Promise<void> {
   const { app, space } = runtimeOf(device);
@@ -91,14 +44,7 @@ it("keeps each replacement in the note or a comment, and invents no value", asyn
   for (const { story, title } of notes) {
     for (const words of versionsOf(story, "sdk"))
       await sdk.updateNote(title, () => textOf(story, words));
-    await typeIn(two.live, two.id(title), (typist) => {
-      let before = original;
-      for (const words of versionsOf(story, "app")) {
-        for (const at of places.filter((place) => words[place] !== before[place]))
-          typeWord(typist, story, before[at], words[at]);
-        before = words;
-      }
-    });
+    await typeIn(two.live, two.id(title), (typist) => typeStory(typist, story));
   }
   const save = (folder: Pick<typeof one, "write">, writer: Writer): void => {
     for (const { story, path } of notes)
@@ -135,21 +81,10 @@ it("keeps each replacement in the note or a comment, and invents no value", asyn
   for (const { story, title, path } of notes) {
     const text = await app.readNote(title);
     const comments = await commentsIn(two.live, two.id(title));
-    const written = writers.map((writer) => versionsOf(story, writer).at(-1) ?? original);
-    const about = JSON.stringify({ line: story.line, written, text, comments }, undefined, 1);
-    const words = text.match(/\b(?:old|app|sdk|one|two)\w+/gu) ?? [];
-    const squeezed = (each: string): string => each.replaceAll(/[ -]+/gu, " ");
-    expect.soft(squeezed(text), about).toBe(squeezed(textOf(story, words)));
-    for (const place of places) {
-      const values = written.map((each) => each[place]);
-      expect.soft([original[place], ...values], about).toContain(words[place]);
-      for (const value of values.filter((each) => each !== original[place]))
-        expect.soft([text, ...comments].join(), about).toContain(value);
-    }
-    expect.soft(comments, about).toEqual([...new Set(comments)]);
-    expect.soft(await commentsIn(runtimeOf(sdk).space, two.id(title)), about).toEqual(comments);
-    expect.soft(await sdk.readNote(title), about).toBe(text);
+    expectSettled(story, text, comments);
+    expect.soft(await commentsIn(runtimeOf(sdk).space, two.id(title)), title).toEqual(comments);
+    expect.soft(await sdk.readNote(title), title).toBe(text);
     for (const file of [one.read(path), two.read(path)])
-      expect.soft(squeezed(file), about).toBe(squeezed(text));
+      expect.soft(squeezed(file), title).toBe(squeezed(text));
   }
 });

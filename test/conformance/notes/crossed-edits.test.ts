@@ -156,6 +156,21 @@ const cases: Record<string, Case> = {
     types((typist) => typist.typeOver("0", "5", "2")),
     [[chairs("30"), chairs("25")]],
   ],
+  "a word that is changed before one that both change": [
+    "Buy 20 chairs.",
+    writes("Buy 20 desks."),
+    types((typist) => {
+      typist.typeOver("0", "5", "2");
+      typist.typeOver("s", "", "chair");
+    }),
+    [["Buy 25 desks.", "Buy 25 chair."]],
+  ],
+  "ranges with emoji that overlap": [
+    "Buy 🪑🪑 old red chairs.",
+    writes("Buy two new red chairs."),
+    types((typist) => typist.retype("old red chairs.", "tall blue benches!")),
+    [["Buy 🪑🪑 tall blue benches!", "Buy two new red chairs."]],
+  ],
   "a digit that is added": [
     chairs("20"),
     writes(chairs("30")),
@@ -294,6 +309,31 @@ it("shows one comment and restores text once when three devices settle a crossin
     expect(comments.channel.messages.get().filter(({ isDeleted }) => !isDeleted)).toHaveLength(1);
     comments.close();
   }
+});
+
+it("keeps a letter at the end of a word that is restored while its author is offline", async () => {
+  const [ana, ben, cy] = await together(world, "Ana", "Ben", "Cy");
+  const overlap: Case = [
+    "Buy oak old red chairs.",
+    writes("Buy two new red chairs."),
+    writes("Buy oak tall blue benches."),
+  ];
+  // Each note has other client ids, which order concurrent insertions.
+  const notes: DocumentId[] = [];
+  for (let count = 0; count < 12; count++)
+    notes.push((await sdkOf(ana).createNote("Plan", overlap[0])).id as DocumentId);
+  await idle(ana, ben, cy);
+  await setOffline(true, ana, ben, cy);
+  for (const note of notes) {
+    await overlap[1](ana, note);
+    await overlap[2](ben, note);
+    await typeIn(cy.space, note, (typist) => typist.typeOver("", "s", "oak"));
+  }
+  await setOffline(false, ana, ben);
+  await idle(ana, ben);
+  await setOffline(false, cy);
+  await idle(ana, ben, cy);
+  for (const note of notes) expect(await storedText(cy, note)).toMatch(/^Buy oaks? tall blue/u);
 });
 
 it("is settled by the second author alone, and does not touch what is typed there afterwards", async () => {

@@ -1,4 +1,5 @@
 /** Finds where two sides replaced the same words of a line, and chooses the value that stands. */
+import type { Repair, UndoneDeletion } from "@skein/shared/note/repairs.ts";
 import { type Conflict, sentenceAround } from "../content/conflicts.ts";
 import { startsOf, unitsOf } from "../content/word-edits.ts";
 import { wordsOf } from "../content/words.ts";
@@ -6,6 +7,7 @@ import { nameOf } from "../history/cuts.ts";
 import { type Crossing, precedence } from "./crossing.ts";
 import type { Edit } from "./edits.ts";
 import { isInVersion, textOf, type Unit } from "./replay.ts";
+import { deletionsOf, restorationOf } from "./restoration.ts";
 import type { Side, Sides } from "./sides.ts";
 
 /** What one side made of a range of the line. */
@@ -31,14 +33,16 @@ interface Contest {
 export function crossedWords(
   line: readonly Unit[],
   pairs: readonly Sides[],
+  repairs: readonly Repair[],
   isMoved: (unit: Unit) => boolean,
 ): readonly Crossing[] {
   const characters = line.filter(({ text }) => text !== "");
   const contests = pairs
+    .map((sides) => sides.withoutSettlements())
     .flatMap((sides) => rangesOf(characters, sides).flatMap((range) => contestIn(range, sides)))
     .filter(({ winner, loser }) => ![...winner.removed, ...loser.removed].some(isMoved))
     .toSorted((a, b) => compare(b.winner, a.winner));
-  const removed = new Set<Unit>();
+  const removed = new Set(characters.filter(({ deleters }) => deleters.some(isSettlement)));
   const decided = contests.flatMap((contest) => {
     const lost = unitsToRemove(contest);
     const isRemoved = (unit: Unit): boolean => removed.has(unit);
@@ -49,28 +53,44 @@ export function crossedWords(
     for (const unit of lost) removed.add(unit);
     return [{ ...contest, loser: { ...contest.loser, added } }];
   });
-  const restorers = new Map(
-    decided.flatMap((contest) => unitsToRestore(contest, decided).map((unit) => [unit, contest])),
-  );
-  const isKept = (unit: Unit): boolean =>
-    restorers.has(unit) || (unit.isVisible && !removed.has(unit));
-  return decided.map((contest) => ({
+  const changes = decided.map((contest) => ({
     name: nameFor(contest),
-    conflict: conflictOf(contest, characters, isKept),
     removed: unitsToRemove(contest),
-    restored: contest.range.filter((unit) => restorers.get(unit) === contest),
+    undone: undoneIn(contest),
+  }));
+  const { restored, dropped } = restorationOf(line, repairs, changes);
+  const kept = new Set(characters.filter((unit) => unit.isVisible && !removed.has(unit)));
+  for (const unit of restored) kept.add(unit);
+  for (const unit of dropped) kept.delete(unit);
+  return changes.map((change, at) => ({
+    ...change,
+    conflict: conflictOf(decided[at] as Contest, characters, (unit) => kept.has(unit)),
   }));
 }
+
+const isSettlement = (edit: Edit): boolean => edit.isSettlement;
 
 /** The runs of characters between those that neither side changed. */
 function rangesOf(characters: readonly Unit[], sides: Sides): readonly (readonly Unit[])[] {
   const ranges: Unit[][] = [[]];
   for (const unit of characters) {
     const isUnchanged = isInVersion(unit, sides, 0) && isInVersion(unit, sides, 1);
-    if (isUnchanged) ranges.push([]);
-    else ranges.at(-1)?.push(unit);
+    if (isUnchanged || beginsWord(unit, ranges.at(-1) ?? [], sides)) ranges.push([]);
+    if (!isUnchanged) ranges.at(-1)?.push(unit);
   }
   return ranges.filter((range) => range.length > 0);
+}
+
+/** Whether a program's change begins with this space, after a word that only the other side changed. */
+function beginsWord(unit: Unit, before: readonly Unit[], sides: Sides): boolean {
+  const side = isInVersion(unit, sides, 0) ? 1 : 0;
+  return (
+    unit.text === " " &&
+    isInVersion(unit, sides, "base") &&
+    isInVersion(unit, sides, side === 0 ? 1 : 0) &&
+    unit.deleters.some((edit) => edit.isProgram && sides.roleOf(edit) === side) &&
+    before.every((each) => isInVersion(each, sides, side) === isInVersion(each, sides, "base"))
+  );
 }
 
 const hasText = (units: readonly Unit[]): boolean => textOf(units).trim() !== "";
@@ -78,7 +98,7 @@ const hasText = (units: readonly Unit[]): boolean => textOf(units).trim() !== ""
 function changeOf(range: readonly Unit[], sides: Sides, side: Side): Change {
   const isOwn = (edit: Edit | undefined): edit is Edit => sides.roleOf(edit) === side;
   const units = range.filter((unit) => isInVersion(unit, sides, side));
-  const added = units.filter(({ inserter }) => isOwn(inserter));
+  const added = units.filter(({ inserter, source }) => isOwn(inserter) && source === undefined);
   const removed = range.filter(
     (unit) => isInVersion(unit, sides, "base") && unit.deleters.some(isOwn),
   );
@@ -103,7 +123,9 @@ function contestIn(range: readonly Unit[], sides: Sides): readonly Contest[] {
   const isByProgram = ({ removed }: Change): boolean =>
     removed.some(({ deleters }) => deleters.some(({ isProgram }) => isProgram));
   const isOneWord = ({ added }: Change): boolean => /^\S+$/u.test(textOf(added).trim());
-  const isFixed = [...winner.added, ...loser.added].some(({ isVisible }) => !isVisible);
+  const isFixed = [...winner.added, ...loser.added].some(
+    ({ isVisible, deleters }) => !isVisible && !deleters.some(isSettlement),
+  );
   const isShared = hasText(winner.removed.filter((unit) => loser.removed.includes(unit)));
   // Longer texts that two people typed in one place can both be read, so both stay.
   const isCrossed = [one, other].some(isByProgram)
@@ -127,19 +149,10 @@ function unitsToRemove({ winner, loser }: Contest): readonly Unit[] {
   return hasText(loser.removed) ? loser.added : typedInto(loser, winner);
 }
 
-/** The characters of the winner's version that only losers deleted. */
-function unitsToRestore({ range, winner }: Contest, all: readonly Contest[]): readonly Unit[] {
-  if (range.some(({ inserter, isVisible }) => isVisible && inserter?.isSettlement)) return [];
-  const isUndone = (unit: Unit, edit: Edit): boolean =>
-    all.some(
-      ({ sides, winner: { edit: won }, loser }) =>
-        (loser.edit !== undefined || won?.isProgram === false) &&
-        sides.roleOf(edit) === loser.side &&
-        loser.removed.includes(unit),
-    );
-  return winner.units.filter(
-    (unit) => unit.deleters.length > 0 && unit.deleters.every((edit) => isUndone(unit, edit)),
-  );
+/** A deletion stands beside a program's words, which are whole and spaced. */
+function undoneIn({ sides, winner, loser }: Contest): readonly UndoneDeletion[] {
+  if (loser.edit === undefined && winner.edit?.isProgram !== false) return [];
+  return deletionsOf(loser.removed, (edit) => sides.roleOf(edit) === loser.side);
 }
 
 /** Names the losing change by its first new character, or by its first deleted one and its writer. */

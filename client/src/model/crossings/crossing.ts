@@ -1,4 +1,5 @@
 /** Two edits that crossed, with the changes that leave one value standing. */
+import type { UndoneDeletion } from "@skein/shared/note/repairs.ts";
 import * as Y from "yjs";
 import type { Conflict } from "../content/conflicts.ts";
 import type { Attributes } from "../content/content.ts";
@@ -11,8 +12,7 @@ export interface Crossing {
   /** Undefined if nothing is lost, as when both wrote the same value. */
   readonly conflict: Conflict | undefined;
   readonly removed?: readonly CharId[];
-  /** The characters of one line that only the losing edit deleted, in order. */
-  readonly restored?: readonly (CharId & { readonly text: string })[];
+  readonly undone?: readonly UndoneDeletion[];
   readonly link?: {
     readonly first: CharId;
     readonly last: CharId;
@@ -35,13 +35,6 @@ function placeOf(
   const { type, index = 0 } =
     Y.createAbsolutePositionFromRelativePosition(position, doc, false) ?? {};
   return type instanceof Y.XmlText ? { line: type, index } : undefined;
-}
-
-export function restoreText(doc: Y.Doc, { restored = [] }: Crossing): void {
-  const placed = restored.map((char) => ({ ...placeOf(doc, char, "before"), text: char.text }));
-  // Work backwards, so that earlier indexes stay valid.
-  for (const [index, chars] of [...Map.groupBy(placed, ({ index = 0 }) => index)].toReversed())
-    chars[0]?.line?.insert(index, chars.map(({ text }) => text).join(""));
 }
 
 export function writeLink(doc: Y.Doc, { link }: Crossing): void {

@@ -10,13 +10,22 @@ import type { Edit } from "./edits.ts";
 import type { Replay, Unit } from "./replay.ts";
 import type { Side, Sides } from "./sides.ts";
 
+export interface Found {
+  readonly crossings: readonly Crossing[];
+  /** The lines that may need a restoration. */
+  readonly lines: readonly (readonly Unit[])[];
+}
+
 export function findCrossings(
   replay: Replay,
   edits: readonly Edit[],
   pairs: readonly Sides[],
-): readonly Crossing[] {
+): Found {
   const found: Crossing[] = [];
   const lines = new Map<Y.XmlText, Sides[]>();
+  const settlements = edits.filter(({ isSettlement }) => isSettlement);
+  for (const { parent } of settlements.flatMap((edit) => replay.itemsOf(edit)))
+    if (isLine(parent)) lines.set(parent, []);
   for (const sides of pairs) {
     const itemsOf = (side: Side): readonly Y.Item[] =>
       edits.filter((edit) => sides.roleOf(edit) === side).flatMap((edit) => replay.itemsOf(edit));
@@ -39,9 +48,13 @@ export function findCrossings(
             copy.source.clock === unit.clock &&
             itemOf(replay.doc, copy)?.parent !== line,
         );
-    found.push(...crossedWords(units, crossed, isMoved), ...crossedLinks(units, crossed));
+    found.push(...crossedWords(units, crossed, replay.repairs, isMoved));
+    found.push(...crossedLinks(units, crossed));
   }
-  return [...new Map(found.map((each) => [each.name, each])).values()];
+  return {
+    crossings: [...new Map(found.map((each) => [each.name, each])).values()],
+    lines: Array.from(lines.keys(), (line) => replay.unitsOf(line)),
+  };
 }
 
 /** Front matter repeats a key instead, and is merged when it is read (merge-properties.ts). */

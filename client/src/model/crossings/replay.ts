@@ -3,6 +3,7 @@ import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import { YjsDocument } from "@skein/shared/crdt/engine/yjs-document.ts";
 import type { Deletion } from "@skein/shared/crdt/engine/yjs-update.ts";
 import { defineNote, noteCopies } from "@skein/shared/note/note-schema.ts";
+import { type Repair, repairsIn } from "@skein/shared/note/repairs.ts";
 import * as Y from "yjs";
 import type { Attributes } from "../content/content.ts";
 import { type CharId, Copies, type CopiedRange, isIn, piecesIn } from "../history/cuts.ts";
@@ -16,6 +17,8 @@ export interface Unit extends CharId {
   /** A marker's link, or null if it ends one. */
   readonly link?: Attributes | null;
   readonly isVisible: boolean;
+  /** The deleted character that it restores. */
+  readonly source?: CharId;
   /** Undefined if a snapshot has replaced that edit. */
   readonly inserter: Edit | undefined;
   readonly deleters: readonly Edit[];
@@ -24,6 +27,7 @@ export interface Unit extends CharId {
 export class Replay {
   readonly doc: Y.Doc;
   readonly pieces: readonly CopiedRange[];
+  readonly repairs: readonly Repair[];
   readonly copies = new Copies();
   readonly #byClient: ReadonlyMap<number, readonly Edit[]>;
   readonly #deletions: ReadonlyMap<number, readonly (Deletion & { readonly edit: Edit })[]>;
@@ -42,6 +46,7 @@ export class Replay {
       ({ client }) => client,
     );
     this.pieces = [...noteCopies(this.doc)].flatMap(([key, value]) => piecesIn(key, value));
+    this.repairs = repairsIn(this.doc);
     this.copies.learn(this.pieces);
     this.copies.begin();
   }
@@ -69,23 +74,33 @@ export class Replay {
       const units: Unit[] = [];
       for (let item = line._start; item !== null; item = item.right) {
         const { content, id } = item;
-        const add = (offset: number, value: Pick<Unit, "text" | "link">): void => {
+        const add = (offset: number, value: Pick<Unit, "text" | "link" | "source">): void => {
           const char = { client: id.client, clock: id.clock + offset };
           const [inserter, deleters] = [this.inserterOf(char), this.deletersOf(char)];
           units.push({ ...char, ...value, isVisible: !item.deleted, inserter, deleters });
         };
         if (content instanceof Y.ContentString)
-          for (const [offset, text] of content.str.split("").entries()) add(offset, { text });
+          for (const [offset, text] of content.str.split("").entries())
+            add(offset, { text, ...this.#sourceOf(item, offset) });
         else if (isLinkMarker(item))
           add(0, { text: "", link: (content as Y.ContentFormat).value as Attributes | null });
       }
       return units;
     });
   }
+
+  /** A copy is one code point, and directly follows its source. */
+  #sourceOf({ id, origin, length }: Y.Item, offset: number): Pick<Unit, "source"> {
+    const isCopy = this.repairs.some(({ client, from, to }) =>
+      isIn({ client, clock: from }, to - from, id),
+    );
+    if (!isCopy || origin === null) return {};
+    return { source: { client: origin.client, clock: origin.clock + 1 - length + offset } };
+  }
 }
 
 /** The items that have a part in a range of clocks. */
-export function itemsIn(doc: Y.Doc, { client, clock, length }: Deletion): readonly Y.Item[] {
+function itemsIn(doc: Y.Doc, { client, clock, length }: Deletion): readonly Y.Item[] {
   const structs = doc.store.clients.get(client) ?? [];
   const end = Math.min(clock + length, Y.getState(doc.store, client));
   if (end <= clock) return [];

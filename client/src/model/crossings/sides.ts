@@ -40,6 +40,24 @@ export class Sides {
     this.#concurrent = concurrent;
   }
 
+  /**
+   * Leaves out of each side the settlements that none of its edits builds on. They depend on edits
+   * that neither side has.
+   */
+  withoutSettlements(): Sides {
+    const all = this.#concurrent.flatMap((edits) => [...edits]);
+    const isBuiltOn = (settlement: Edit): boolean =>
+      all.some(
+        (edit) =>
+          !edit.isSettlement &&
+          edit.lamport > settlement.lamport &&
+          this.roleOf(edit) === this.roleOf(settlement),
+      );
+    const apart = all.filter((edit) => edit.isSettlement && !isBuiltOn(edit));
+    const [first, second] = this.#concurrent;
+    return new Sides(this.edits, [new Set([...first, ...apart]), new Set([...second, ...apart])]);
+  }
+
   /** @param edit undefined for one that a snapshot has replaced. */
   roleOf(edit: Edit | undefined): Role {
     if (edit === undefined) return "base";

@@ -15,9 +15,9 @@ import {
   settlementsIn,
 } from "@skein/shared/note/settlements.ts";
 import { NoteAuthors } from "@skein/shared/read-models/authored-updates.ts";
-import * as Y from "yjs";
+import type * as Y from "yjs";
 import { deletedCopies } from "../../model/crossings/crossed-splits.ts";
-import { type Crossing, restoreText, writeLink } from "../../model/crossings/crossing.ts";
+import { type Crossing, writeLink } from "../../model/crossings/crossing.ts";
 import {
   type Edit,
   editsOf,
@@ -26,9 +26,10 @@ import {
   suspectsIn,
 } from "../../model/crossings/edits.ts";
 import { findCrossings } from "../../model/crossings/find-crossings.ts";
-import { itemsIn, Replay } from "../../model/crossings/replay.ts";
+import { Replay } from "../../model/crossings/replay.ts";
+import { type Restoration, restorationOf, writeRepair } from "../../model/crossings/restoration.ts";
 import { type Follows, Sides } from "../../model/crossings/sides.ts";
-import { type CharId, deleteChars, isText } from "../../model/history/cuts.ts";
+import { type CharId, deleteChars, itemOf } from "../../model/history/cuts.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { stampOfName } from "../chat/api.ts";
 import type { Causality } from "./causality.ts";
@@ -48,10 +49,14 @@ export type Occasion = "arrival" | "own turn" | "reading";
 
 interface Findings {
   readonly crossings: readonly Crossing[];
+  /** What the text needs if these crossings are settled. */
+  readonly restoration: (crossings: readonly Crossing[]) => Restoration;
   readonly copies: readonly CharId[];
   readonly pairs: readonly Sides[];
   readonly apart: readonly number[];
 }
+
+const noRestoration = (): Restoration => ({ restored: [], dropped: [] });
 
 /** Returns undefined if this device leaves the note to others, or cannot read it yet. */
 export async function settleCrossings(
@@ -126,20 +131,25 @@ async function find(target: Target): Promise<Findings | undefined> {
   const isApart = (edit: Edit): boolean =>
     pairs.some((sides) => typeof sides.roleOf(edit) === "number");
   const apart = [...latest.values()].filter(isApart).map(({ client }) => client);
-  if (pairs.length === 0) return { crossings: [], copies: [], pairs, apart };
+  if (pairs.length === 0 && !edits.some(({ isSettlement }) => isSettlement))
+    return { crossings: [], restoration: noRestoration, copies: [], pairs, apart };
   const replay = new Replay(state.snapshot?.bytes, edits);
   const settled = new Set(settlementsIn(replay.doc).map(({ crossing }) => crossing));
-  const crossings = findCrossings(replay, edits, pairs).filter(({ name }) => !settled.has(name));
+  const found = findCrossings(replay, edits, pairs);
+  const crossings = found.crossings.filter(({ name }) => !settled.has(name));
+  const restoration = (due: readonly Crossing[]): Restoration =>
+    restorationOf(found.lines.flat(), replay.repairs, due);
   const copies = deletedCopies(
     replay,
     (edit) => edit.isProgram || edit.id.replica === core.replica,
   );
   replay.doc.destroy();
-  return { crossings, copies, pairs, apart };
+  return { crossings, restoration, copies, pairs, apart };
 }
 
 /** Returns false if the note cannot be changed now. */
-async function write(target: Target, { crossings, copies }: Findings): Promise<boolean> {
+async function write(target: Target, found: Findings): Promise<boolean> {
+  const { crossings, restoration, copies } = found;
   const { core, notes, note } = target;
   const open = await notes.carry(note);
   try {
@@ -147,11 +157,15 @@ async function write(target: Target, { crossings, copies }: Findings): Promise<b
     const { doc } = open;
     const settled = new Set(settlementsIn(doc).map(({ crossing }) => crossing));
     const due = crossings.filter(({ name }) => !settled.has(name));
+    // A note that was already open may lag behind the database.
+    if (due.some(({ removed = [] }) => removed.some((char) => !itemOf(doc, char)))) return false;
     // A crash can then repeat a comment, but not lose one.
     const conflicts = due.map(({ conflict }) => conflict);
     const comments = await postConflicts(core, note, conflicts);
     doc.transact((transaction) => {
       deleteChars(transaction, copies);
+      const undone = due.flatMap((crossing) => crossing.undone ?? []);
+      writeRepair(transaction, restoration(due), undone);
       for (const [at, crossing] of due.entries()) apply(transaction, crossing, comments[at] ?? []);
     }, lineRepairOrigin);
     await withdrawRepeats(target, doc);
@@ -166,32 +180,20 @@ async function write(target: Target, { crossings, copies }: Findings): Promise<b
 function apply(transaction: Y.Transaction, crossing: Crossing, comments: readonly string[]): void {
   const { doc } = transaction;
   const { name, removed = [] } = crossing;
-  const from = Y.getState(doc.store, doc.clientID);
-  restoreText(doc, crossing);
-  const to = Y.getState(doc.store, doc.clientID);
   deleteChars(transaction, removed);
   writeLink(doc, crossing);
   const client = doc.clientID;
-  recordSettlement(doc, { crossing: name, client, comments, removed: removed.length, from, to });
+  recordSettlement(doc, { crossing: name, client, comments, removed: removed.length });
 }
 
-/** Takes back what a second settlement of one crossing wrote. Only their author can delete comments. */
+/** Deletes the comments of a second settlement of one crossing. Only their author can. */
 async function withdrawRepeats({ core, note }: Target, doc: Y.Doc): Promise<void> {
   const channel = commentsOn(core.device.suite, note);
   for (const repeat of repeatedSettlements(doc)) {
-    const { client, from, to } = repeat;
     const stamps = repeat.comments.flatMap((name) => stampOfName(name) ?? []);
     const own = stamps.filter(({ id }) => id.replica === core.replica);
     for (const message of own)
       await core.append(channel, () => [encodeAmendment({ kind: "delete", message })]);
-    doc.transact((transaction) => {
-      const restored = itemsIn(doc, { client, clock: from, length: to - from }).filter(isText);
-      const chars = restored
-        .flatMap(({ id, length }) => Array.from({ length }, (_, at) => id.clock + at))
-        .filter((clock) => from <= clock && clock < to)
-        .map((clock) => ({ client, clock }));
-      deleteChars(transaction, chars);
-      if (own.length > 0) forgetSettlement(doc, repeat);
-    }, lineRepairOrigin);
+    if (own.length > 0) doc.transact(() => forgetSettlement(doc, repeat), lineRepairOrigin);
   }
 }
