@@ -2,6 +2,7 @@
  * Splits iCalendar text into components and properties. Unlike in ical.js, values stay unparsed, so
  * that a bad line affects at most its own event.
  */
+import { fromHex } from "@skein/shared/bytes/bytes.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import { calendarTooLarge } from "./calendar-file.ts";
 
@@ -31,17 +32,33 @@ const depths: Readonly<Record<string, number>> = {
   VTODO: 1,
 };
 
+/** The names that can follow an event's description. */
+const propertyName =
+  /^(?:X-.*|BEGIN|END|ACTION|ATTACH|ATTENDEE|CATEGORIES|CLASS|COLOR|COMMENT|CONFERENCE|CONTACT|CREATED|DESCRIPTION|DT(?:END|STAMP|START)|DURATION|EXDATE|EXRULE|GEO|IMAGE|LAST-MODIFIED|LOCATION|ORGANIZER|PRIORITY|RDATE|RECURRENCE-ID|RELATED-TO|RESOURCES|RRULE|SEQUENCE|STATUS|SUMMARY|TRANSP|TRIGGER|UID|URL)$/;
+
+const isQuotedPrintable = ({ parameters }: Property): boolean =>
+  /;ENCODING=QUOTED-PRINTABLE/i.test(parameters);
+
 /** The text's `VCALENDAR`s. Anything around them is ignored. */
 export function calendarsIn(text: string): Component[] {
   const calendars: Component[] = [];
   const open: Component[] = [];
   let count = 0;
   let description: Property | undefined;
+  /** A quoted-printable value whose line ended with `=`. */
+  let unfinished: Property | undefined;
   for (const [line] of unfolded(text).matchAll(/[^\n]+/g)) {
+    if (unfinished && !/^END:V/i.test(line)) {
+      unfinished.value += line.replace(/=$/, "");
+      if (!line.endsWith("=")) unfinished = undefined;
+      continue;
+    }
+    unfinished = undefined;
     const [start = "", written = "", parameters = ""] = lineStart.exec(line) ?? [];
     const [name, value] = [written.toUpperCase(), line.slice(start.length)];
     const parent = open.at(-1);
-    if (name === "" || name.startsWith("HTTP")) {
+    const isSentence = description && /^(?: |$)/.test(value) && !propertyName.test(name);
+    if (name === "" || name.startsWith("HTTP") || isSentence) {
       // Simple generators leave line breaks unescaped.
       if (description) description.value += `\n${line}`;
       continue;
@@ -70,6 +87,8 @@ export function calendarsIn(text: string): Component[] {
       const property = { parameters, value };
       getOrInsert(parent.properties, name, () => []).push(property);
       if (name === "DESCRIPTION") description = property;
+      if (isQuotedPrintable(property) && value.endsWith("="))
+        unfinished = Object.assign(property, { value: value.slice(0, -1) });
     }
   }
   return calendars;
@@ -102,9 +121,25 @@ export const itemsOf = ({ properties }: Component, name: string): Property[] =>
 export const unescaped = (value: string): string =>
   value.replaceAll(/\\([\\;,:"n])/gi, (_, next: string) => (/n/i.test(next) ? "\n" : next)).trim();
 
+function decoded(property: Property): string {
+  const charset = /;CHARSET=([^;]*)/i.exec(property.parameters)?.[1] ?? "utf-8";
+  if (!isQuotedPrintable(property) || !/^(?:utf-8|iso-8859-1|windows-1252)$/i.test(charset))
+    return unescaped(property.value);
+  const decoder = new TextDecoder(charset);
+  const text = property.value.replaceAll(/(?:=[\da-f]{2}){1,10000}/gi, (run) =>
+    decoder.decode(fromHex(run.replaceAll("=", "").toLowerCase())),
+  );
+  return unescaped(text.replaceAll(/[^\P{Cc}\t\n]/gu, ""));
+}
+
+export const textsOf = ({ properties }: Component, name: string): string[] =>
+  (properties.get(name) ?? []).map(decoded);
+
 /** Empty if the property is missing. */
-export const textOf = (component: Component, name: string): string =>
-  unescaped(propertyOf(component, name)?.value ?? "");
+export function textOf(component: Component, name: string): string {
+  const property = propertyOf(component, name);
+  return property ? decoded(property) : "";
+}
 
 export const lineOf = (component: Component, name: string): string =>
   textOf(component, name).replaceAll(/\s+/g, " ");

@@ -1,6 +1,6 @@
 /** Reads an event's description as plain text. */
 import { Parser } from "htmlparser2";
-import { type Component, textOf } from "./components.ts";
+import { type Component, textOf, textsOf } from "./components.ts";
 
 const htmlUnitsMax = 100_000;
 
@@ -13,8 +13,8 @@ export function descriptionOf(source: Component, calendar: Component): string {
     written.length <= htmlUnitsMax &&
     /<br ?\/?>|<\/(a|b|i|u|p|li|div|span|html-blob)>/i.test(written);
   const text = isHtml ? withoutMarkup(written) : written;
-  const address = textOf(source, "URL");
-  return (text.includes(address) ? text : `${text}\n${address}`).trim();
+  const addresses = new Set([textOf(source, "URL"), ...textsOf(source, "CONFERENCE")]);
+  return [text, ...[...addresses].filter((address) => !text.includes(address))].join("\n").trim();
 }
 
 function withoutMarkup(html: string): string {

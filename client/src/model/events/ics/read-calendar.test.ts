@@ -41,6 +41,12 @@ describe("times", () => {
     ['DTSTART;TZID="Tokyo Standard Time":20270302T190000', "2027-03-02T19:00/PT0M Asia/Tokyo"],
     ["DTSTART;TZID=/example.org/1/Asia/Tokyo:20270302T190000", "2027-03-02T19:00/PT0M Asia/Tokyo"],
     ["DTSTART;TZID=GMT+1000:20270302T190000", "2027-03-02T19:00/PT0M Etc/GMT-10"],
+    ["DTSTART;TZID=US-Eastern:20270302T190000", "2027-03-02T19:00/PT0M US/Eastern"],
+    [
+      "DTSTART;TZID=Eastern Time (US & Canada):20270302T190000",
+      "2027-03-02T19:00/PT0M America/New_York",
+    ],
+    ['DTSTART;TZID="tzone://Microsoft/Utc":20270302T190000', "2027-03-02T19:00/PT0M UTC"],
   ])("reads %s", (lines, time) => {
     const events = read(calendar(vevent(lines)));
     expect(events.map((each) => "event" in each && timeText(each.event.when))).toEqual([time]);
@@ -70,6 +76,57 @@ describe("times", () => {
     expect(agenda(weekly, zone(3))).toEqual(["03-23T18:00", "03-30T17:00"]);
   });
 
+  test("repeats an event in a zone that is only an offset with minutes", () => {
+    const event = vevent('DTSTART;TZID="GMT+05:30":20270323T190000|RRULE:FREQ=WEEKLY;COUNT=2');
+    expect(agenda(event)).toEqual(["03-23T13:30", "03-30T13:30"]);
+  });
+
+  const fixed = (id: string, offset: string): string =>
+    component("VTIMEZONE", [
+      `TZID:${id}|BEGIN:STANDARD|DTSTART:16010101T000000`,
+      `TZOFFSETFROM:${offset}|TZOFFSETTO:${offset}|END:STANDARD`,
+    ]);
+  const inJuly = (id: string, year = 2027): string =>
+    vevent(`DTSTART;TZID=${id}:${year}0701T100000`);
+
+  test.each([
+    ["Eastern Standard Time", fixed("Eastern Standard Time", "-0500"), "07-01T15:00"],
+    [
+      "GMT",
+      zone(3).replace(name, "GMT").replaceAll("+0100", "+0000").replaceAll("+0200", "+0100"),
+      "07-01T09:00",
+    ],
+    ["Europe/Berlin", fixed("Europe/Berlin", "+0100"), "07-01T08:00"],
+  ])("trusts the definition of %s unless that is an IANA name", (id, definition, start) => {
+    expect(agenda(definition, inJuly(id))).toEqual([start]);
+  });
+
+  test.each([
+    ["UTC", fixed("UTC", "+0000"), "UTC"],
+    ["W. Europe Standard Time", zone(3).replace(name, "W. Europe Standard Time"), "Europe/Berlin"],
+  ])("keeps the zone of %s, also before its definition applied", (id, definition, iana) => {
+    const events = read(calendar(definition, inJuly(id), inJuly(id, 1990)));
+    expect(events).toMatchObject([
+      { event: { when: { zone: iana } } },
+      { event: { when: { zone: iana } } },
+    ]);
+  });
+
+  test.each([
+    ["Fossify", "America/Chicago", "20270304T010000Z", ["03-04T01:00", "03-18T00:00"]],
+    ["Simple Mobile Tools", "Europe/Berlin", "20270303T180000Z", ["03-03T18:00", "03-17T18:00"]],
+  ])("places a series from %s in the user's zone, %s", (maker, userZone, start, starts) => {
+    const text = calendar(
+      `PRODID:-//${maker}//NONSGML Event Calendar//EN`,
+      vevent(`DTSTART:${start}|RRULE:FREQ=WEEKLY;INTERVAL=1;COUNT=3;BYDAY=WE|EXDATE:20270310`),
+    );
+    const [{ event }] = [...readCalendar(text, userZone, Date.parse("2027")).events];
+    const range = { fromMs: Date.parse("2027"), toMs: Date.parse("2028"), zone: "UTC" };
+    const held = occurrencesIn(event, range).filter(({ isCancelled }) => !isCancelled);
+    expect(held.map(({ startMs }) => new Date(startMs).toISOString().slice(5, 16))).toEqual(starts);
+    expect(event.when.zone).toBe(userZone);
+  });
+
   test("accepts only single events in a zone that matches no real one", () => {
     const single = vevent(`DTSTART;TZID="${name}":20270323T190000`);
     expect(agenda(zone(2), single, weekly)).toEqual(["03-23T17:00", expect.stringContaining(name)]);
@@ -85,6 +142,18 @@ describe("series", () => {
   ])("ends at UNTIL=%s", (until, count) => {
     expect(agenda(vevent(choir, `RRULE:FREQ=WEEKLY;UNTIL=${until}`))).toHaveLength(count);
   });
+
+  test.each(["COUNT=0", "INTERVAL=0", "COUNT=;BYMONTHDAY="])(
+    "ignores the loose part %s",
+    (part) => {
+      const rule = `RRULE:FREQ=MONTHLY;${part};UNTIL=20270627T220000Z;BYDAY=4SA`;
+      expect(agenda(vevent("DTSTART;VALUE=DATE:20270424", rule))).toEqual([
+        "04-24T00:00",
+        "05-22T00:00",
+        "06-26T00:00",
+      ]);
+    },
+  );
 
   test("ends a timed series from Google before a bare UNTIL date", () => {
     const rule = "UID:a@google.com|RRULE:FREQ=DAILY;UNTIL=20270303";
@@ -226,6 +295,23 @@ describe("files", () => {
       { description: "A & B\nMap (https://example.org)" },
     ]);
   });
+});
+
+test.each([
+  ["SUMMARY;CHARSET=UTF-8;ENCODING=QUOTED-PRINTABLE:Gr=C3=BCnabfall", { title: "Grünabfall" }],
+  ["SUMMARY;ENCODING=QUOTED-PRINTABLE:Gr=C3=|=BCn: =|abfall", { title: "Grün: abfall" }],
+  ["SUMMARY;ENCODING=QUOTED-PRINTABLE;CHARSET=ISO-8859-1:Gr=FCn", { title: "Grün" }],
+  ["SUMMARY:1+1=20", { title: "1+1=20" }],
+  [
+    "DESCRIPTION:Meet at the gate|Kit: blue shirts|Bring water|X-NOTE: a|SUMMARY: Match",
+    { title: "Match", description: "Meet at the gate\nKit: blue shirts\nBring water" },
+  ],
+  [
+    "URL:https://example.org|CONFERENCE;VALUE=URI:https://meet.example.org/a|CONFERENCE:tel:+123",
+    { description: "https://example.org\nhttps://meet.example.org/a\ntel:+123" },
+  ],
+])("reads the text of %s", (lines, expected) => {
+  expect(read(calendar(vevent("DTSTART:20270302", lines)))).toMatchObject([expected]);
 });
 
 test("reads lines that have terminal colour codes", () => {

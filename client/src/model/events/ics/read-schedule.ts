@@ -39,7 +39,8 @@ export function readTime(source: Component, zones: CalendarZones, series?: Event
   if (rule === "") return localized(time, zoneOf(series) ?? zones.main ?? zones.user);
   // The days that a rule names would be wrong in a zone where the date differs.
   const local = localized(time, zones.main);
-  return dayOf(local.start) === dayOf(time.start) || !/BY/i.test(rule) ? local : time;
+  const isSameDay = dayOf(local.start) === dayOf(time.start);
+  return zones.hasLocalRules || isSameDay || !/BY/i.test(rule) ? local : time;
 }
 
 const zoneOf = (time: Moment | undefined): string | undefined => time?.zone;
@@ -87,6 +88,9 @@ export function readSchedule(source: Component, zones: CalendarZones): Schedule 
   if (rules.size === 0 || source.properties.has("RECURRENCE-ID")) return { when };
   if (rules.size > 1 || source.properties.has("EXRULE")) throw unsupportedRule();
   const parts = ruleParts(textOf(source, "RRULE"));
+  // macOS Calendar leaves `COUNT=0` in an edited rule.
+  for (const [name, value] of parts)
+    if (value === "" || (value === "0" && /^(COUNT|INTERVAL)$/.test(name))) parts.delete(name);
   const until = parts.get("UNTIL");
   if (until) {
     // In Google's exports, a timed series that ends on a bare date has its successor on that date.
