@@ -32,6 +32,9 @@ const failed = (message: string, fix: string): Outcome => ({ status: "failed", m
 /** More than any clock is ahead. */
 const longLifetimeMs = 10 * 365 * 86_400_000;
 
+/** The ports below 1024 that libwebrtc accepts. */
+const lowPortsAllowed: ReadonlySet<number> = new Set([53, 80, 443]);
+
 /** Checks all URLs at once. */
 export const checkTurn = (config: TurnConfig, options: TurnCheckOptions): Promise<TurnFinding[]> =>
   Promise.all(config.urls.map(async (url) => ({ url, ...(await checkUrl(url, config, options)) })));
@@ -43,6 +46,12 @@ async function checkUrl(
 ): Promise<Outcome> {
   const address = turnAddressOf(url);
   if (address === undefined) return failed("This is not a TURN URL.", "Correct SKEIN_TURN.");
+  if (address.port < 1_024 && !lowPortsAllowed.has(address.port)) {
+    return failed(
+      `Chrome and Edge never use a TURN server on port ${address.port}.`,
+      "Use port 443, or one from 1024.",
+    );
+  }
   const clients: TurnClient[] = [];
   const allocate: Allocate = async (settings) => {
     const client = await TurnClient.connect(address, secureContext);
