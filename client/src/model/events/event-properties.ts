@@ -1,6 +1,6 @@
 /** Reads an event from a note's properties, and writes it back one property at a time. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { entriesIn, valuesIn, yamlOf } from "../note/properties.ts";
+import { entriesIn, textYamlOf, valuesIn, yamlOf } from "../note/properties.ts";
 import type { CalendarEvent, EventTime, Invitation, Schedule } from "./event.ts";
 import { eventPropertyOf, hasEventTime } from "./event-syntax.ts";
 import { dayOf, isDay, parseTime, timeText } from "./event-time.ts";
@@ -202,8 +202,10 @@ export function propertiesOf(event: CalendarEvent): Map<string, string> {
   return new Map(all.flatMap(([name, value]) => (value ? [[name, value]] : [])));
 }
 
-const lineOf = (name: string, value: string): string =>
-  yamlOf([[name, value.replaceAll(/\s+/gu, " ").trim().toWellFormed()]]);
+function lineOf(name: string, value: string): string {
+  const property = [name, value.replaceAll(/\s+/gu, " ").trim().toWellFormed()] as const;
+  return /^(?:place|title|uid)\b/u.test(name) ? textYamlOf(property) : yamlOf([property]);
+}
 
 export const eventYaml = (event: CalendarEvent): string =>
   Array.from(propertiesOf(event), ([name, value]) => lineOf(name, value)).join("\n");

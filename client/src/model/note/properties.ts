@@ -77,8 +77,21 @@ function timeOf(text: string): number | undefined {
 
 export type Property = readonly [name: string, value: string | readonly string[]];
 
-/** For sources that have properties in another syntax. Values are quoted only where YAML requires it. */
+/** Quotes a value that other readers would take for a number, a date, a boolean or null. */
+export const textYamlOf = (property: Property): string =>
+  stringify(new Map([property]), { ...options, compat: "yaml-1.1", lineWidth: 0 }).trimEnd();
+
+/** Whether a reader that converts the value gets what it says. */
+const isExact = (value: Property[1]): boolean =>
+  typeof value === "string" &&
+  (/^(?:true|false)$/u.test(value) || String(Number(value)) === value || isoTime.test(value));
+
+/** For sources that have properties in another syntax. */
 export const yamlOf = (properties: readonly Property[]): string =>
   properties
-    .map((property) => stringify(new Map([property]), { ...options, lineWidth: 0 }).trimEnd())
+    .map((property) =>
+      isExact(property[1])
+        ? stringify(new Map([property]), { ...options, lineWidth: 0 }).trimEnd()
+        : textYamlOf(property),
+    )
     .join("\n");
