@@ -7,8 +7,8 @@ test("fails a port that Chromium never uses, and suggests 443", async () => {
   expect(await checkTurn(config, { now: () => 0 })).toMatchObject([
     {
       status: "failed",
-      message: expect.stringContaining("Chrome"),
-      fix: expect.stringContaining("443"),
+      message: expect.stringContaining("Chrome") as unknown,
+      fix: expect.stringContaining("443") as unknown,
     },
   ]);
 });

@@ -3,7 +3,7 @@ import { eventYaml, readEvent } from "../event-properties.ts";
 import { timeText } from "../event-time.ts";
 import { occurrencesIn } from "../occurrences.ts";
 import { calendarBytesMax, CalendarError, decodeCalendar } from "./calendar-file.ts";
-import { readCalendar } from "./read-calendar.ts";
+import { type FileEvent, readCalendar } from "./read-calendar.ts";
 
 /** A `|` separates lines. */
 const component = (name: string, lines: readonly string[]): string =>
@@ -120,7 +120,7 @@ describe("times", () => {
       `PRODID:-//${maker}//NONSGML Event Calendar//EN`,
       vevent(`DTSTART:${start}|RRULE:FREQ=WEEKLY;INTERVAL=1;COUNT=3;BYDAY=WE|EXDATE:20270310`),
     );
-    const [{ event }] = [...readCalendar(text, userZone, Date.parse("2027")).events];
+    const [{ event }] = [...readCalendar(text, userZone, Date.parse("2027")).events] as FileEvent[];
     const range = { fromMs: Date.parse("2027"), toMs: Date.parse("2028"), zone: "UTC" };
     const held = occurrencesIn(event, range).filter(({ isCancelled }) => !isCancelled);
     expect(held.map(({ startMs }) => new Date(startMs).toISOString().slice(5, 16))).toEqual(starts);
