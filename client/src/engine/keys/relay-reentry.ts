@@ -109,7 +109,8 @@ export class RelayReentry {
   get shown(): string {
     const { core } = this.#options;
     const { certificates, seeds } = shownKeys(core.record.get());
-    return `${hashOf(core.device.suite, certificates.at(-1))} ${seeds.role}`;
+    const role = core.record.get().removed === undefined ? seeds.role : "reader";
+    return `${hashOf(core.device.suite, certificates.at(-1))} ${role}`;
   }
 
   /** Whether a device that was removed from a workspace has used up its requests. */

@@ -17,7 +17,7 @@ export function leaderWork({ core, replica, desk, effects }: LedSpace): WorkRepo
   const sessions = [...replica.exchange.sessions];
   const hasRelay = sessions.some(({ withRelay }) => withRelay);
   const [head, { storedTo }] = [core.head.get(), core.sent.get()];
-  const sendableTo = core.mayOnlyRead ? Math.min(head, storedTo) : head;
+  const sendableTo = core.mayWrite ? head : Math.min(head, storedTo);
   const behind = sendableTo === head ? sessions.filter(({ equal }) => !equal) : [];
   return {
     pending: namesWhere({
@@ -27,7 +27,7 @@ export function leaderWork({ core, replica, desk, effects }: LedSpace): WorkRepo
       "exchanging entries": behind.some(({ withRelay }) => withRelay),
       "exchanging entries with a peer": behind.some(({ withRelay }) => !withRelay),
       "awaiting acknowledgement": hasRelay && storedTo < sendableTo,
-      "uploading files": hasRelay && !core.mayOnlyRead && core.outgoing.get().size > 0,
+      "uploading files": hasRelay && core.mayWrite && core.outgoing.get().size > 0,
     }),
     replicas: hasRelay ? [versionsOf(core, replica, sendableTo)] : [],
   };

@@ -16,8 +16,10 @@ export async function spaceAccess(
   const { device, tag, sealer, replica } = core;
   const record = core.record.get();
   const { seeds, certificates } = isPeer ? record : shownKeys(record);
-  const mode: Mode = seeds.role === "reader" ? "read" : "write";
-  const seed = seeds.role === "reader" ? seeds.read : seeds.write;
+  // A relay that lost its data accepts old keys, and would get back what was erased after a removal.
+  const onlyReads = seeds.role === "reader" || (record.removed !== undefined && !isPeer);
+  const mode: Mode = onlyReads ? "read" : "write";
+  const seed = onlyReads ? seeds.read : seeds.write;
   const { secret } = await device.suite.signingPairFromSeed(seed);
   return {
     tag,
