@@ -18,16 +18,12 @@ beforeEach(() => {
 });
 afterEach(() => world.end());
 
-async function compact({ core, catalog, notes: { crossings } }: Space) {
-  const leaderEpoch = await core.device.kv.read([stores.leadership], (tx) =>
+async function compact(space: Space) {
+  const epoch = await space.core.device.kv.read([stores.leadership], (tx) =>
     tx.get(stores.leadership, "epoch"),
   );
-  const options = {
-    ...{ core, catalog, crossings, leaderEpoch: leaderEpoch as number },
-    readMark: () => new Map(),
-    onFenced: () => {},
-  };
-  return compactTails(withSnapshots(options), () => false);
+  const leading = { epoch: epoch as number, onFenced: () => {} };
+  return compactTails(withSnapshots(space, leading), () => false);
 }
 
 it("hundreds of stored edits to a note and to the note list are merged into snapshots without changing the content", async () => {

@@ -3,28 +3,22 @@
  * omits (docs/design/retention.md).
  */
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
-import type { Exchange } from "@skein/shared/sync/exchange.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import type { LeaderService } from "../../engine/core/leader-service.ts";
 import type { ApplyOptions } from "./apply-covered.ts";
 import { hasBase, logsToRescan, readBackfillState } from "./backfill-state.ts";
 import type { Backfill, Outcome } from "./backfill.ts";
 import { backoffMs } from "../../platform/scheduler.ts";
+import type { LedSpace } from "../../engine/leader/led-space.ts";
 
 /** Long enough for the relay to list its logs again. Doubles with each failure. */
 const retryMs = 6_000;
 /** After this many failures, an unreadable log no longer delays the others. */
 const failuresMax = 2;
 
-interface LeaderBackfillOptions extends ApplyOptions {
-  readonly exchange: Exchange;
-  /** All parts of the snapshot are stored. */
-  readonly isSettled: () => boolean;
-  readonly onChanged: () => void;
-}
-
 export class LeaderBackfill implements LeaderService {
-  readonly #options: LeaderBackfillOptions;
+  readonly #space: LedSpace;
+  readonly #options: ApplyOptions;
   readonly #stop: () => void;
   #backfill: Backfill | undefined;
   /** Replaced by `restart`, so that a running attempt cannot finish the next one's work. */
@@ -34,7 +28,8 @@ export class LeaderBackfill implements LeaderService {
   #isBusy = false;
   #isClosed = false;
 
-  constructor(options: LeaderBackfillOptions) {
+  constructor(space: LedSpace, options: ApplyOptions) {
+    this.#space = space;
     this.#options = options;
     // A fork can also install a snapshot.
     const { onMissed, record } = options.core;
@@ -59,14 +54,15 @@ export class LeaderBackfill implements LeaderService {
   /** Call this when a snapshot may have been installed. */
   restart(): void {
     this.#task = { dueMs: 0, failures: 0, isAwaited: true };
-    this.#options.onChanged();
+    this.#space.host.onChanged();
   }
 
   wakeAtMs(): number {
     const hasMoved = this.#completedIn?.isClosed === true;
     const dueMs = hasMoved ? 0 : this.#task.dueMs;
     if (dueMs === Infinity || this.#isBusy || this.#isClosed) return Infinity;
-    return this.#options.isSettled() && this.#relay() !== undefined ? dueMs : Infinity;
+    const isSettled = this.#space.services.snapshots.keeper.phase === "settled";
+    return isSettled && this.#relay() !== undefined ? dueMs : Infinity;
   }
 
   tick(): void {
@@ -93,7 +89,7 @@ export class LeaderBackfill implements LeaderService {
         task.dueMs =
           device.env.clock.now() + backoffMs({ first: retryMs, max: dayMs }, task.failures++);
       }
-      this.#options.onChanged();
+      this.#space.host.onChanged();
     };
     this.#isBusy = true;
     const attempt = this.#attempt(relay, task.failures >= failuresMax);
@@ -119,10 +115,12 @@ export class LeaderBackfill implements LeaderService {
   }
 
   #hasBase(): boolean {
-    return [...this.#options.exchange.holdings.logs.values()].some(hasBase);
+    return [...this.#space.replica.exchange.holdings.logs.values()].some(hasBase);
   }
 
   #relay(): Session | undefined {
-    return [...this.#options.exchange.sessions].find((each) => each.withRelay && each.isFollowing);
+    return [...this.#space.replica.exchange.sessions].find(
+      (each) => each.withRelay && each.isFollowing,
+    );
   }
 }

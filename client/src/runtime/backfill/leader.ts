@@ -27,11 +27,9 @@ export function snapshots(space: LedSpace): Partial<SnapshotContent> {
 }
 
 export function inSpace(space: LedSpace): Partial<LedSpace> {
-  const { core, host, replica, services } = space;
-  const backfill = new LeaderBackfill({
+  const { core, services } = space;
+  const backfill = new LeaderBackfill(space, {
     core,
-    exchange: replica.exchange,
-    isSettled: () => services.snapshots.keeper.phase === "settled",
     mayOrder: (log) => mayOrderDrops(core, log),
     onApplied(entries) {
       space.announce(entries);
@@ -39,7 +37,6 @@ export function inSpace(space: LedSpace): Partial<LedSpace> {
       for (const channel of new Set(entries.flatMap(({ document }) => document ?? [])))
         core.tellFilled(channel);
     },
-    onChanged: () => host.onChanged(),
   });
   services.plugIn(backfill);
   return { backfill };

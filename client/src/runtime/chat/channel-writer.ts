@@ -120,7 +120,10 @@ export class ChannelWriter {
     operations: RawOperation[],
     writtenMs: number,
   ): { apply(): Appending; days(): number } {
-    const { core, staysDays, catchUpCatalog } = this.#options;
+    const { space, core, channel } = this.#options;
+    // The lifetime of new messages in days. 0 means unlimited.
+    const staysDays = (): number =>
+      space.chat.channels.get().find(({ id }) => id === channel)?.stays?.days ?? 0;
     let days = staysDays();
     const addExpiry = (): { disappears: boolean; after: number } => {
       days = staysDays();
@@ -128,8 +131,8 @@ export class ChannelWriter {
       return { disappears: days > 0, after: core.catchUp.historyEnd };
     };
     const waiting = core.catchUp.knowsHistory
-      ? catchUpCatalog?.()
-      : core.catchUp.untilListed().then(catchUpCatalog);
+      ? space.catalog.catchUp()
+      : core.catchUp.untilListed().then(() => space.catalog.catchUp());
     const deferred = waiting?.then(addExpiry);
     return { apply: () => (deferred ? { deferred } : addExpiry()), days: () => days };
   }
@@ -162,8 +165,25 @@ export class ChannelWriter {
     if (this.#host.isClosed() && files.length > 0) this.#draft.sentLate();
     else this.#draft.keep();
     // Send this last, so that it does not delay the message, which itself ends "is typing".
-    this.#options.onTyping(false);
-    if (files.length > 0) this.#options.onFilesSent(files);
+    this.setTyping(false);
+    if (files.length > 0) this.#releaseFiles(files);
+  }
+
+  /** Takes the files of a committed message out of the draft. */
+  #releaseFiles(sent: readonly AttachedFile[]): void {
+    const { space, core, channel } = this.#options;
+    const { troubles } = core.device;
+    const leaving = space.files().then((files) => files.sent(channel, sent));
+    // Locking the app waits for this message, and must also wait until its files leave the draft.
+    troubles.startSaving(leaving);
+    leaving
+      .catch((error: unknown) => troubles.storage("drafts", error))
+      .finally(() => troubles.finishSaving(leaving));
+  }
+
+  setTyping(typing: boolean): void {
+    const { space, channel } = this.#options;
+    space.engine.attention.setTyping(space.tag, channel, typing);
   }
 
   async edit(message: string, text: string): Promise<PostResult> {
@@ -188,7 +208,7 @@ export class ChannelWriter {
       core.device.env.clock.now(),
     );
     if (drafted.kind === "refused") return drafted;
-    this.#options.onTyping(false);
+    this.setTyping(false);
     core.device.troubles.startSaving(drafted, () => storedText);
     await this.#append(stored, drafted.operation).finally(() =>
       core.device.troubles.finishSaving(drafted),
@@ -204,7 +224,7 @@ export class ChannelWriter {
     // Keep the message's lifetime in memory during the undo period.
     this.#amendments.know(stored);
     const { edit } = this.#draft.now.get();
-    const { core, removals } = this.#options;
+    const { core, removals } = this.#options.space;
     const stamp = this.#amendments.stampOf(stored);
     const movesSince = watchMoves(core);
     const removal = { channel: this.#options.channel, message: name };
@@ -266,8 +286,8 @@ export class ChannelWriter {
 
   /** Resolves once every open channel shows the deletion. The page may close at any point. */
   async #removeNow(stored: StoredMessage): Promise<void> {
-    const { core, takeBack } = this.#options;
-    const removal = { channel: this.#options.channel, message: this.#views.nameOf(stored) };
+    const { space, core, channel } = this.#options;
+    const removal = { channel, message: this.#views.nameOf(stored) };
     noteRemoval(core, removal);
     const movesSince = watchMoves(core);
     const amended = this.#amendments.of(stored);
@@ -275,7 +295,12 @@ export class ChannelWriter {
       await this.#append(stored, ...deletionOf(core, amended));
     // An unsent message is cancelled, so that others never see it or its deletion. That is slow and
     // can fail, so it comes second.
-    if (!movesSince() && core.sent.get().sentTo < stored.id.seq) await takeBack(stored.id);
+    if (!movesSince() && core.sent.get().sentTo < stored.id.seq) {
+      const taken = await space.outbox.takeBack(`${stored.id.replica}:${stored.id.seq}`);
+      // The message was deleted and can no longer be restored, so its files are discarded.
+      for (const file of taken.kind === "too late" ? [] : taken.files)
+        await (await space.files()).discard(channel, file);
+    }
     forgetRemoval(core, removal);
     await core.untilApplied(core.head.get(), appliedMsMax);
   }

@@ -6,8 +6,8 @@
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import { orderKey } from "@skein/shared/crdt/order-key.ts";
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
-import { keyOfId, type OpId } from "@skein/shared/crdt/crdt.ts";
-import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
+import { keyOfId } from "@skein/shared/crdt/crdt.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
 import {
   type Draft,
   type Message,
@@ -28,31 +28,16 @@ import { StoredDraft } from "./draft.ts";
 import { FirstUnread, type ReadState } from "../unread/first-unread.ts";
 import { Cell, derived, type Observable } from "../../platform/observable.ts";
 import { type WindowRow, MessageViews, nameOfStamp } from "../messages/message-views.ts";
-import type { Removals } from "./removals.ts";
-import type { SendingFaults } from "../outbox/sending-faults.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
+import type { Space } from "../../engine/space.ts";
 
 export interface ChannelOptions {
+  readonly space: Space;
   readonly core: SpaceCore;
   readonly channel: DocumentId;
   /** Loads only the message that `reach` asks for, and no first page, draft or pins. */
   readonly isSparse?: boolean;
-  readonly faults: Observable<SendingFaults>;
-  /** The lifetime of new messages in days. 0 means unlimited. */
-  readonly staysDays: () => number;
-  /** Resolves once `staysDays` is current. Undefined if it already is. */
-  readonly catchUpCatalog?: () => Promise<void> | undefined;
   readonly reading: ReadState;
-  /** Deletions in their undo period. The space owns them, so they outlive this channel. */
-  readonly removals: Removals;
-  readonly onRead: (vector: ReadonlyMap<ReplicaId, number>) => void;
-  readonly onTyping: (typing: boolean) => void;
-  /** Called when the message with these files is committed. */
-  readonly onFilesSent: (files: readonly AttachedFile[]) => void;
-  /** Cancels an unsent message. Returns false if others may already have it. */
-  readonly takeBack: (message: OpId) => Promise<boolean>;
-  /** Called to give priority to needed messages that are still downloading. */
-  readonly onWanted: () => void;
 }
 
 export class LiveChannel implements OpenChannel {
@@ -103,7 +88,7 @@ export class LiveChannel implements OpenChannel {
   }
 
   private constructor(options: ChannelOptions) {
-    const { core, channel } = options;
+    const { space, core, channel } = options;
     this.#options = options;
     this.id = channel;
     const { troubles, platform, tabs } = core.device;
@@ -114,11 +99,11 @@ export class LiveChannel implements OpenChannel {
     this.#unread = new FirstUnread(core, channel, options.reading);
     this.firstUnread = this.#unread.key;
     this.#amendments = new ChannelAmendments(core, channel);
-    this.#views = new MessageViews(core, this.#amendments, options.removals.hidden);
+    this.#views = new MessageViews(core, this.#amendments, space.removals.hidden);
     this.#receipts = new ChannelReceipts({
       core,
       channel,
-      faults: options.faults,
+      faults: space.outbox.faults,
       rows: this.#rows,
       changed: this.#amendments.version,
       message: (key) => this.#window.message(key),
@@ -141,7 +126,7 @@ export class LiveChannel implements OpenChannel {
       onLeft: () => this.#forgetOthers(),
       isHidden: (message) =>
         this.#amendments.isRefused(message) && core.memberOf(message.id.replica) !== core.me,
-      onWanted: options.onWanted,
+      onWanted: () => space.want(channel),
     });
     this.#writer = new ChannelWriter(options, {
       ...host,
@@ -156,7 +141,7 @@ export class LiveChannel implements OpenChannel {
       core.membership,
       core.registersVersion,
       this.#amendments.version,
-      options.removals.hidden,
+      space.removals.hidden,
     ] as const;
     const isSame = (before: readonly Message[], after: readonly Message[]) =>
       before.length === after.length && before.every((message, at) => message === after[at]);
@@ -243,7 +228,7 @@ export class LiveChannel implements OpenChannel {
     }
     const stored = await this.#stored(message);
     if (stored === undefined) {
-      this.#options.onWanted();
+      this.#options.space.want(this.id);
       return undefined;
     }
     await this.#pages.around(orderKey(stored));
@@ -251,10 +236,10 @@ export class LiveChannel implements OpenChannel {
   }
 
   async reachDay(atMs: number): Promise<string | undefined> {
-    const { core, channel, onWanted } = this.#options;
+    const { space, core, channel } = this.#options;
     const { messageSince } = await import("./channel-dates.ts");
     const stored = await messageSince(core, channel, atMs);
-    if (stored === undefined) onWanted();
+    if (stored === undefined) space.want(channel);
     return stored && this.reach(nameOfStamp(this.#amendments.stampOf(stored)));
   }
 
@@ -332,11 +317,12 @@ export class LiveChannel implements OpenChannel {
     // Wait until the message is durable. Its sender treats a read receipt as proof of delivery.
     if (kept !== undefined) return void kept.then(() => this.markRead(message));
     if (!this.#unread.read(stored)) return;
-    this.#options.onRead(new Map([[stored.id.replica, stored.id.seq]]));
+    this.#options.space.readReporter.read(this.id, new Map([[stored.id.replica, stored.id.seq]]));
   }
 
   async markAllRead(): Promise<void> {
-    this.#options.onRead(await this.#whenLoaded(() => this.#unread.readAll()));
+    const vector = await this.#whenLoaded(() => this.#unread.readAll());
+    this.#options.space.readReporter.read(this.id, vector);
   }
 
   async markUnread(message: string): Promise<void> {
@@ -345,7 +331,7 @@ export class LiveChannel implements OpenChannel {
   }
 
   typing(): void {
-    this.#options.onTyping(true);
+    this.#writer.setTyping(true);
   }
 
   changeDraft(change: Partial<Draft>): void {
@@ -357,7 +343,7 @@ export class LiveChannel implements OpenChannel {
     this.#draft.keep();
     this.#closed = true;
     for (const undo of this.#unsubscribers) undo();
-    this.#options.onTyping(false);
+    this.#writer.setTyping(false);
   }
 
   #whenLoaded<T>(action: () => Promise<T>): Promise<T> {
@@ -380,7 +366,7 @@ export class LiveChannel implements OpenChannel {
     this.#views.keep(here);
     this.#receipts.keep(here);
     const { edit, answers } = this.draft.get();
-    const names = [edit?.message, answers, ...this.#options.removals.hidden.get()];
+    const names = [edit?.message, answers, ...this.#options.space.removals.hidden.get()];
     const needed = [...stampsOf(names), ...this.#views.answering.values()];
     this.#amendments.keep(this.#window.messages, needed);
   }

@@ -59,20 +59,12 @@ declare module "../../engine/space.ts" {
 }
 
 async function findIdle(engine: Engine, records: StoredRecords): Promise<void> {
-  const { device, held, link, account, first } = engine;
+  const { held, first } = engine;
   const { IdleConversations: Loaded } = await import("./leader.ts");
   const settings = held.personal.get();
   // Programs open every conversation.
   if (settings === undefined || held.isClosed || first === undefined) return;
-  const idle = new Loaded({
-    device,
-    me: () => account.current,
-    status: link.status,
-    settings,
-    spaces: held.all,
-    isOpen: (tag) => held.isOpen(tag),
-    open: (core, listed) => held.addWoken(core, { listed }),
-  });
+  const idle = new Loaded(engine, settings);
   held.idle = idle;
   held.idleConversations = idle;
   await idle.begin(records);

@@ -5,30 +5,18 @@
  * ("woken") for the life of the tab.
  */
 import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
-import { Events, type Observable } from "../../platform/observable.ts";
+import { Events } from "../../platform/observable.ts";
 import { Alarm } from "../../transport/alarm.ts";
 import { hasLeftRemovals } from "../chat/left-removals.ts";
 import { recordedAssignments } from "../comments/assignment-records.ts";
-import type { Device } from "../../engine/core/device.ts";
-import type { OwnIdentity } from "../../engine/core/identity.ts";
 import type { Space } from "../../engine/space.ts";
 import type { PersonalSettings } from "../../engine/core/settings.ts";
 import { SpaceCore } from "../../engine/core/space-core.ts";
 import type { SpaceRecord } from "../../engine/core/space-records.ts";
-import type { LeaderStatus } from "../../engine/core/status.ts";
 import { IdleContext } from "./idle-context.ts";
 import { type IdleSummary, readSummaries } from "./idle-rows.ts";
-
-interface IdleHost {
-  readonly device: Device;
-  readonly me: () => OwnIdentity;
-  readonly status: Observable<LeaderStatus>;
-  readonly settings: PersonalSettings;
-  readonly spaces: Observable<readonly Space[]>;
-  readonly isOpen: (tag: SpaceTag) => boolean;
-  /** Opens the conversation. It must be in `spaces` by the next microtask. */
-  readonly open: (core: SpaceCore, summary: IdleSummary) => void;
-}
+import type { Engine } from "../../engine/engine.ts";
+import type { StoredRecords } from "../../engine/open-spaces.ts";
 
 export interface IdleConversation {
   readonly tag: SpaceTag;
@@ -46,30 +34,31 @@ export class IdleConversations {
   readonly onWoken = new Events<SpaceTag>();
   readonly #all = new Map<SpaceTag, IdleConversation>();
   readonly all: ReadonlyMap<SpaceTag, IdleConversation> = this.#all;
-  readonly #host: IdleHost;
+  readonly #engine: Engine;
+  readonly #settings: PersonalSettings;
   readonly #unsubscribers: (() => void)[] = [];
   #closed = false;
 
-  constructor(host: IdleHost) {
-    this.#host = host;
+  constructor(engine: Engine, settings: PersonalSettings) {
+    this.#engine = engine;
+    this.#settings = settings;
   }
 
   /** Registers the conversations that have a valid summary as idle. */
-  async begin(
-    records: readonly { readonly key: SpaceTag; readonly value: SpaceRecord }[],
-  ): Promise<void> {
-    const { device, spaces, settings, isOpen } = this.#host;
+  async begin(records: StoredRecords): Promise<void> {
+    const { device, held } = this.#engine;
     const [summaries] = await Promise.all([
       readSummaries(device.kv),
-      settings.ready,
-      ...spaces.get().map(({ core }) => core.ready),
+      this.#settings.ready,
+      ...held.all.get().map(({ core }) => core.ready),
     ]);
     const found = await Promise.all(
       records.map(({ key, value }) => this.#prepare(key, value, summaries.get(key))),
     );
     if (this.#closed) return;
     for (const idle of found) {
-      if (idle === undefined || isOpen(idle.tag) || !this.#isValid(idle, idle.record)) continue;
+      if (idle === undefined || held.isOpen(idle.tag) || !this.#isValid(idle, idle.record))
+        continue;
       this.#all.set(idle.tag, idle);
     }
     const byParent = Map.groupBy(this.#all.values(), ({ parent }) => parent);
@@ -83,7 +72,7 @@ export class IdleConversations {
     const idle = this.#all.get(tag);
     if (idle === undefined) return;
     this.#all.delete(tag);
-    this.#host.open(idle.core(), idle.summary);
+    this.#engine.held.addWoken(idle.core(), { listed: idle.summary });
     this.onWoken.emit(tag);
   }
 
@@ -123,12 +112,12 @@ export class IdleConversations {
     record: SpaceRecord,
     summary: IdleSummary | undefined,
   ): Promise<IdleConversation | undefined> {
-    const { device, me, spaces } = this.#host;
-    const parent = spaces.get().find((space) => space.tag === record.within);
+    const { device, held, account } = this.#engine;
+    const parent = held.all.get().find((space) => space.tag === record.within);
     if (summary === undefined || parent === undefined) return undefined;
     if (hasLeftRemovals({ device, tag })) return undefined;
     if (recordedAssignments({ device, tag }).length > 0) return undefined;
-    const create = await SpaceCore.prepare(device, tag, record, me);
+    const create = await SpaceCore.prepare(device, tag, record, () => account.current);
     device.privacy.belongs(tag, parent.tag);
     let created: SpaceCore | undefined;
     const core = (): SpaceCore => {
@@ -142,17 +131,17 @@ export class IdleConversations {
   }
 
   #isValid({ tag, parent, summary }: IdleConversation, record: SpaceRecord): boolean {
-    const { device, settings } = this.#host;
     return (
-      device.env.clock.now() < summary.wakeAtMs &&
-      IdleContext.within(parent, settings).of(tag, record, summary.members) === summary.context
+      this.#engine.device.env.clock.now() < summary.wakeAtMs &&
+      IdleContext.within(parent, this.#settings).of(tag, record, summary.members) ===
+        summary.context
     );
   }
 
   #listen(parents: readonly Space[]): void {
-    const { device, status, settings } = this.#host;
+    const { device, link } = this.#engine;
     const check = (): void => this.#wakeIf((idle) => !this.#isValid(idle, idle.record));
-    const followLeader = (): void => status.get().spaces.forEach((_, tag) => this.wake(tag));
+    const followLeader = (): void => link.status.get().spaces.forEach((_, tag) => this.wake(tag));
     const alarm = new Alarm(device.env.clock);
     alarm.add({
       wakeAtMs: () => Math.min(...Array.from(this.#all.values(), (each) => each.summary.wakeAtMs)),
@@ -160,7 +149,7 @@ export class IdleConversations {
     });
     this.#unsubscribers.push(
       () => alarm.close(),
-      status.subscribe(followLeader),
+      link.status.subscribe(followLeader),
       // Every tab sends each new leader a command (`wish`) for each space that it has open, so the
       // leader opens them too.
       device.tabs.on("wish", ({ wish }) => {
@@ -169,7 +158,9 @@ export class IdleConversations {
       ...(["appended", "applied", "register", "removing"] as const).map((kind) =>
         device.tabs.on(kind, ({ space }) => this.wake(space)),
       ),
-      ...parents.map((parent) => IdleContext.within(parent, settings).changed.subscribe(check)),
+      ...parents.map((parent) =>
+        IdleContext.within(parent, this.#settings).changed.subscribe(check),
+      ),
     );
     followLeader();
   }

@@ -11,7 +11,6 @@ import { sameValue } from "../../platform/observable.ts";
 import { wronglyDropped } from "./void-removals.ts";
 import { DepartedMembers } from "../../engine/members/departed-members.ts";
 import { readLast } from "../messages/last-message.ts";
-import type { HandingOver } from "./handing-over.ts";
 import { IdleContext, isSettled } from "./idle-context.ts";
 import { type IdleSummary, putSummary, readBacklog } from "./idle-rows.ts";
 import type { PersonalSettings } from "../../engine/core/settings.ts";
@@ -30,8 +29,6 @@ interface SummaryOptions {
   readonly parent: Space;
   readonly led: LedSpace;
   readonly settings: PersonalSettings;
-  readonly handing: HandingOver;
-  readonly epoch: number;
 }
 
 /** The delay after the last change. It doubles while work remains. */
@@ -39,7 +36,8 @@ const quietMs = { first: 500, max: 60_000 };
 
 /** Returns a function that stops it. */
 export function maintainSummary(options: SummaryOptions): () => void {
-  const { space, parent, settings, epoch } = options;
+  const { space, parent, settings, led } = options;
+  const { epoch } = led.leader;
   const { core, tag } = space;
   const outside = IdleContext.within(parent, settings);
   const contextNow = (): string =>
@@ -82,7 +80,7 @@ export function maintainSummary(options: SummaryOptions): () => void {
     space.listing.conversationAlone.subscribe(changed),
     space.chat.news.subscribe(changed),
     core.onHollow.on(changed),
-    options.led.onStoredRegister.on(changed),
+    led.services.broadcast.onRegister.on(changed),
     outside.changed.subscribe(() => {
       if (contextNow() !== context) changed();
     }),
@@ -99,11 +97,11 @@ async function summarize(
   options: SummaryOptions,
   context: string,
 ): Promise<IdleSummary | undefined> {
-  const { space, parent, led, handing } = options;
+  const { space, parent, led } = options;
   const { core } = space;
   if (!isIdle(options)) return undefined;
   await space.catalog.untilCurrent();
-  const handover = await handing.handoverOf(parent.core, core);
+  const handover = await led.leader.handingOver.handoverOf(parent.core, core);
   const wakeAtMs = await nextWorkMs(options);
   const { last } = await readLast(core, core.documents.general);
   const row = space.listing.conversationAlone.get();
@@ -161,7 +159,8 @@ function isIdle({ space, parent, led }: SummaryOptions): boolean {
 }
 
 /** When the conversation next has work, according to the database. 0 if it has some now. */
-async function nextWorkMs({ space: { core, tag }, led, epoch }: SummaryOptions): Promise<number> {
+async function nextWorkMs({ space: { core, tag }, led }: SummaryOptions): Promise<number> {
+  const { epoch } = led.leader;
   const { kv } = core.device;
   const [{ hasWork, hasLeases }, told, doubt, hasPushes, expiryMs, [left]] = await Promise.all([
     readBacklog(kv, tag),

@@ -58,11 +58,11 @@ export function whileLed(led: LedSpace): readonly ((() => void) | undefined)[] {
 
 /** Lets the next page list the conversation without loading it. */
 function storeSummary(led: LedSpace): (() => void) | undefined {
-  const { engine, epoch, handingOver: handing } = led.leader;
+  const { engine } = led.leader;
   const all = engine.first === undefined ? [] : engine.held.all.get();
   const space = all.find(({ core }) => core === led.core);
   const parent = all.find(({ tag }) => tag === space?.within);
   const settings = engine.held.personal.get();
   if (space === undefined || parent === undefined || settings === undefined) return undefined;
-  return maintainSummary({ space, parent, led, settings, epoch, handing });
+  return maintainSummary({ space, parent, led, settings });
 }

@@ -25,31 +25,16 @@ import {
   type HistoryPack,
 } from "@skein/shared/read-models/shared-note-history.ts";
 import type { HeldNoteHistory } from "@skein/shared/device/register-topics.ts";
-import type { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
 import type { SharedHistoryRef } from "@skein/shared/device/register-values.ts";
 import { Records } from "@skein/shared/device/records.ts";
-import type { BlobId, DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
+import type { BlobId, DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { ownFirst } from "@skein/shared/log/branch.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { lackingAt } from "../../engine/blobs/file-keeper.ts";
-import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { deleteBlobs } from "../../engine/relays/delete-blobs.ts";
 import { lacksHistory, historyToShare, mergeSharedHistory } from "./shared-versions.ts";
-
-export interface HistoryExchangeOptions {
-  readonly core: SpaceCore;
-  readonly desk: OwnRegisterStore;
-  readonly sessions: () => Iterable<Session>;
-  /** Downloads and decrypts an object. Resolves with undefined while it is unavailable. */
-  readonly object: (ref: ObjectRef) => Promise<Uint8Array | "void" | undefined>;
-  readonly memberOf: (replica: ReplicaId) => MemberId | undefined;
-  /** Resolves when the user is idle, so that this work does not slow them down. */
-  readonly untilIdle: () => Promise<void>;
-  /** Called when the history that this device publishes has changed. */
-  readonly onHandedOn: () => void;
-  /** Called when more of a note's history is known. */
-  readonly onTaken: (note: DocumentId) => void;
-}
+import type { EngineServices } from "../../engine/leader/engine-services.ts";
+import type { LedSpace } from "../../engine/leader/led-space.ts";
 
 /** Short histories are combined into one object, a pack, up to the size of one chunk. */
 const packBytes = objectChunkBytes - 1_024;
@@ -82,16 +67,16 @@ interface Sealed {
 }
 
 export class HistoryExchange {
-  readonly #options: HistoryExchangeOptions;
+  readonly #space: EngineServices;
   readonly #progress: Records<string, ReadonlyMap<ReplicaId, ReadProgress>>;
   /** Notes that had no history to publish, each with the update number at which it was checked. */
   readonly #withoutHistory = new Map<DocumentId, number>();
   #queue: Promise<void> = Promise.resolve();
   #isClosed = false;
 
-  constructor(options: HistoryExchangeOptions) {
-    this.#options = options;
-    const { kv } = options.core.device;
+  constructor({ services }: LedSpace) {
+    this.#space = services;
+    const { kv } = services.core.device;
     this.#progress = new Records(kv, "meta", {
       form: 3,
       upgrade: (looks, form) =>
@@ -109,7 +94,7 @@ export class HistoryExchange {
    */
   handOn(): Promise<void> {
     return this.#enqueue(async () => {
-      const { core, desk } = this.#options;
+      const { core, desk } = this.#space;
       const all = [desk.handedOn, ...this.#offered().map(([, offered]) => offered)];
       const now = core.device.env.clock.now();
       const isFresh = ({ index, atMs = 0 }: SharedHistoryRef) =>
@@ -124,20 +109,20 @@ export class HistoryExchange {
    */
   renew(): Promise<void> {
     return this.#enqueue(async () => {
-      const { desk, onHandedOn } = this.#options;
+      const { desk, replica } = this.#space;
       const { index, atMs = 0 } = desk.handedOn;
       const relay = this.#relay();
       if (index === undefined || relay === undefined) return;
       if (this.#offered().some(([, other]) => other.index && (other.atMs ?? 0) > atMs)) {
         desk.setHandedOn({ index: undefined });
-        return onHandedOn();
+        return replica.tick();
       }
       const packs = await this.#packsAt(index);
       if (this.#hasErased(packs)) {
         await this.#publish();
         // Nothing was left to publish, or the relay had no room.
         if (desk.handedOn.index === index) desk.setHandedOn({ index: undefined });
-        return onHandedOn();
+        return replica.tick();
       }
       const lacking = await lackingAt(relay, [index, ...packs.map(({ object }) => object)]);
       if (packs.length === 0 || (lacking !== undefined && lacking.size > 0)) await this.#publish();
@@ -150,7 +135,7 @@ export class HistoryExchange {
    */
   deleteErased(): Promise<void> {
     return this.#enqueue(async () => {
-      const { core } = this.#options;
+      const { core } = this.#space;
       const relay = this.#relay();
       if (relay === undefined || core.record.get().seeds.role !== "owner") return;
       if (core.rules.deletions.erased.get().size === 0) return;
@@ -184,7 +169,7 @@ export class HistoryExchange {
   }
 
   #isErased(note: DocumentId): boolean {
-    return this.#options.core.rules.deletions.erased.get().has(note);
+    return this.#space.core.rules.deletions.erased.get().has(note);
   }
 
   #hasErased(packs: readonly HistoryPack[]): boolean {
@@ -192,7 +177,7 @@ export class HistoryExchange {
   }
 
   get #progressKey(): string {
-    return `pasts/${this.#options.core.tag}`;
+    return `pasts/${this.#space.core.tag}`;
   }
 
   /** Runs jobs one at a time. A failure does not affect the next job. */
@@ -203,13 +188,23 @@ export class HistoryExchange {
   }
 
   #relay(): Session | undefined {
-    return [...this.#options.sessions()].find(
+    return [...this.#space.replica.exchange.sessions].find(
       (session) => session.withRelay && session.isFollowing && !session.isClosed,
     );
   }
 
+  /** Resolves when the user is idle, so that this work does not slow them down. */
+  async #untilIdle(): Promise<void> {
+    const { core, snapshots } = this.#space;
+    for (;;) {
+      const waitMs = snapshots.idleAtMs() - core.device.env.clock.now();
+      if (waitMs <= 0 || this.#isClosed) return;
+      if (!(await core.device.scheduler.sleep(waitMs))) return;
+    }
+  }
+
   async #packsAt(index: ObjectRef | undefined): Promise<readonly HistoryPack[]> {
-    const plain = index && (await this.#options.object(index));
+    const plain = index && (await this.#space.snapshots.keeper.object(index));
     const packs = plain instanceof Uint8Array ? decodeHistoryIndex(plain) : [];
     return isMalformed(packs) ? [] : packs;
   }
@@ -217,7 +212,7 @@ export class HistoryExchange {
   // Publishing
 
   async #publish(): Promise<void> {
-    const { core, desk, onHandedOn } = this.#options;
+    const { core, desk, replica } = this.#space;
     const relay = this.#relay();
     if (relay === undefined || !core.mayWrite) return;
     const tails = await core.device.models.tails(core.tag);
@@ -244,7 +239,7 @@ export class HistoryExchange {
     };
     for (const [note, mark] of marks) {
       if (published.has(note) || this.#withoutHistory.get(note) === mark) continue;
-      await this.#options.untilIdle();
+      await this.#untilIdle();
       if (this.#isClosed) return;
       const past = await historyToShare(core, note);
       const length = past === undefined ? 0 : encodeHistories([past]).length;
@@ -264,7 +259,7 @@ export class HistoryExchange {
     const index = await this.#seal(encodeHistoryIndex(packs));
     if (!(await upload(relay, index.blobs))) return;
     desk.setHandedOn({ index: index.ref, atMs: core.device.env.clock.now() });
-    onHandedOn();
+    replica.tick();
   }
 
   /** The previously published packs whose notes have not changed and that the relay still has. */
@@ -272,7 +267,7 @@ export class HistoryExchange {
     relay: Session,
     marks: ReadonlyMap<DocumentId, number>,
   ): Promise<HistoryPack[]> {
-    const before = await this.#packsAt(this.#options.desk.handedOn.index);
+    const before = await this.#packsAt(this.#space.desk.handedOn.index);
     const same = before.filter(({ notes }) =>
       notes.every(({ note, mark }) => marks.get(note) === mark),
     );
@@ -283,14 +278,14 @@ export class HistoryExchange {
   }
 
   #seal(plain: Uint8Array): Promise<Sealed> {
-    const { suite, env } = this.#options.core.device;
+    const { suite, env } = this.#space.core.device;
     return sealObject(suite, env.random.bytes(objectKeyBytes), plain);
   }
 
   // Fetching
 
   async #take(): Promise<void> {
-    const { core } = this.#options;
+    const { core } = this.#space;
     const progressByReplica = new Map(await this.#progress.get(this.#progressKey));
     const updated = this.#offered().filter(([replica, { number }]) => {
       return (progressByReplica.get(replica)?.number ?? 0) < number;
@@ -319,10 +314,10 @@ export class HistoryExchange {
    * The other publishers. The user's own devices come first, because their histories are trusted.
    */
   #offered(): readonly (readonly [ReplicaId, HeldNoteHistory])[] {
-    const { core, memberOf } = this.#options;
-    const rank = (replica: ReplicaId) => (memberOf(replica) === core.me ? 0 : 1);
+    const { core, snapshots } = this.#space;
+    const rank = (replica: ReplicaId) => (snapshots.memberOf(replica) === core.me ? 0 : 1);
     return [...core.board.pasts]
-      .filter(([replica]) => replica !== core.replica && memberOf(replica) !== undefined)
+      .filter(([replica]) => replica !== core.replica && snapshots.memberOf(replica) !== undefined)
       .toSorted(([a], [b]) => rank(a) - rank(b) || (a < b ? -1 : 1));
   }
 
@@ -336,9 +331,9 @@ export class HistoryExchange {
     before: ReadProgress,
     saveProgress: (progress: ReadProgress) => Promise<void>,
   ): Promise<readonly string[] | undefined> {
-    const { core, object, memberOf, onTaken, untilIdle } = this.#options;
-    const by = { replica, isOwn: memberOf(replica) === core.me };
-    const plain = await object(index);
+    const { core, snapshots } = this.#space;
+    const by = { replica, isOwn: snapshots.memberOf(replica) === core.me };
+    const plain = await snapshots.keeper.object(index);
     if (plain === undefined) return undefined;
     const packs = plain === "void" ? [] : decodeHistoryIndex(plain);
     if (isMalformed(packs)) return [];
@@ -354,23 +349,25 @@ export class HistoryExchange {
       const lacking = new Set<DocumentId>();
       for (const each of pack.notes)
         if (await lacksHistory(core, each.note)) lacking.add(each.note);
-      const held = lacking.size === 0 ? "void" : await object(pack.object);
+      const held = lacking.size === 0 ? "void" : await snapshots.keeper.object(pack.object);
       if (held === undefined) continue;
       if (held === "void") {
         seen.add(name);
         continue;
       }
-      await untilIdle();
+      await this.#untilIdle();
       if (this.#isClosed) return undefined;
       tries++;
       await keep();
       const pasts = decodeHistories(held);
       for (const past of isMalformed(pasts) ? [] : pasts) {
-        await untilIdle();
+        await this.#untilIdle();
         if (this.#isClosed) return undefined;
         if (this.#isErased(past.note)) continue;
-        if (lacking.has(past.note) && (await mergeSharedHistory(core, past, by)))
-          onTaken(past.note);
+        if (lacking.has(past.note) && (await mergeSharedHistory(core, past, by))) {
+          core.device.tabs.post({ kind: "past", space: core.tag, note: past.note });
+          core.onPast.emit(past.note);
+        }
       }
       seen.add(name);
       tries = 0;

@@ -3,33 +3,12 @@
  * fetches those of other devices. A device that starts from a snapshot lacks them. The code that
  * does it (history/history-exchange.ts) is loaded on demand.
  */
-import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
-import type { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
-import type { MemberOf } from "@skein/shared/device/snapshot/offers.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
-import type { Session } from "@skein/shared/sync/session.ts";
 import type { HistoryExchange } from "./history-exchange.ts";
-import type { SpaceCore } from "../../engine/core/space-core.ts";
-
-export interface LeaderHistoriesOptions {
-  readonly core: SpaceCore;
-  readonly desk: OwnRegisterStore;
-  readonly sessions: () => Iterable<Session>;
-  readonly object: (ref: ObjectRef) => Promise<Uint8Array | "void" | undefined>;
-  readonly memberOf: MemberOf;
-  /** Whether all parts of a snapshot have been downloaded. */
-  readonly isSettled: () => boolean;
-  /** The time at which the user counts as idle. */
-  readonly idleAtMs: () => number;
-  /**
-   * Called when this device's register, the signed value that points to its histories, may need
-   * publishing.
-   */
-  readonly onDue: () => void;
-}
+import type { LedSpace } from "../../engine/leader/led-space.ts";
 
 export class LeaderHistories {
-  readonly #options: LeaderHistoriesOptions;
+  readonly #space: LedSpace;
   readonly #undo: () => void;
   /**
    * The version of each other device's register that was last checked since this tab became the
@@ -40,9 +19,9 @@ export class LeaderHistories {
   #exchange: Promise<HistoryExchange | undefined> | undefined;
   #isClosed = false;
 
-  constructor(options: LeaderHistoriesOptions) {
-    this.#options = options;
-    this.#undo = options.core.registersVersion.subscribe(() => this.look());
+  constructor(space: LedSpace) {
+    this.#space = space;
+    this.#undo = space.core.registersVersion.subscribe(() => this.look());
   }
 
   close(): void {
@@ -53,7 +32,7 @@ export class LeaderHistories {
 
   /** Called after this device published a snapshot or renewed its leases. */
   kept(job: "published" | "renewed"): void {
-    const { desk } = this.#options;
+    const { desk } = this.#space.services;
     const isNew = desk.handedOn.index === undefined && desk.notice.published !== undefined;
     this.#run((exchange) => (job === "published" || isNew ? exchange.handOn() : exchange.renew()));
     // Histories that were unavailable may be available now.
@@ -69,8 +48,8 @@ export class LeaderHistories {
 
   /** Fetches newly published histories, once the snapshot that they belong to is complete. */
   look(): void {
-    const { core, isSettled } = this.#options;
-    if (this.#isClosed || !isSettled()) return;
+    const { core, services } = this.#space;
+    if (this.#isClosed || !services.snapshots.isSettled) return;
     const updated = [...core.board.pasts].filter(
       ([replica, { number }]) =>
         replica !== core.replica && number > (this.#seen.get(replica) ?? 0),
@@ -82,7 +61,7 @@ export class LeaderHistories {
   }
 
   #run(job: (exchange: HistoryExchange) => Promise<void>): void {
-    const { device, tag } = this.#options.core;
+    const { device, tag } = this.#space.core;
     if (this.#isClosed) return;
     this.#exchange ??= this.#load().catch(() => {
       this.#exchange = undefined;
@@ -99,29 +78,7 @@ export class LeaderHistories {
   }
 
   async #load(): Promise<HistoryExchange> {
-    const { core, desk, sessions, object, memberOf, onDue } = this.#options;
     const { HistoryExchange: Post } = await import("./history-exchange.ts");
-    return new Post({
-      core,
-      desk,
-      sessions,
-      object,
-      memberOf,
-      untilIdle: () => this.#untilIdle(),
-      onHandedOn: onDue,
-      onTaken: (note) => {
-        core.device.tabs.post({ kind: "past", space: core.tag, note });
-        core.onPast.emit(note);
-      },
-    });
-  }
-
-  async #untilIdle(): Promise<void> {
-    const { core, idleAtMs } = this.#options;
-    for (;;) {
-      const waitMs = idleAtMs() - core.device.env.clock.now();
-      if (waitMs <= 0 || this.#isClosed) return;
-      if (!(await core.device.scheduler.sleep(waitMs))) return;
-    }
+    return new Post(this.#space);
   }
 }

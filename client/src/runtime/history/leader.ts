@@ -17,17 +17,8 @@ export function snapshots(space: LedSpace): Partial<SnapshotContent> {
   };
 }
 
-export function inSpace({ core, replica, services, sessions }: LedSpace): Partial<LedSpace> {
-  const histories = new LeaderHistories({
-    core,
-    desk: services.desk,
-    idleAtMs: services.snapshots.idleAtMs,
-    sessions,
-    object: (ref) => services.snapshots.keeper.object(ref),
-    memberOf: services.snapshots.memberOf,
-    isSettled: () => services.snapshots.isSettled,
-    onDue: () => replica.tick(),
-  });
-  services.plugIn({ close: () => histories.close() });
+export function inSpace(space: LedSpace): Partial<LedSpace> {
+  const histories = new LeaderHistories(space);
+  space.services.plugIn({ close: () => histories.close() });
   return { histories };
 }

@@ -13,10 +13,10 @@ declare module "../../engine/space.ts" {
 export const mentionsFeature: Feature = {
   name: "mentions",
   needs: [notesFeature],
-  space: ({ core, link, notes, catalog }) => ({
+  space: (space) => ({
     async openMentions(note) {
       const { NoteMentions: Loaded } = await import("./note-mentions.ts");
-      return new Loaded({ core, link, notes: notes.loaded, rows: catalog.notes, note });
+      return new Loaded(space, note);
     },
   }),
 };

@@ -7,29 +7,14 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { changeNote } from "../notes/change-note.ts";
 import { Element } from "../../model/content/content.ts";
 import { merge } from "../../model/content/merge.ts";
-import type {
-  Mentions,
-  LinkedMention,
-  NoteMentions as NoteMentionsApi,
-  NoteRow,
-} from "../notes/api.ts";
-import type { LeaderLink } from "../../engine/core/leader-link.ts";
-import { Cell, type Observable } from "../../platform/observable.ts";
-import type { OpenNotes } from "../notes/open-notes.ts";
+import type { Mentions, LinkedMention, NoteMentions as NoteMentionsApi } from "../notes/api.ts";
+import { Cell } from "../../platform/observable.ts";
 import { updateKind } from "@skein/shared/device/placement.ts";
-import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { titlePattern } from "../../model/text/words.ts";
 import { linkFirstMention } from "../../model/mentions/link-first-mention.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
 import { mentionsRequest } from "../search/api.ts";
-
-export interface NoteMentionsOptions {
-  readonly core: SpaceCore;
-  readonly link: LeaderLink;
-  readonly notes: OpenNotes;
-  readonly rows: Observable<readonly NoteRow[]>;
-  readonly note: DocumentId;
-}
+import type { Space } from "../../engine/space.ts";
 
 /** The delay before the list is refreshed after an edit. */
 const refreshAfterMs = 700;
@@ -37,7 +22,8 @@ const linkingOrigin = "links a mention";
 
 export class NoteMentions implements NoteMentionsApi {
   readonly mentions = new Cell<Mentions>({ kind: "looking" });
-  readonly #options: NoteMentionsOptions;
+  readonly #space: Space;
+  readonly #note: DocumentId;
   readonly #unsubscribers: readonly (() => void)[];
   readonly #refresh: CoalescedTask;
   /** The title in the last query. */
@@ -45,13 +31,11 @@ export class NoteMentions implements NoteMentionsApi {
   #asked = 0;
   #isClosed = false;
 
-  constructor(options: NoteMentionsOptions) {
-    this.#options = options;
-    this.#refresh = options.core.device.scheduler.coalesce(
-      refreshAfterMs,
-      () => void this.#query(),
-    );
-    const { core, rows } = options;
+  constructor(space: Space, note: DocumentId) {
+    const { core, catalog } = space;
+    this.#space = space;
+    this.#note = note;
+    this.#refresh = core.device.scheduler.coalesce(refreshAfterMs, () => void this.#query());
     this.#title = this.#titleNow;
     this.#unsubscribers = [
       core.onApplied.on((entries) => {
@@ -61,7 +45,7 @@ export class NoteMentions implements NoteMentionsApi {
         if (isText) this.#refresh.request();
       }),
       core.onMissed.on(() => this.#refresh.request()),
-      rows.subscribe(() => {
+      catalog.notes.subscribe(() => {
         if (this.#titleNow !== this.#title) this.#refresh.request();
       }),
     ];
@@ -69,12 +53,13 @@ export class NoteMentions implements NoteMentionsApi {
   }
 
   async linkIn(from: DocumentId): Promise<LinkedMention> {
-    const { core, notes, note } = this.#options;
+    const { core, notes } = this.#space;
+    const note = this.#note;
     const title = this.#titleNow;
     const pattern = titlePattern(title);
     if (pattern === undefined) return { kind: "gone" };
     const link = new Element("noteLink", { note, title }, []);
-    const place = { core, notes, note: from };
+    const place = { core, notes: notes.loaded, note: from };
     const changed = await changeNote(place, linkingOrigin, (now) =>
       linkFirstMention(now, pattern, link),
     );
@@ -95,13 +80,13 @@ export class NoteMentions implements NoteMentionsApi {
   }
 
   get #titleNow(): string {
-    const { rows, note } = this.#options;
-    return rows.get().find(({ id }) => id === note)?.title ?? "";
+    return this.#space.catalog.notes.get().find(({ id }) => id === this.#note)?.title ?? "";
   }
 
   async #query(): Promise<void> {
     if (this.#isClosed) return;
-    const { core, link, note } = this.#options;
+    const { core, link } = this.#space;
+    const note = this.#note;
     this.#title = this.#titleNow;
     const asked = ++this.#asked;
     const found = await link.ask(mentionsRequest, core.tag, { note, title: this.#title });

@@ -32,11 +32,9 @@ export const notesFeature: Feature = {
   device: ({ env, scheduler, platform }) => ({
     typing: new TypingScheduler(env.clock, scheduler, platform.idleMs),
   }),
-  space(space) {
-    const { core, link, catalog } = space;
-    const notes = space.register(new SpaceNotes(space));
-    const publishing = new PublishedNotes({ core, link, catalog, notes: notes.loaded });
-    return { notes, publishing: space.register(publishing) };
-  },
+  space: (space) => ({
+    notes: space.register(new SpaceNotes(space)),
+    publishing: space.register(new PublishedNotes(space)),
+  }),
   loadLeader: () => import("./leader.ts"),
 };

@@ -4,7 +4,7 @@ import type { CarrierState, Loss, PublishedNote, RoomAddress } from "./api.ts";
 import type { Carrier } from "../bridge/carrier.ts";
 import { isRoomEnded } from "../catalog/room-names.ts";
 import { EndedRooms } from "./ended-rooms.ts";
-import type { PublishedNotesOptions } from "./published-notes.ts";
+import type { Space } from "../../engine/space.ts";
 
 /**
  * The delay before retrying after yielding to another carrier, if the catalog still assigns the
@@ -27,17 +27,17 @@ interface Carried {
 type OnStates = (states: ReadonlyMap<DocumentId, CarrierState>) => void;
 
 export class NoteCarriers {
-  readonly #options: PublishedNotesOptions;
+  readonly #space: Space;
   readonly #onStates: OnStates;
   readonly #carried = new Map<DocumentId, Carried>();
   readonly #ended: EndedRooms;
   readonly #unsubscribers: readonly (() => void)[];
   #isClosed = false;
 
-  constructor(options: PublishedNotesOptions, onStates: OnStates) {
-    this.#options = options;
+  constructor(space: Space, onStates: OnStates) {
+    this.#space = space;
     this.#onStates = onStates;
-    const { core, link, catalog } = options;
+    const { core, link, catalog } = space;
     const { tabs } = core.device;
     this.#ended = new EndedRooms(core, catalog);
     this.#unsubscribers = [
@@ -46,8 +46,8 @@ export class NoteCarriers {
       // A member who becomes read-only stops carrying notes.
       core.record.subscribe(() => this.#reconcile()),
       link.status.subscribe(() => this.#reconcile()),
-      tabs.on("settle", ({ space, note, loss }) => {
-        if (space === core.tag) this.settle(note, loss);
+      tabs.on("settle", ({ space: tag, note, loss }) => {
+        if (tag === core.tag) this.settle(note, loss);
       }),
       // A visible tab pings every second, which drives the carriers while a hidden leader's timers
       // are throttled.
@@ -72,7 +72,7 @@ export class NoteCarriers {
   /** Starts and stops carriers to match the catalog. */
   #reconcile(): void {
     if (this.#isClosed) return;
-    const { core, link, catalog } = this.#options;
+    const { core, link, catalog } = this.#space;
     const mine = new Map<DocumentId, PublishedNote>();
     // Most spaces publish nothing, so avoid rebuilding a tree of thousands of notes on every
     // change.
@@ -102,7 +102,7 @@ export class NoteCarriers {
 
   #confirmCarrier(carried: Carried): void {
     carried.met = "reading";
-    void this.#options.catalog.untilCurrent().then(() => {
+    void this.#space.catalog.untilCurrent().then(() => {
       if (carried.met !== "reading") return;
       carried.met = "yes";
       this.#reconcile();
@@ -110,7 +110,7 @@ export class NoteCarriers {
   }
 
   #carry(id: DocumentId, address: RoomAddress): Carried {
-    const { core, notes } = this.#options;
+    const { core, notes } = this.#space;
     const { env, platform, onBug } = core.device;
     let isClosed = false;
     const end: (() => void)[] = [];
@@ -124,7 +124,7 @@ export class NoteCarriers {
     };
     const begin = async (): Promise<void> => {
       const [note, { Carrier: Begun }] = await Promise.all([
-        notes.carry(id),
+        notes.loaded.carry(id),
         import("../bridge/carrier.ts"),
       ]);
       end.push(() => void note.close());
@@ -156,7 +156,7 @@ export class NoteCarriers {
   }
 
   #tryAgain(id: DocumentId, carried: Carried): void {
-    this.#options.core.device.scheduler.after(retryAfterMs, () => {
+    this.#space.core.device.scheduler.after(retryAfterMs, () => {
       if (this.#carried.get(id) !== carried) return;
       this.#carried.delete(id);
       carried.close();

@@ -25,13 +25,14 @@ import { NoteFeed } from "./note-feed.ts";
 import { Cell, derived, type Observable, sameValue } from "../../platform/observable.ts";
 import { noteEntries } from "../../engine/core/note-entries.ts";
 import { NoteFiles } from "../files/note-files.ts";
-import type { NotePeer, NotePeers } from "../../engine/core/note-peers.ts";
+import type { NotePeer } from "../../engine/core/note-peers.ts";
 import { EditPace } from "../../engine/core/edit-pace.ts";
 import { isCutOff } from "../../engine/core/cut-off.ts";
 import { plainTextOf } from "../../model/content/plain-text.ts";
 import { recordLostWrite, warnIfInterrupted } from "../../engine/core/interrupted-write.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { Timer } from "../../platform/scheduler.ts";
+import type { Space } from "../../engine/space.ts";
 
 /** This device's own entries are applied almost immediately as long as there is a leader tab. */
 const appliedMsMax = 1_500;
@@ -41,15 +42,13 @@ const seenAfterMs = 1_000;
 const liveWritersMax = 3;
 
 export interface LiveNoteOptions {
+  readonly space: Space;
   readonly core: SpaceCore;
   readonly document: DocumentId;
-  readonly peers: NotePeers;
+
   /** For each note, the own log position at which this tab last renamed it. */
   readonly renamedAt: Observable<Readonly<Record<DocumentId, number>>>;
-  /** Called when the user has seen the note with these entries applied. */
-  readonly onSeen: (vector: ReadonlyMap<ReplicaId, number>) => void;
-  /** Called when the note's content is still downloading, so that it gets priority. */
-  readonly onWanted: () => void;
+
   /** Called with a y-protocols awareness update when the local cursor moves. */
   readonly onCursor: (update: Uint8Array) => void;
   /** Reports each device that appears and lacks the cursor. Returns a function that stops it. */
@@ -90,12 +89,12 @@ export class LiveNote {
   #hasRefusedEdit = false;
 
   static async open(options: LiveNoteOptions): Promise<LiveNote> {
-    const { core, document, peers } = options;
+    const { space, core, document } = options;
     await core.ready;
     await core.know([{ kind: "read", document }]);
     // Wait for this tab's recent edits: the document must include them before their client id is
     // reused.
-    await core.untilApplied(peers.writtenTo(document), appliedMsMax);
+    await core.untilApplied(space.peers.writtenTo(document), appliedMsMax);
     return new LiveNote(options, await LiveNote.#readComplete(options));
   }
 
@@ -103,11 +102,7 @@ export class LiveNote {
    * Reads the note from the database, waiting for any snapshot parts that a new device is still
    * downloading.
    */
-  static async #readComplete({
-    core,
-    document,
-    onWanted,
-  }: LiveNoteOptions): Promise<DocumentState> {
+  static async #readComplete({ space, core, document }: LiveNoteOptions): Promise<DocumentState> {
     for (;;) {
       // Subscribe before reading, so that a part that arrives in between is not missed.
       const filled = core.untilFilled(document);
@@ -116,13 +111,13 @@ export class LiveNote {
         filled.stop();
         return state;
       }
-      onWanted();
+      space.want(document);
       await filled.once;
     }
   }
 
   private constructor(options: LiveNoteOptions, state: DocumentState) {
-    const { core, document, peers } = options;
+    const { space, core, document } = options;
     const { suite, env, platform } = core.device;
     const { scheduler } = core.device;
     this.#wake = scheduler.timer();
@@ -139,7 +134,7 @@ export class LiveNote {
     this.#session = new NoteSession<NotePeer>({
       clock: env.clock,
       emit: (effect) => this.#handleEffect(effect),
-      nextPeer: () => peers.next(document),
+      nextPeer: () => space.peers.next(document),
       snapshot: state.snapshot?.bytes,
       tail: this.#authors.authored(state.updates),
       intervalMs: () => this.#pace.intervalMs(this.#cursors.isWatched, flushIntervalMs),
@@ -182,7 +177,7 @@ export class LiveNote {
       onUpdates: (updates) => this.#receive(updates),
       onStored: (updates) => this.#recordApplied(updates),
       onSnapshot: (snapshot) => this.#merge(snapshot),
-      onWanted: options.onWanted,
+      onWanted: () => space.want(document),
       onError: (error) => this.trouble.set(core.device.troubles.troubleOf(error)),
     });
     this.#scheduleMarkRead();
@@ -272,7 +267,7 @@ export class LiveNote {
   }
 
   async #close(): Promise<void> {
-    const { peers } = this.#options;
+    const { peers } = this.#options.space;
     this.#markRead.cancel();
     this.#feed.close();
     for (const undo of this.#unsubscribers) undo();
@@ -404,10 +399,12 @@ export class LiveNote {
   /** Restarts the timer that marks the note as read while the user is viewing it. */
   #scheduleMarkRead(): void {
     this.#markRead.cancel();
-    const { core, onSeen } = this.#options;
+    const { space, core } = this.#options;
     const isSeen = this.#viewers > 0 && core.device.platform.page.active.get();
     if (this.#closing !== undefined || !isSeen) return;
-    this.#markRead.start(seenAfterMs, () => onSeen(new Map(this.#vector)));
+    this.#markRead.start(seenAfterMs, () =>
+      space.readReporter.read(this.id, new Map(this.#vector)),
+    );
   }
 
   /** Whether the text shows a file that is not uploaded yet, wherever it was first attached. */

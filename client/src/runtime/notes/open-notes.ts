@@ -3,26 +3,13 @@
  * opened. Also exchanges their cursors with other tabs and devices.
  */
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
-import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
+import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import type { CarriedNote } from "../bridge/carrier.ts";
 import type { OpenNote } from "./api.ts";
 import { namesBeside } from "../../engine/core/beside-database.ts";
-import type { LeaderLink } from "../../engine/core/leader-link.ts";
 import type { LiveNote } from "./note.ts";
-import type { NotePeers } from "../../engine/core/note-peers.ts";
-import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { Cell } from "../../platform/observable.ts";
-
-export interface OpenNotesOptions {
-  readonly core: SpaceCore;
-  readonly link: LeaderLink;
-  readonly peers: NotePeers;
-  /** How far the user has read in a note. */
-  readonly readMark: (document: DocumentId) => VersionVector;
-  readonly onSeen: (document: DocumentId, vector: ReadonlyMap<ReplicaId, number>) => void;
-  /** Called when an opened note is still downloading. */
-  readonly onWanted: (document: DocumentId) => void;
-}
+import type { Space } from "../../engine/space.ts";
 
 interface SharedSession {
   readonly opening: Promise<LiveNote>;
@@ -35,7 +22,7 @@ export class OpenNotes {
   /** See `SpaceNotes.rewinds`. */
   readonly rewinds = new Cell(0);
   readonly #renamedAt = new Cell<Readonly<Record<DocumentId, number>>>({});
-  readonly #options: OpenNotesOptions;
+  readonly #space: Space;
   readonly #open = new Map<DocumentId, SharedSession>();
   /**
    * Sessions that are closing. A new session waits for the previous one, which releases its client
@@ -47,9 +34,9 @@ export class OpenNotes {
   readonly #undo: readonly (() => void)[];
   #committingBackups = Promise.resolve();
 
-  constructor(options: OpenNotesOptions) {
-    this.#options = options;
-    const { core, link } = options;
+  constructor(space: Space) {
+    this.#space = space;
+    const { core, link } = space;
     this.#undo = [
       link.onAwareness.on(({ space, document, from, nonce, update }) => {
         if (space !== core.tag) return;
@@ -71,7 +58,7 @@ export class OpenNotes {
   /** Opens a note for the user to view. */
   async open(note: DocumentId): Promise<OpenNote> {
     const { live, leave } = await this.#join(note);
-    const seen = this.#options.readMark(note);
+    const seen = this.#space.reads.mark(note);
     const changedBy = live.changedSince(seen);
     // In a note that the user has never read, nothing is highlighted as new.
     this.#seenBefore.set(note, seen.size === 0 ? undefined : seen);
@@ -130,7 +117,7 @@ export class OpenNotes {
 
   /** Call once a new title is committed. The note does not count as sent before its title. */
   renamed(note: DocumentId): void {
-    this.#renamedAt.set({ ...this.#renamedAt.get(), [note]: this.#options.core.head.get() });
+    this.#renamedAt.set({ ...this.#renamedAt.get(), [note]: this.#space.core.head.get() });
   }
 
   close(): void {
@@ -143,7 +130,6 @@ export class OpenNotes {
   }
 
   async #begin(document: DocumentId): Promise<LiveNote> {
-    const { core, link, peers, onSeen, onWanted } = this.#options;
     // A failed write is reported to the caller that closed the note.
     await this.#closing.get(document)?.catch(() => {});
     // Yjs and the encoders for ephemeral messages are loaded with the first note.
@@ -151,20 +137,15 @@ export class OpenNotes {
       import("./note.ts"),
       import("./tell-cursor.ts"),
     ]);
-    return Note.open({
-      core,
-      document,
-      peers,
-      renamedAt: this.#renamedAt,
-      onSeen: (vector) => onSeen(document, vector),
-      onWanted: () => onWanted(document),
-      ...cursorLink(core, link, document),
-    });
+    const space = this.#space;
+    const { core, link } = space;
+    const cursors = cursorLink(core, link, document);
+    return Note.open({ space, core, document, renamedAt: this.#renamedAt, ...cursors });
   }
 
   /** Saves the edits that a closed page has left (note-backup.ts). */
   #commitBackups(): void {
-    const { core } = this.#options;
+    const { core } = this.#space;
     if (namesBeside(core, "note/").length === 0) return;
     this.#committingBackups = this.#committingBackups
       .then(async () => (await import("./note-backup.ts")).commitNoteBackups(core))

@@ -7,47 +7,37 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { roomOfferAddress } from "../../transport/address.ts";
 import type { CarrierState, Loss, Publishing, RoomAddress, RoomOffer } from "./api.ts";
-import type { SpaceCatalog } from "../catalog/catalog.ts";
-import type { LeaderLink } from "../../engine/core/leader-link.ts";
 import { Cell, sameValue } from "../../platform/observable.ts";
-import type { OpenNotes } from "./open-notes.ts";
-import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { readerEndings } from "../../engine/core/reader-endings.ts";
 import type { NoteCarriers } from "./note-carriers.ts";
 import { stopPublishing } from "./stop-publishing.ts";
-
-export interface PublishedNotesOptions {
-  readonly core: SpaceCore;
-  readonly link: LeaderLink;
-  readonly catalog: SpaceCatalog;
-  readonly notes: OpenNotes;
-}
+import type { Space } from "../../engine/space.ts";
 
 export class PublishedNotes implements Publishing {
   readonly carriers = new Cell<ReadonlyMap<DocumentId, CarrierState>>(new Map());
-  readonly #options: PublishedNotesOptions;
+  readonly #space: Space;
   readonly #unsubscribers: readonly (() => void)[];
   #running: NoteCarriers | undefined;
   #isLoading = false;
   #leads = false;
 
-  constructor(options: PublishedNotesOptions) {
-    this.#options = options;
-    const { core, link, catalog } = options;
+  constructor(space: Space) {
+    this.#space = space;
+    const { core, link, catalog } = space;
     const { tabs } = core.device;
     this.#unsubscribers = [
       catalog.changed.subscribe(() => this.#startIfNeeded()),
       core.membership.subscribe(() => this.#startIfNeeded()),
       link.status.subscribe(() => this.#startIfNeeded()),
-      tabs.on("carriers", ({ space, carriers }) => {
-        if (space === core.tag && !this.#leads) this.carriers.set(carriers);
+      tabs.on("carriers", ({ space: tag, carriers }) => {
+        if (tag === core.tag && !this.#leads) this.carriers.set(carriers);
       }),
       tabs.on("here", () => this.#broadcastStates()),
     ];
   }
 
   async offer(): Promise<RoomOffer> {
-    const { platform, relay } = this.#options.core.device;
+    const { platform, relay } = this.#space.core.device;
     try {
       const response = await platform.fetch(roomOfferAddress(relay), { method: "GET" });
       const { mode } = (await response.json()) as { readonly mode?: unknown };
@@ -58,25 +48,25 @@ export class PublishedNotes implements Publishing {
   }
 
   publish(note: DocumentId, token: string | undefined): Promise<void> {
-    return this.#options.catalog.publishNote(note, token);
+    return this.#space.catalog.publishNote(note, token);
   }
 
   takeOver(note: DocumentId): Promise<void> {
-    return this.#options.catalog.carryNote(note);
+    return this.#space.catalog.carryNote(note);
   }
 
   stop(note: DocumentId): Promise<void> {
-    return stopPublishing(this.#options.core, this.#options.catalog, note);
+    return stopPublishing(this.#space.core, this.#space.catalog, note);
   }
 
   async empty(address: RoomAddress): Promise<boolean> {
-    const { device } = this.#options.core;
+    const { device } = this.#space.core;
     const { emptyRoom } = await import("../bridge/empty-room.ts");
     return emptyRoom(address, (to) => device.platform.newSocket(to), device.scheduler);
   }
 
   settle(note: DocumentId, loss: Loss): void {
-    const { device, tag: space } = this.#options.core;
+    const { device, tag: space } = this.#space.core;
     if (this.#leads) this.#running?.settle(note, loss);
     else device.tabs.post({ kind: "settle", space, note, loss });
   }
@@ -98,7 +88,7 @@ export class PublishedNotes implements Publishing {
   }
 
   #startIfNeeded(): void {
-    const { core, catalog } = this.#options;
+    const { core, catalog } = this.#space;
     if (!this.#leads || this.#running || this.#isLoading) return;
     if (!catalog.hasPublished && readerEndings(core).length === 0) return;
     const start = async (): Promise<void> => {
@@ -106,7 +96,7 @@ export class PublishedNotes implements Publishing {
       // Until the members are known, an ended room looks current.
       await core.ready;
       if (this.#leads)
-        this.#running = new NoteCarriers(this.#options, (states) => this.#setStates(states));
+        this.#running = new NoteCarriers(this.#space, (states) => this.#setStates(states));
     };
     const finish = (error?: unknown): void => {
       core.device.troubles.storage(`publishing ${core.tag}`, error);
@@ -124,7 +114,7 @@ export class PublishedNotes implements Publishing {
 
   #broadcastStates(): void {
     if (!this.#leads) return;
-    const { device, tag } = this.#options.core;
+    const { device, tag } = this.#space.core;
     device.tabs.post({ kind: "carriers", space: tag, carriers: this.carriers.get() });
   }
 }

@@ -4,11 +4,12 @@ import type { Space } from "../../engine/space.ts";
 import { type NoteSort, noteSorts } from "../../model/note/note-sort.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { OpenNote } from "./api.ts";
-import { compactWhileLeading } from "./compaction.ts";
 import { Crossings } from "./crossings.ts";
 import { favouriteKey, favouritesIn, favouriteValue } from "./favourites.ts";
 import { noteTimes } from "./note-times.ts";
 import { OpenNotes } from "./open-notes.ts";
+import { startCompaction } from "../../engine/core/tail-compaction.ts";
+import { withSnapshots } from "./compaction.ts";
 
 const sortKey = (space: SpaceTag): string => `sort/${space}`;
 
@@ -34,16 +35,9 @@ export class SpaceNotes {
   #stopCompacting: (() => void) | undefined;
 
   constructor(space: Space) {
-    const { core, tag, link, peers, catalog, engine } = space;
+    const { core, tag, catalog, engine } = space;
     this.#space = space;
-    this.loaded = new OpenNotes({
-      core,
-      link,
-      peers,
-      readMark: (note) => space.reads.mark(note),
-      onSeen: (note, vector) => space.readReporter.read(note, vector),
-      onWanted: (note) => space.want(note),
-    });
+    this.loaded = new OpenNotes(space);
     this.crossings = new Crossings(
       core,
       this.loaded,
@@ -100,19 +94,10 @@ export class SpaceNotes {
 
   /** The leader compacts long update histories, and settles crossed edits. */
   lead(isLeading: boolean): void {
-    const { core, catalog, reads, leading } = this.#space;
+    const { leading } = this.#space;
     this.#stopCompacting?.();
     this.crossings.lead(isLeading);
-    this.#stopCompacting =
-      leading &&
-      compactWhileLeading({
-        core,
-        catalog,
-        readMark: (note) => reads.mark(note),
-        crossings: this.crossings,
-        onFenced: leading.onFenced,
-        leaderEpoch: leading.epoch,
-      });
+    this.#stopCompacting = leading && startCompaction(withSnapshots(this.#space, leading));
   }
 
   close(): void {

@@ -22,8 +22,6 @@ import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { notificationText } from "../../model/chat/notification-text.ts";
 import { pathOf } from "../../model/places/place.ts";
-import type { SpaceSummary } from "../../engine/api/app.ts";
-import type { Device } from "../../engine/core/device.ts";
 import { stampOfName } from "../chat/api.ts";
 import { newsIn } from "../unread/new-messages.ts";
 import {
@@ -31,11 +29,11 @@ import {
   deviceNotifiesOf,
   isQuietAt,
   quietHoursOf,
+  deviceKey,
+  quietKey,
 } from "../../model/settings/notify-settings.ts";
-import { type Observable, sameValue } from "../../platform/observable.ts";
-import type { UserActivity } from "../../engine/core/user-activity.ts";
+import { type Observable, sameValue, nested } from "../../platform/observable.ts";
 import type { Space } from "../../engine/space.ts";
-import type { LeaderStatus } from "../../engine/core/status.ts";
 import {
   putNotifiedState,
   readNotifiedState,
@@ -43,6 +41,8 @@ import {
 } from "../unread/notified-rows.ts";
 import type { NotificationPort, SystemNotification } from "../../platform/ports.ts";
 import type { Timer } from "../../platform/scheduler.ts";
+import type { Engine } from "../../engine/engine.ts";
+import type { LeaderTab } from "../../engine/leader/leader-tab.ts";
 
 /** Messages that arrive within this interval share one notification. */
 const gatherMs = 1_000;
@@ -56,21 +56,6 @@ const catchUpMsMax = 20_000;
 const countMax = 999;
 const nothingNotified: NotifiedState = { seen: new Map(), told: new Map() };
 
-export interface NotifierOptions {
-  readonly device: Device;
-  readonly leaderEpoch: number;
-  readonly onlookers: UserActivity;
-  /** The notification settings of this device and of the user (notify-settings.ts). */
-  readonly notifies: Observable<string | undefined>;
-  readonly quiet: Observable<string | undefined>;
-  /** Resolves when the settings are loaded. */
-  readonly settled: () => Promise<void>;
-  readonly spaces: Observable<readonly Space[]>;
-  readonly summaries: Observable<readonly SpaceSummary[]>;
-  readonly status: Observable<LeaderStatus>;
-  readonly port: NotificationPort;
-}
-
 interface PendingCheck {
   readonly sinceMs: number;
   /** The number of missing entries at the last check. */
@@ -78,7 +63,11 @@ interface PendingCheck {
 }
 
 export class Notifier {
-  readonly #options: NotifierOptions;
+  readonly #leader: LeaderTab;
+  readonly #engine: Engine;
+  readonly #port: NotificationPort;
+  /** The notification setting of this device (notify-settings.ts). */
+  readonly #notifies: Observable<string | undefined>;
   readonly #watched = new Map<Space, readonly (() => void)[]>();
   /** The spaces that need a check. */
   readonly #pendingChecks = new Map<Space, PendingCheck>();
@@ -95,16 +84,20 @@ export class Notifier {
   #badge: number | undefined;
   #closed = false;
 
-  constructor(options: NotifierOptions) {
-    const { onlookers, notifies, spaces, summaries } = options;
-    this.#options = options;
-    this.#timer = options.device.scheduler.timer("notifications");
+  constructor(leader: LeaderTab, port: NotificationPort) {
+    const { engine, onlookers } = leader;
+    const { all: spaces, summaries } = engine.held;
+    this.#leader = leader;
+    this.#engine = engine;
+    this.#port = port;
+    this.#notifies = nested(engine.me, (me) => me && engine.setting(deviceKey(me.device)));
+    this.#timer = engine.device.scheduler.timer("notifications");
     this.#initialSpaces = new WeakSet(spaces.get());
     const checkAll = () => spaces.get().forEach((space) => this.#requestCheck(space));
     this.#unsubscribers = [
       spaces.subscribe(() => this.#watch()),
       summaries.subscribe(() => this.#updateBadge()),
-      notifies.subscribe(() => {
+      this.#notifies.subscribe(() => {
         // Check immediately, so that a user who enables notifications and leaves is notified from
         // that moment on.
         this.#timer.cancel();
@@ -128,7 +121,7 @@ export class Notifier {
   }
 
   #watch(): void {
-    const spaces = this.#options.spaces.get();
+    const spaces = this.#engine.held.all.get();
     // A restored space has the same tag, but is a different object.
     for (const [space, undo] of this.#watched) {
       if (spaces.includes(space)) continue;
@@ -159,20 +152,19 @@ export class Notifier {
   }
 
   #updateBadge(): void {
-    const { summaries, port } = this.#options;
-    const unread = summaries.get().reduce((sum, space) => sum + space.unread, 0);
+    const unread = this.#engine.spaces.get().reduce((sum, space) => sum + space.unread, 0);
     if (unread === this.#badge) return;
     this.#badge = unread;
-    port.badge(unread);
+    this.#port.badge(unread);
   }
 
   #requestCheck(space: Space, afterMs?: number): void {
-    const sinceMs = this.#options.device.env.clock.now();
+    const sinceMs = this.#engine.device.env.clock.now();
     if (!this.#pendingChecks.has(space)) this.#pendingChecks.set(space, { sinceMs, missing: 0 });
     this.#scheduleCheck(afterMs);
   }
 
-  #scheduleCheck(afterMs = this.#options.device.platform.notifyAfterMs ?? gatherMs): void {
+  #scheduleCheck(afterMs = this.#engine.device.platform.notifyAfterMs ?? gatherMs): void {
     if (this.#closed || this.#isChecking || this.#timer.isSet) return;
     this.#timer.start(afterMs, () => {
       this.#isChecking = true;
@@ -180,12 +172,12 @@ export class Notifier {
         this.#isChecking = false;
         if (this.#pendingChecks.size > 0) this.#scheduleCheck();
       });
-      void this.#options.device.scheduler.track("notifications", checking);
+      void this.#engine.device.scheduler.track("notifications", checking);
     });
   }
 
   async #checkPending(): Promise<void> {
-    const { device, onlookers } = this.#options;
+    const { device, onlookers } = this.#leader;
     for (const [space, asked] of [...this.#pendingChecks]) {
       if (this.#closed) return;
       if (!onlookers.areThere && this.#isCatchingUp(space, asked)) continue;
@@ -205,20 +197,20 @@ export class Notifier {
    * them, are not waited for.
    */
   #isCatchingUp({ tag }: Space, asked: PendingCheck): boolean {
-    const { device, status } = this.#options;
+    const { device, link } = this.#engine;
     if (device.env.clock.now() - asked.sinceMs > catchUpMsMax) return false;
-    const { missing = 0, snapshots } = status.get().spaces.get(tag) ?? {};
+    const { missing = 0, snapshots } = link.status.get().spaces.get(tag) ?? {};
     const isComing = missing > 0 && missing !== asked.missing;
     asked.missing = missing;
     return isComing || snapshots?.phase === "loading";
   }
 
   async #notify(space: Space): Promise<void> {
-    const { device, leaderEpoch, port, onlookers, settled } = this.#options;
+    const { device, epoch: leaderEpoch, onlookers } = this.#leader;
     const { core, tag } = space;
-    await Promise.all([core.ready, settled()]);
+    await Promise.all([core.ready, this.#engine.held.personal.get()?.ready]);
     const applied = core.vector.get();
-    const isWanted = deviceNotifiesOf(this.#options.notifies.get()) !== "off";
+    const isWanted = deviceNotifiesOf(this.#notifies.get()) !== "off";
     if (isWanted && !onlookers.areThere && isLookedAtElsewhere(space)) {
       // Messages that arrive meanwhile are beyond `applied`, so the next check handles them.
       await device.scheduler.sleep(readElsewhereMs);
@@ -226,8 +218,8 @@ export class Notifier {
     }
     const storedRow = await readNotifiedState(device.kv, leaderEpoch, tag);
     if (storedRow === "fenced") return;
-    const notifies = deviceNotifiesOf(this.#options.notifies.get());
-    const isOn = notifies !== "off" && (await port.permission()) === "granted";
+    const notifies = deviceNotifiesOf(this.#notifies.get());
+    const isOn = notifies !== "off" && (await this.#port.permission()) === "granted";
     if (!isOn && storedRow === undefined) return;
     const isConversation = space.within !== undefined;
     // A new conversation arrives together with its first messages, which must be announced.
@@ -237,14 +229,14 @@ export class Notifier {
     const isKnown = !isConversation || space.conversation.get() !== undefined;
     const isAway = isOn && row !== undefined && !onlookers.areThere;
     const shown = new Map(
-      (await port.shown())
+      (await this.#port.shown())
         .filter((each) => each.tag.startsWith(this.#tagOf(tag)))
         .map((each) => [each.tag, each] as const),
     );
     if (isAway) {
       const { seen, told } = row;
       const isQuiet = isQuietAt(
-        quietHoursOf(this.#options.quiet.get()),
+        quietHoursOf(this.#engine.setting(quietKey).get()),
         timeOf(device.env.clock.now()),
       );
       const channels = await device.queries.channels(tag);
@@ -261,7 +253,7 @@ export class Notifier {
         const names = unannounced.map(({ message }) => message);
         // A dismissed notification is shown again only for new messages.
         if ((isNews || before !== undefined) && !sameValue(before, notification) && !this.#closed)
-          await port.show(notification, isNews, names);
+          await this.#port.show(notification, isNews, names);
       }
       const asking = this.#joinRequestNotification(space);
       if (asking !== undefined) {
@@ -270,7 +262,7 @@ export class Notifier {
         const isNews = !isQuiet && !this.#announcedRequests.has(asking.newest);
         this.#announcedRequests.add(asking.newest);
         if ((isNews || before !== undefined) && !sameValue(before, asking) && !this.#closed)
-          await port.show(asking, isNews);
+          await this.#port.show(asking, isNews);
       }
     }
     // Close the remaining notifications: their messages were read or deleted, or the user is back.
@@ -280,7 +272,7 @@ export class Notifier {
       const isAhead =
         !isKnown ||
         (id !== undefined && !core.logsOf(id.replica).some((log) => covers(applied, log, id.seq)));
-      if (!isAhead || !isOn || onlookers.areThere) await port.close(old.tag);
+      if (!isAhead || !isOn || onlookers.areThere) await this.#port.close(old.tag);
     }
     const told = isAway && !isKnown ? row.told : applied;
     // While notifications are off the row is deleted, so enabling them later does not announce
@@ -291,9 +283,8 @@ export class Notifier {
 
   /** Closes the notifications of a space that this device no longer has. */
   async #closeAllOf(space: SpaceTag): Promise<void> {
-    const { port } = this.#options;
-    for (const { tag } of await port.shown()) {
-      if (tag.startsWith(this.#tagOf(space))) await port.close(tag);
+    for (const { tag } of await this.#port.shown()) {
+      if (tag.startsWith(this.#tagOf(space))) await this.#port.close(tag);
     }
   }
 
@@ -319,7 +310,7 @@ export class Notifier {
   }
 
   #addressOf(path: string): string {
-    const { replica } = this.#options.device.platform;
+    const { replica } = this.#engine.device.platform;
     return `/${replica === undefined ? "" : `?replica=${replica}`}#${path}`;
   }
 
@@ -363,8 +354,7 @@ export class Notifier {
         // Members who left still count: they remain in the conversation's name and have its keys.
         isGroup: core.membership.get().members.size > 2,
         // A conversation is identified by its own name, so it needs no space name.
-        space:
-          this.#options.summaries.get().length > 1 && !space.within ? space.name.get() : undefined,
+        space: this.#engine.spaces.get().length > 1 && !space.within ? space.name.get() : undefined,
         messages: messages.map(({ author, text, namesMe }) => ({
           text,
           namesMe,
@@ -383,7 +373,7 @@ export class Notifier {
 
   /** The tag includes the device name, because one browser profile can hold several devices. */
   #tagOf(space: SpaceTag, channel = ""): string {
-    return `${this.#options.device.name} ${space} ${channel}`;
+    return `${this.#engine.device.name} ${space} ${channel}`;
   }
 }
 

@@ -11,13 +11,11 @@ import {
   pushKey,
   type PushTarget,
 } from "../../model/settings/push-preferences.ts";
-import { derived, nested, type Observable, sameValue } from "../../platform/observable.ts";
+import { derived, nested, sameValue } from "../../platform/observable.ts";
 import type { PushDevice, PushKeys, PushPort } from "../../platform/push-port.ts";
 import type { Engine } from "../../engine/engine.ts";
-import type { Device } from "../../engine/core/device.ts";
 import type { Space } from "../../engine/space.ts";
 import type { PersonalSettings } from "../../engine/core/settings.ts";
-import type { LeaderStatus } from "../../engine/core/status.ts";
 import { blockedIds, ownPreferences, signOutsOnly } from "./own-preferences.ts";
 import { preferencesOf, subscribedSpaceOf } from "./recipients.ts";
 import { isTemporary, requestPush } from "./relay-request.ts";
@@ -26,24 +24,13 @@ import { PushSender } from "./sender.ts";
 import type { RetryingTask } from "../../platform/scheduler.ts";
 import { language } from "../../language/t.ts";
 import { pushTexts } from "../../model/chat/push-texts.ts";
-
-interface LeaderPushOptions {
-  readonly device: Device;
-  readonly app: Pick<Engine, "me"> & Partial<Pick<Engine, "lock">>;
-  readonly spaces: Observable<readonly Space[]>;
-  readonly personal: Observable<PersonalSettings | undefined>;
-  readonly status: Observable<LeaderStatus>;
-  /**
-   * Sets this device's `push` register in a space: the signed value from which other members'
-   * devices learn how to notify it.
-   */
-  readonly publish: (space: SpaceTag, register: Uint8Array) => void;
-}
+import type { LeaderTab } from "../../engine/leader/leader-tab.ts";
 
 const renewEveryMs = 3_600_000;
 
 export class LeaderPush {
-  readonly #options: LeaderPushOptions;
+  readonly #leader: LeaderTab;
+  readonly #engine: Engine;
   readonly #publishing: RetryingTask;
   /** A separate task, because publishing must not wait for the network. */
   readonly #subscribing: RetryingTask;
@@ -55,17 +42,19 @@ export class LeaderPush {
   #isForgotten = false;
   #expiredEndpoint: string | undefined;
 
-  constructor(options: LeaderPushOptions) {
-    const { app, spaces, personal, status, device } = options;
-    this.#options = options;
+  constructor(leader: LeaderTab) {
+    const { engine, device } = leader;
+    const { held, link } = engine;
+    this.#leader = leader;
+    this.#engine = engine;
     this.#publishing = device.scheduler.retrying(() => this.#publish(), "push preferences");
     this.#subscribing = device.scheduler.retrying(() => this.#subscribe(), "push subscription");
     const { request } = this.#publishing;
     this.#undo = [
-      spaces.subscribe(() => this.#watch()),
-      nested(personal, (settings) => settings?.changed).subscribe(request),
-      app.lock?.state.subscribe(request),
-      derived([status], (now) =>
+      held.all.subscribe(() => this.#watch()),
+      nested(held.personal, (settings) => settings?.changed).subscribe(request),
+      engine.lock?.state.subscribe(request),
+      derived([link.status], (now) =>
         [...now.spaces.values()].map(({ network }) => network.kind === "connected").join(),
       ).subscribe(request),
       device.platform.page.visible.subscribe(request),
@@ -80,7 +69,7 @@ export class LeaderPush {
   }
 
   #watch(): void {
-    const spaces = this.#options.spaces.get();
+    const spaces = this.#engine.held.all.get();
     for (const [space, stop] of this.#watched) {
       if (spaces.includes(space)) continue;
       stop();
@@ -88,7 +77,7 @@ export class LeaderPush {
     }
     for (const space of spaces.filter((each) => !this.#watched.has(each))) {
       const { core } = space;
-      const sender = new PushSender(space, this.#options.status);
+      const sender = new PushSender(space, this.#engine.link.status);
       const own = derived(
         [core.registersVersion, core.membership],
         () => preferencesOf(core, core.me),
@@ -104,8 +93,8 @@ export class LeaderPush {
   }
 
   async #publish(): Promise<boolean> {
-    const { app, personal, spaces, publish } = this.#options;
-    const [me, settings] = [app.me.get(), personal.get()];
+    const { personal, all: spaces } = this.#engine.held;
+    const [me, settings] = [this.#engine.me.get(), personal.get()];
     if (me === undefined || settings === undefined) return true;
     await settings.ready;
     if (settings.written(pushKey(me.device)) !== undefined)
@@ -118,26 +107,25 @@ export class LeaderPush {
       const isNeeded =
         target !== undefined ||
         preferencesOf(subscribedSpaceOf(core), core.me).some((each) => each.target !== undefined);
-      publish(
-        tag,
-        encodePreferences(
-          isNeeded
-            ? { ...ownPreferences(core, settings, written), target }
-            : signOutsOnly(core, settings),
-        ),
+      const register = encodePreferences(
+        isNeeded
+          ? { ...ownPreferences(core, settings, written), target }
+          : signOutsOnly(core, settings),
       );
+      // From this signed value, other members' devices learn how to notify this one.
+      if (!this.#leader.isClosed) this.#leader.spaces.get(tag)?.setPush(register);
     }
     this.#subscribing.request();
     return true;
   }
 
   async #port(): Promise<PushPort | undefined> {
-    return (await this.#options.device.platform.loadNotifications?.())?.push;
+    return (await this.#engine.device.platform.loadNotifications?.())?.push;
   }
 
   /** Stores a key for each space for the service worker, or deletes all keys if push is off. */
   async #storeKeys(settings: PersonalSettings, me: DeviceId): Promise<void> {
-    const { device, spaces, app } = this.#options;
+    const { device, held, lock } = this.#engine;
     const { name, env, platform } = device;
     const port = await this.#port();
     if (port === undefined) return;
@@ -150,7 +138,7 @@ export class LeaderPush {
     }
     const before = this.#own ?? (await port.read(name));
     const keys: Record<string, PushKeys> = {};
-    for (const { tag, core } of spaces.get()) {
+    for (const { tag, core } of held.all.get()) {
       const { within, removed, relays } = core.record.get();
       if (within !== undefined || removed !== undefined || !relays.includes(device.relay)) continue;
       keys[tag] = before?.spaces[tag] ?? {
@@ -161,12 +149,12 @@ export class LeaderPush {
     const own: PushDevice = {
       name,
       page: platform.replica === undefined ? "/" : `/?replica=${platform.replica}`,
-      shows: app.lock?.state.get().hasPassphrase === true ? "nothing" : notifies,
+      shows: lock?.state.get().hasPassphrase === true ? "nothing" : notifies,
       spaces: keys,
       ...(language !== "en" && { texts: this.#own?.texts ?? pushTexts() }),
       blocking: {
         secret: device.privacy.blockSecret,
-        ids: [...new Set(spaces.get().flatMap(({ core }) => blockedIds(core)))],
+        ids: [...new Set(held.all.get().flatMap(({ core }) => blockedIds(core)))],
       },
     };
     if (!sameValue(before, own) && !this.#publishing.isClosed) await port.write(own);
@@ -175,7 +163,7 @@ export class LeaderPush {
   }
 
   async #targetIn(space: SpaceTag): Promise<PushTarget | undefined> {
-    const { suite } = this.#options.device;
+    const { suite } = this.#engine.device;
     const own = this.#own;
     const keys = own?.spaces[space];
     if (own === undefined || keys === undefined) return undefined;
@@ -188,12 +176,12 @@ export class LeaderPush {
   }
 
   async #subscribe(): Promise<boolean> {
-    const { spaces, status, device } = this.#options;
+    const { held, link, device } = this.#engine;
     const nowMs = device.env.clock.now();
-    const due = spaces.get().flatMap(({ tag, core }) => {
+    const due = held.all.get().flatMap(({ tag, core }) => {
       const secret = this.#own?.spaces[tag]?.secret;
       if (secret === undefined) return [];
-      if (status.get().spaces.get(tag)?.network.kind !== "connected") {
+      if (link.status.get().spaces.get(tag)?.network.kind !== "connected") {
         // The relay may come back without its subscriptions.
         this.#renewedAtMs.delete(secret);
         return [];
@@ -205,7 +193,7 @@ export class LeaderPush {
     // Browsers also refuse during an outage of their push service.
     if (typeof subscription !== "object")
       return subscription !== "unreachable" && subscription !== "refused";
-    const personal = this.#options.personal.get();
+    const personal = held.personal.get();
     let isDone = true;
     for (const { core, secret } of due) {
       const scheduleSecret = personal && scheduleSecretOf(personal, core.tag);

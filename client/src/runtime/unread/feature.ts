@@ -16,6 +16,6 @@ export const unreadFeature: Feature = {
   needs: [messagesFeature],
   space(space) {
     const reads = space.register(new ReadMarks(space.core, space.engine));
-    return { reads, readReporter: space.register(new ReadReporter(space.tag, space.link, reads)) };
+    return { reads, readReporter: space.register(new ReadReporter(space, reads)) };
   },
 };

@@ -2,21 +2,19 @@
  * Reports how far the user has read in this tab to the leader tab, which stores and syncs it. After
  * a change of leader, it repeats what is not stored yet.
  */
-import type { DocumentId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
-import type { LeaderLink } from "../../engine/core/leader-link.ts";
+import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { ReadMarks } from "./read-marks.ts";
+import type { Space } from "../../engine/space.ts";
 
 export class ReadReporter {
   readonly close: () => void;
-  readonly #tag: SpaceTag;
-  readonly #link: LeaderLink;
+  readonly #space: Space;
   readonly #marks: ReadMarks;
 
-  constructor(tag: SpaceTag, link: LeaderLink, marks: ReadMarks) {
-    this.#tag = tag;
-    this.#link = link;
+  constructor(space: Space, marks: ReadMarks) {
+    this.#space = space;
     this.#marks = marks;
-    this.close = link.onLed(tag, () =>
+    this.close = space.link.onLed(space.tag, () =>
       marks.unkept.forEach((document) => this.#reportMark(document)),
     );
   }
@@ -27,6 +25,6 @@ export class ReadReporter {
 
   #reportMark(document: DocumentId): void {
     const vector = this.#marks.mark(document);
-    this.#link.wish({ kind: "read", space: this.#tag, document, vector });
+    this.#space.link.wish({ kind: "read", space: this.#space.tag, document, vector });
   }
 }
