@@ -20,16 +20,16 @@ import { LeaderLink } from "./core/leader-link.ts";
 import { NetworkSettings } from "./core/network-settings.ts";
 import { addWorkSource, type WorkReport, workReportOf } from "./core/pending-work.ts";
 import { StorageWatch } from "./core/storage-state.ts";
-import { Account } from "./devices/account.ts";
+import { Account } from "./tab/account.ts";
 import { checkOrder, type Feature } from "./feature.ts";
 import { type EngineOptions, type FirstView, openDevice } from "./open-device.ts";
 import { OpenSpaces } from "./open-spaces.ts";
 import { enterToken } from "./relays/enter-token.ts";
 import type { Space } from "./space.ts";
-import { Joining } from "./spaces/joining.ts";
-import type { Admit } from "./spaces/space-entry.ts";
-import { tabWork } from "./spaces/sync-work.ts";
-import { TabLifecycle } from "./spaces/tab-lifecycle.ts";
+import { Joining } from "./tab/joining.ts";
+import type { Admit } from "./tab/space-entry.ts";
+import { tabWork } from "./tab/sync-work.ts";
+import { TabLifecycle } from "./tab/tab-lifecycle.ts";
 import { TabRole } from "./tab-role.ts";
 
 interface SpaceOptions {
@@ -94,12 +94,12 @@ export class Engine {
     const { held, link } = this;
     const tags = (): SpaceTag[] => held.all.get().map(({ tag }) => tag);
     this.attention = new AttentionReporter(link, device.platform.page, tags, device.scheduler);
-    this.account = new Account(device, held, link, this.storageWatch);
+    this.account = new Account(this);
     this.networkSettings = new NetworkSettings(this.settingsRecord, link);
-    this.joining = new Joining(device, held, this.account);
+    this.joining = new Joining(this);
     this.lifecycle = this.register(new TabLifecycle(this));
     this.role = new TabRole(this);
-    addWorkSource(device, () => tabWork(device, held, link));
+    addWorkSource(device, () => tabWork(this));
 
     this.me = this.account.me;
     this.settings = nested(held.personal, (personal) => personal?.all);
@@ -184,7 +184,8 @@ export class Engine {
   async createSpace(name: string, { ranked = true, admit }: SpaceOptions = {}): Promise<SpaceTag> {
     assertName(name);
     const admission = { kind: "founder", isRanked: ranked } as const;
-    return (await this.held.found("shared", name, this.account.current, { admission }, admit)).tag;
+    return (await this.held.entry.found("shared", name, this.account.current, { admission }, admit))
+      .tag;
   }
 
   /** Previews an invite without using it. Accepts a link of any host, or a bare `code.secret`. */
@@ -204,7 +205,7 @@ export class Engine {
     await this.space(space)?.prepareToLeave();
     for (const feature of this.features)
       if (feature.beforeParting) await feature.beforeParting(this, space, "leaving");
-    return this.held.part(space, "leave");
+    return this.held.exit.part(space, "leave");
   }
 
   // Network

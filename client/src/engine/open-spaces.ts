@@ -1,17 +1,15 @@
 /** Opens and closes a tab's spaces to match their stored records, which other tabs change too. */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
-import { isDeletedLocally, type Parting } from "@skein/shared/space/parting.ts";
+import { isDeletedLocally } from "@skein/shared/space/parting.ts";
 import { Cell, sameValue } from "../platform/observable.ts";
 import type { SpacePutAway, SpaceSummary } from "./api/app.ts";
 import type { Device } from "./core/device.ts";
-import type { OwnIdentity } from "./core/identity.ts";
 import { PersonalSettings } from "./core/settings.ts";
 import { type SpaceRecord, SpaceRecords, spaceRecords } from "./core/space-records.ts";
-import { type Admit, type Entrance, SpaceEntry } from "./spaces/space-entry.ts";
-import { SpaceExit } from "./spaces/space-exit.ts";
+import { SpaceEntry } from "./tab/space-entry.ts";
+import { SpaceExit } from "./tab/space-exit.ts";
 import type { IdleSpaces } from "./core/idle-spaces.ts";
-import type { SpaceKind } from "@skein/shared/space/membership-operation.ts";
 import { SpaceCore } from "./core/space-core.ts";
 import { type Leading, Space } from "./space.ts";
 import type { Engine } from "./engine.ts";
@@ -36,7 +34,7 @@ export class OpenSpaces {
   /** Set by a feature, and sets `idle`. Without it, every space is opened. */
   findIdle: ((records: StoredRecords) => Promise<void>) | undefined;
   readonly entry: SpaceEntry;
-  readonly #exit: SpaceExit;
+  readonly exit: SpaceExit;
   readonly #waking = new Map<SpaceTag, Space>();
   readonly #engine: Engine;
   readonly #device: Device;
@@ -48,34 +46,14 @@ export class OpenSpaces {
   #hasLeftAny = true;
   #leading: Leading | undefined;
   #closed = false;
-  /** Throws until the user has created an identity. */
-  readonly #me = (): OwnIdentity => this.#engine.account.current;
 
   constructor(engine: Engine) {
     const { device } = engine;
     this.#engine = engine;
     this.#device = device;
     this.#records = new SpaceRecords(device.kv);
-    const host = {
-      device,
-      me: this.#me,
-      status: engine.link.status,
-      records: this.#records,
-      personal: this.personal,
-      onRecordsChanged: async (): Promise<void> => {
-        this.#summarise();
-        this.#updateAway(await this.#records.all());
-      },
-    };
-    this.entry = new SpaceEntry({ ...host, open: (tag, record) => this.#openSpace(tag, record) });
-    this.#exit = new SpaceExit({
-      ...host,
-      cores: this.cores,
-      isClosed: () => this.#closed,
-      openWithin: (tag) => this.#whole.then(() => this.idle?.wakeWithin(tag)),
-      opening: (tag) => this.#opening.get(tag),
-      close: (core) => this.#closeAndDelete(core),
-    });
+    this.entry = new SpaceEntry(engine);
+    this.exit = new SpaceExit(engine);
   }
 
   /** Resolves once the conversations that the first paint skipped are open or listed. */
@@ -91,6 +69,14 @@ export class OpenSpaces {
 
   core(tag: SpaceTag): SpaceCore | undefined {
     return this.cores.get().find((core) => core.tag === tag);
+  }
+
+  /** Throws until the user has entered a name. */
+  personalSpace(): [SpaceCore, PersonalSettings] {
+    const settings = this.personal.get();
+    // Untranslated: an error for developers.
+    if (settings === undefined) throw new Error("This device has no user yet.");
+    return [settings.core, settings];
   }
 
   /**
@@ -133,13 +119,13 @@ export class OpenSpaces {
         hasWaited = true;
         const stored = await spaceRecords(this.#device.kv).get(key);
         if (stored === undefined || !this.#isOtherCopy(open, stored)) continue;
-        await this.#closeAndDelete(open);
+        await this.closeAndDelete(open);
       }
       if (isDeletedLocally(value)) {
         this.#device.troubles.opening(key, undefined);
         await this.#opening.get(key)?.catch(() => {});
         const left = this.space(key)?.core;
-        if (left !== undefined) await this.#closeAndDelete(left);
+        if (left !== undefined) await this.closeAndDelete(left);
         continue;
       }
       const core = await this.#openStored(key, value);
@@ -158,30 +144,10 @@ export class OpenSpaces {
     for (const space of this.all.get()) space.lead(leading);
   }
 
-  join(tag: SpaceTag, entrance: Entrance, identity: OwnIdentity): Promise<boolean> {
-    return this.entry.join(tag, entrance, identity);
-  }
-
-  foundPersonal(identity: OwnIdentity): Promise<void> {
-    return this.entry.foundPersonal(identity);
-  }
-
-  found(
-    kind: SpaceKind,
-    name: string,
-    identity: OwnIdentity,
-    more?: Partial<SpaceRecord>,
-    admit?: Admit,
-  ): Promise<SpaceCore> {
-    return this.entry.found(kind, name, identity, more, admit);
-  }
-
-  enterOwn(tag: SpaceTag, entrance: Entrance): Promise<void> {
-    return this.entry.enterOwn(tag, entrance);
-  }
-
-  part(tag: SpaceTag, event: Exclude<Parting, "over">): Promise<void> {
-    return this.#exit.part(tag, event);
+  /** Call it after this tab has changed a record. */
+  async recordsChanged(): Promise<void> {
+    this.#summarise();
+    this.#updateAway(await this.#records.all());
   }
 
   /** Stops starting new work, because the database is gone. */
@@ -235,6 +201,10 @@ export class OpenSpaces {
     return this.#opening.has(tag);
   }
 
+  opening(tag: SpaceTag): Promise<SpaceCore> | undefined {
+    return this.#opening.get(tag);
+  }
+
   /** Adds a space that was idle. */
   addWoken(core: SpaceCore, known: Partial<Space>): void {
     const space = new Space(this.#engine, core, known);
@@ -253,7 +223,7 @@ export class OpenSpaces {
   async #openStored(tag: SpaceTag, record: SpaceRecord): Promise<SpaceCore | undefined> {
     const { troubles } = this.#device;
     try {
-      const core = await this.#openSpace(tag, record);
+      const core = await this.open(tag, record);
       troubles.opening(tag, undefined);
       return core;
     } catch (error) {
@@ -274,7 +244,7 @@ export class OpenSpaces {
     );
   }
 
-  async #closeAndDelete(core: SpaceCore): Promise<void> {
+  async closeAndDelete(core: SpaceCore): Promise<void> {
     const space = this.space(core.tag);
     if (space?.core !== core) return;
     this.all.set(this.all.get().filter((other) => other !== space));
@@ -293,13 +263,13 @@ export class OpenSpaces {
     return within && this.space(within);
   }
 
-  #openSpace(tag: SpaceTag, record: SpaceRecord): Promise<SpaceCore> {
+  open(tag: SpaceTag, record: SpaceRecord): Promise<SpaceCore> {
     this.idle?.wake(tag);
     let opening = this.#opening.get(tag);
     if (opening === undefined) {
       if (record.within !== undefined) this.#device.privacy.belongs(tag, record.within);
-      opening = SpaceCore.open(this.#device, tag, record, this.#me).then((core) =>
-        this.#opened(core),
+      opening = SpaceCore.open(this.#device, tag, record, () => this.#engine.account.current).then(
+        (core) => this.#opened(core),
       );
       this.#opening.set(tag, opening);
       opening.catch(() => this.#opening.delete(tag));
@@ -326,7 +296,7 @@ export class OpenSpaces {
       if (each.within === core.tag) space.nested?.add(each);
     }
     this.#parentOf(core)?.nested?.add(space);
-    if (core.record.get().left !== undefined) this.#exit.finish(core);
+    if (core.record.get().left !== undefined) this.exit.finish(core);
     space.lead(this.#leading);
     const summarise = () => this.#summarise();
     this.#unsubscribers.push(space.summary.subscribe(summarise), core.record.subscribe(summarise));

@@ -6,7 +6,7 @@ import type { Engine } from "../engine/engine.ts";
 import type { Space } from "../engine/space.ts";
 import { createFromSaved, type ImportOptions } from "../runtime/import/saved-space.ts";
 import type { FoundExport } from "./export-folder.ts";
-import type { Admit } from "../engine/spaces/space-entry.ts";
+import type { Admit } from "../engine/tab/space-entry.ts";
 
 /** Resolves once everything is on this device's disk. */
 export function importSpace(

@@ -100,7 +100,7 @@ export function baseSpaceFacade(
         const inSync = untilEqual().then(async () => {
           if (await untilMoveFollowed({ core, link: app.link }, ended)) await untilEqual();
         });
-        const needsTools = core.outgoing.get().size > 0 || usesRecovery(app.held);
+        const needsTools = core.outgoing.get().size > 0 || usesRecovery(app.held.personal.get());
         await Promise.all([
           hooks.finishSync?.(inSync) ?? inSync,
           needsTools && loadTools().then((tools) => tools.finishSync(context, ended)),

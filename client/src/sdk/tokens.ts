@@ -3,7 +3,7 @@ import type { Kv } from "@skein/shared/device/kv.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { DeviceSettingsRecord } from "../engine/core/device-settings.ts";
 import { certificatesToBring, rememberedToken, showToken } from "../engine/core/relay-admission.ts";
-import type { Admit } from "../engine/spaces/space-entry.ts";
+import type { Admit } from "../engine/tab/space-entry.ts";
 import type { RelayOrigin } from "../transport/address.ts";
 import { SkeinError } from "./errors.ts";
 import { pause } from "./pause.ts";

@@ -8,7 +8,6 @@ import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import * as Y from "yjs";
 import type { NotePlace } from "@skein/client/runtime/audiences/sharing-api.ts";
 import { readComments } from "@skein/client/runtime/export/comments.ts";
-import { personalSpace } from "@skein/client/engine/core/space-directory.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
 import type { VerifiedRun } from "@skein/shared/log/store.ts";
@@ -191,7 +190,7 @@ it("a guest copy is named after its note's current title, which its host's later
   const tablet = await alsoOn(world, ana, "tablet");
   await idle(ana, tablet);
   const recovered = [
-    await recoverableOnDevice(personalSpace(tablet.tab.app.held)[0]),
+    await recoverableOnDevice(tablet.tab.app.held.personalSpace()[0]),
     await recoverableAtRelay(gus.space.core, relay.store),
   ];
   expect(recovered.map((text) => text.includes("Dismissal"))).toEqual([false, false]);

@@ -1,6 +1,6 @@
 /** A relay on SQLite stores what was sent for years, and reclaims only what nobody needs. */
 import { expect, it, onTestFinished, vi } from "vitest";
-import { SpaceEntry } from "@skein/client/engine/spaces/space-entry.ts";
+import { SpaceEntry } from "@skein/client/engine/tab/space-entry.ts";
 import { readBacklog } from "@skein/client/runtime/conversations/idle-rows.ts";
 import { SpaceRecords } from "@skein/client/engine/core/space-records.ts";
 import { reclaim } from "@skein/client/runtime/files/reclaim.ts";

@@ -58,7 +58,6 @@ import { addressesToHand, keysToHand } from "../core/key-record.ts";
 import type { LeaderLink } from "../core/leader-link.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { OwnIdentity } from "../core/identity.ts";
-import type { EngineDirectory } from "../core/space-directory.ts";
 import type { SpaceRecord } from "../core/space-records.ts";
 import {
   bringWithin,
@@ -70,6 +69,8 @@ import { currentName, hostsGuests } from "../core/space-kind.ts";
 import { shownMs } from "../core/shown-ms.ts";
 import { readmissionMark } from "@skein/shared/space/readmitted-invites.ts";
 import { handRequest, inviteRequest, uninviteRequest } from "../core/leader-requests.ts";
+import type { Observable } from "../../platform/observable.ts";
+import type { PersonalSettings } from "../core/settings.ts";
 
 /** The relay's maximum lifetime, less a day for clock skew. */
 const relayLifeMsMax = limits.inviteLifeMsMax - 86_400_000;
@@ -336,10 +337,18 @@ export interface Entrance {
   readonly record: Omit<SpaceRecord, "replica">;
 }
 
+interface Spaces {
+  readonly personal: Observable<PersonalSettings | undefined>;
+  readonly entry: {
+    join(tag: SpaceTag, record: Entrance["record"], me: OwnIdentity): Promise<boolean>;
+  };
+  space(tag: SpaceTag): { readonly core: SpaceCore } | undefined;
+}
+
 /** Adds the invite's space to the device, unless it is there already. */
 export async function acceptInvite(
   device: Device,
-  held: EngineDirectory,
+  held: Spaces,
   identity: OwnIdentity,
   found: FoundInvite,
 ): Promise<SpaceTag | InviteRefusal> {
@@ -355,7 +364,7 @@ export async function acceptInvite(
     const reason = await rejoin(core, entrance.record, held.personal.get()?.core);
     return reason === undefined ? tag : refusal(reason, "");
   }
-  const isJoined = await held.join(tag, entrance.record, identity);
+  const isJoined = await held.entry.join(tag, entrance.record, identity);
   if (!isJoined) return refusal("damaged", "it leads to a personal space");
   return tag;
 }

@@ -5,8 +5,8 @@ import { equalBytes, toHex } from "@skein/shared/bytes/bytes.ts";
 import { inviteCodeHash, parseInviteLink } from "@skein/shared/space/invite-link.ts";
 import { sha256 } from "@skein/shared/crypto/sha256.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import type { LoadedSpace } from "../core/loaded-space.ts";
 import type { Observable } from "../../platform/observable.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 const key = "peer";
 
@@ -43,7 +43,7 @@ export class UsedLinks {
 
 interface JoinedSpaces {
   readonly spaces: Observable<readonly { readonly tag: SpaceTag }[]>;
-  space(tag: SpaceTag): LoadedSpace | undefined;
+  space(tag: SpaceTag): { readonly core: SpaceCore } | undefined;
 }
 
 /** The space that this device has joined and that `link` leads to. Needs no relay, so the link may be used up. */

@@ -31,7 +31,7 @@ export class DueDeletions {
           await feature.beforeParting?.(this.#engine, tag, "deletion");
         const inner = held.all.get().filter((each) => each.within === tag);
         for (const each of inner) await leader.end(each.tag);
-        if (await leader.end(tag)) await held.part(tag, "leave");
+        if (await leader.end(tag)) await held.exit.part(tag, "leave");
       }
       troubles.storage("deleting", undefined);
     } catch (error) {

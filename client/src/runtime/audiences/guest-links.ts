@@ -54,7 +54,7 @@ export async function createGuestLink(
   const row = checkShareable(parent, source);
   // The new space's first keys exclude the devices that are revoked in its parent.
   await untilRevoked(held, source.space);
-  const { tag } = await held.found("shared", nameForTitle(row.title), core.identity(), {
+  const { tag } = await held.entry.found("shared", nameForTitle(row.title), core.identity(), {
     within: parent.tag,
     relays: parent.core.record.get().relays,
   });
@@ -71,7 +71,7 @@ export async function createGuestLink(
     await recordClosed(core, tag);
     // Marked as removed, so that leaving does not wait for a relay that refuses the space.
     await held.core(tag)?.changeRecord((record) => ({ ...record, removed: { by: undefined } }));
-    await held.part(tag, "leave");
+    await held.exit.part(tag, "leave");
     throw error;
   }
 }
@@ -204,7 +204,7 @@ export async function closeLink(held: OpenSpaces, source: Space, guests: Space):
     if (!(await (await import("./erase-guest-copy.ts")).eraseGuestCopy(guests))) return false;
     await recordClosed(source.core, guests.tag);
   }
-  await held.part(guests.tag, "leave");
+  await held.exit.part(guests.tag, "leave");
   return true;
 }
 
@@ -287,7 +287,7 @@ async function closeNow(held: OpenSpaces, source: Space | undefined, guests: Spa
     await recordHostLeaving(source.core, guests.tag);
     if (guests.sync.get().network.kind === "connected") await untilClosed(source, guests);
     const link = await linkOf(source, guests);
-    if (link?.isClosed !== false) return held.part(guests.tag, "leave");
+    if (link?.isClosed !== false) return held.exit.part(guests.tag, "leave");
     const { keepGuestWork } = await import("./guest-copy.ts");
     await keepGuestWork(held, source, guests, link, true).catch((error: unknown) => {
       if (!(error instanceof SharingRefused)) throw error;
@@ -295,7 +295,7 @@ async function closeNow(held: OpenSpaces, source: Space | undefined, guests: Spa
   }
   await dismissGuests(guests);
   if (source) await recordClosed(source.core, guests.tag);
-  await held.part(guests.tag, "leave");
+  await held.exit.part(guests.tag, "leave");
 }
 
 async function untilClosed(source: Space, guests: Space): Promise<void> {

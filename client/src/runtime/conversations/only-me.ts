@@ -30,6 +30,6 @@ export async function onlyMe(held: OpenSpaces, within: SpaceTag): Promise<SpaceT
       .map(({ tag }) => tag)
       .sort();
     const more = { within, relays: record.get().relays };
-    return known ?? (await held.found("direct", onlyMeName, identity(), more)).tag;
+    return known ?? (await held.entry.found("direct", onlyMeName, identity(), more)).tag;
   });
 }

@@ -3,7 +3,7 @@ import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { NewConversation } from "../chat/api.ts";
 import { assertName } from "../../engine/core/assert-name.ts";
 import type { Space } from "../../engine/space.ts";
-import type { Account } from "../../engine/devices/account.ts";
+import type { Account } from "../../engine/tab/account.ts";
 import type { OpenSpaces } from "../../engine/open-spaces.ts";
 
 /** The number of members that the founder adds in the first entry, which holds 256 operations. */
@@ -42,7 +42,7 @@ export async function startConversation(
   if (parent.isRemoved.get()) throw new Error(`You were removed from the space ${within}.`);
   const { relays } = parent.core.record.get();
   const admission = { kind: "founder", others: others.slice(0, namedAtOnceMax) } as const;
-  const core = await held.found(kind, name ?? "direct", account.current, {
+  const core = await held.entry.found(kind, name ?? "direct", account.current, {
     within,
     relays,
     admission,

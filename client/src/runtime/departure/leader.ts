@@ -19,5 +19,5 @@ export async function putAway(held: OpenSpaces, space: SpaceTag): Promise<void> 
   // A removed member cannot load the space again, which would be the only way to their notes.
   if (held.space(space)?.isRemoved.get() === true) await keepPrivateNotes(held, space);
   await leaveKeysBehind(held, space);
-  return held.part(space, "put away");
+  return held.exit.part(space, "put away");
 }

@@ -3,7 +3,6 @@ import type { Arrival, DeviceManager, OwnDevice } from "../../engine/api/devices
 import type { SpaceRelay } from "../../engine/api/relay.ts";
 import type { Revocations } from "../../engine/api/revocation.ts";
 import type { WorkJournal } from "../../engine/api/work.ts";
-import { personalSpace } from "../../engine/core/space-directory.ts";
 import type { Feature } from "../../engine/feature.ts";
 import { lazily } from "../../platform/lazy.ts";
 import type { Observable } from "../../platform/observable.ts";
@@ -34,40 +33,29 @@ declare module "../../engine/space.ts" {
 
 export const devicesFeature: Feature = {
   name: "devices",
-  tab: ({ device, held, link, account, joining, storageWatch, role }) => ({
+  tab: (engine) => ({
     devices: {
       async own() {
         const { ownDevices } = await import("../../engine/devices/own-devices.ts");
-        return ownDevices(...personalSpace(held), link.status);
+        return ownDevices(...engine.held.personalSpace(), engine.link.status);
       },
       manager: () =>
-        account.manager(async () => {
-          for (const { tag } of held.away.get()) await joining.bringBack(tag);
+        engine.account.manager(async () => {
+          for (const { tag } of engine.held.away.get()) await engine.joining.bringBack(tag);
         }),
       async revocations() {
-        const { LiveRevocations } = await import("../../engine/keys/revocations.ts");
-        return LiveRevocations.open(held);
+        const { LiveRevocations } = await import("../../engine/tab/revocations.ts");
+        return LiveRevocations.open(engine.held);
       },
       async arrival() {
         const { arrivalOf } = await import("../../engine/devices/arrival.ts");
-        return arrivalOf(...personalSpace(held), link.status);
+        return arrivalOf(...engine.held.personalSpace(), engine.link.status);
       },
       workJournal: lazily(async () => {
         const { openWorkJournal } = await import("../../engine/devices/work-journal.ts");
-        return openWorkJournal(device);
+        return openWorkJournal(engine.device);
       }),
-      async diagnostics() {
-        const { diagnose } = await import("../../engine/spaces/diagnostics.ts");
-        await storageWatch.look();
-        return diagnose({
-          device,
-          cores: held.cores.get(),
-          status: link.status.get(),
-          storage: storageWatch.state.get(),
-          troubles: device.troubles.all.get(),
-          isLeading: role.isLeading,
-        });
-      },
+      diagnostics: async () => (await import("../../engine/tab/diagnostics.ts")).diagnose(engine),
     },
   }),
   space: ({ core }) => ({

@@ -13,10 +13,10 @@ export function inTab(leader: LeaderTab): void {
       me: () => account.current,
       called: (name) => account.called(name),
       reload: () => account.readRecords(),
-      enter: (tag, record) => held.enterOwn(tag, record),
+      enter: (tag, record) => held.entry.enterOwn(tag, record),
       keepIfUnsent: (tag) => keepIfUnsent(held, tag),
       keepLeftNotes: (tag) => keepLeftNotes(held, tag),
-      follow: (tag) => held.part(tag, "listed as left"),
+      follow: (tag) => held.exit.part(tag, "listed as left"),
       forget() {
         const signedOutAtMs = device.env.clock.now();
         return device.lock.erase((tx) => settingsRecord.begin(tx, { signedOutAtMs }));

@@ -31,9 +31,9 @@ export function shareSpaces(tab: Engine, forget: () => Promise<void>): OwnSpaces
     reload: () => account.readRecords(),
     async enter(tag, record) {
       // Conversations and private notes have no connected documents. Only `revokeDevice` opens them.
-      if (record.within === undefined) await held.enterOwn(tag, record);
+      if (record.within === undefined) await held.entry.enterOwn(tag, record);
     },
-    follow: (tag) => held.part(tag, "listed as left"),
+    follow: (tag) => held.exit.part(tag, "listed as left"),
     forget,
   });
 }

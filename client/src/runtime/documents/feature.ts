@@ -42,7 +42,8 @@ export function documentsFeature(erase = async (): Promise<void> => {}): Feature
           }),
         async rename(name) {
           await held.personal.get()?.ready;
-          const tellsOtherDevices = usesRecovery(held) && held.personal.get()?.core.mayWrite;
+          const tellsOtherDevices =
+            usesRecovery(held.personal.get()) && held.personal.get()?.core.mayWrite;
           return tellsOtherDevices ? renameEverywhere(name) : account.called(name);
         },
       };

@@ -59,7 +59,7 @@ export function startSharing(leader: LeaderTab, erase: () => Promise<void>): voi
   const { device, held } = leader.engine;
   let isSharing = false;
   const { request } = device.scheduler.retrying(async () => {
-    if (isSharing || !usesRecovery(held)) return true;
+    if (isSharing || !usesRecovery(held.personal.get())) return true;
     const { shareSpaces } = await import("./documents-services.ts");
     if (!leader.isClosed) leader.register(shareSpaces(leader.engine, erase));
     isSharing = true;

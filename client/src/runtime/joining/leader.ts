@@ -22,7 +22,7 @@ export function inTab(leader: LeaderTab): Partial<LeaderTab> {
       me: () => account.current,
       async enter({ tag, record }) {
         const core = held.core(tag);
-        if (core === undefined) return held.enterOwn(tag, record);
+        if (core === undefined) return held.entry.enterOwn(tag, record);
         const { rejoin } = await import("../../engine/invites/rejoin.ts");
         await rejoin(core, record, held.personal.get()?.core);
       },

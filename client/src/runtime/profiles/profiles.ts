@@ -5,7 +5,6 @@ import { decodePicture, encodePicture, pictureKey } from "../../model/files/prof
 import type { Profiles } from "./api.ts";
 import { assertName } from "../../engine/core/assert-name.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
-import { personalSpace } from "../../engine/core/space-directory.ts";
 import { picturesOf } from "./pictures.ts";
 import { renamedKey } from "./renames.ts";
 import type { OpenSpaces } from "../../engine/open-spaces.ts";
@@ -13,7 +12,7 @@ import type { OpenSpaces } from "../../engine/open-spaces.ts";
 export const profilesOf = (held: OpenSpaces): Profiles => ({
   pictures: picturesOf(held),
   async setPhoto(jpeg) {
-    const [core, settings] = personalSpace(held);
+    const [core, settings] = held.personalSpace();
     // The previous photo may come from a device whose clock is ahead.
     const previousMs = decodePicture(settings.get(pictureKey).get())?.sinceMs ?? 0;
     const sinceMs = Math.max(core.device.env.clock.now(), previousMs + 1);

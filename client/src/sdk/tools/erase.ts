@@ -42,7 +42,7 @@ export async function erase(context: DeviceContext, force: boolean): Promise<voi
 
 /** A copy from a credential never has the only keys. */
 function checkRecoverable({ held, device, spaces }: Engine): void {
-  if (usesRecovery(held) || device.platform.staleCopy) return;
+  if (usesRecovery(held.personal.get()) || device.platform.staleCopy) return;
   if (spaces.get().some(({ tag }) => held.core(tag)?.record.get().removed === undefined))
     throw new SkeinError(
       "refused",
@@ -74,7 +74,8 @@ async function untilAllSent(app: Engine, life: Lifetime, signal: AbortSignal): P
   const { held, link } = app;
   const personal = held.personal.get();
   await Promise.all([personal?.ready, ...held.cores.get().map(({ ready }) => ready)]);
-  const listsKeys = personal !== undefined && usesRecovery(held) && !isRemoved(personal.core);
+  const listsKeys =
+    personal !== undefined && usesRecovery(held.personal.get()) && !isRemoved(personal.core);
   const isSafe = (space: Space): boolean =>
     isRemoved(space.core) ||
     (isSent(space.core) &&
@@ -126,7 +127,8 @@ async function untilAllSent(app: Engine, life: Lifetime, signal: AbortSignal): P
 async function announce(app: Engine): Promise<void> {
   const { held, device, account } = app;
   const personal = held.personal.get();
-  if (personal === undefined || !usesRecovery(held) || device.platform.staleCopy) return;
+  if (personal === undefined || !usesRecovery(held.personal.get()) || device.platform.staleCopy)
+    return;
   if (isDisconnected(app, personal.core)) return;
   const key = goneKey(account.current.deviceId);
   await withRemovalLock(personal, () => personal.set(key, String(device.env.clock.now())));

@@ -20,7 +20,7 @@ export async function findOrCreateSpace<Space extends FullBrowserSpace>(
   // Waiting for the relay happens outside the lock, so that it delays no call that can work offline.
   const mustAsk = await exclusively(app, signal, async () => {
     if (app.me.get() !== undefined) await personalOf(app);
-    return usesRecovery(app.held) && oldestNamed(app, name) === undefined;
+    return usesRecovery(app.held.personal.get()) && oldestNamed(app, name) === undefined;
   });
   if (mustAsk) await untilArrived(app, signal);
   return exclusively(app, signal, async () => {

@@ -28,7 +28,7 @@ export async function openListedSpaces(
       const parent = within && records.get(within);
       const mayEnter = record?.left === undefined && nextStep(undefined, "in", parent) === "enter";
       if (mayEnter && (await opensSpace(device, keys, tag)))
-        await held.enterOwn(tag, recordOf(device, listing));
+        await held.entry.enterOwn(tag, recordOf(device, listing));
       else unopened.push(within ?? tag);
     }
   }

@@ -67,7 +67,8 @@ export async function moveTo(
   await poll(() => hasSwitched(app, core), signal);
   await uploadAll(context);
   await sync({ signal });
-  if (former !== relay && usesRecovery(app.held)) await untilMoveListed(context, former, signal);
+  if (former !== relay && usesRecovery(app.held.personal.get()))
+    await untilMoveListed(context, former, signal);
 }
 
 function hasSwitched(app: Engine, core: SpaceCore): boolean {

@@ -2,7 +2,6 @@
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { tagOfOwnSpace } from "@skein/shared/space/own-space.ts";
 import type { PersonalSettings } from "../../engine/core/settings.ts";
-import { personalSpace } from "../../engine/core/space-directory.ts";
 import { opensSpace } from "../../engine/devices/own-spaces.ts";
 import { usesRecovery } from "../../engine/devices/recovery-use.ts";
 import { isListed, listedIn } from "../../engine/devices/space-list.ts";
@@ -40,8 +39,8 @@ export async function personalOf(app: Engine): Promise<PersonalSettings> {
   const { held, account } = app;
   if (app.me.get() === undefined)
     throw new SkeinError("not-found", "This device belongs to nobody yet. Call `recover` first.");
-  if (held.personal.get() === undefined) await held.foundPersonal(account.current);
-  const [core, personal] = personalSpace(held);
+  if (held.personal.get() === undefined) await held.entry.foundPersonal(account.current);
+  const [core, personal] = held.personalSpace();
   await Promise.all([core.ready, personal.ready]);
   return personal;
 }
@@ -120,7 +119,7 @@ export const isRecoverable = (personal: PersonalSettings, { core }: Space): bool
 
 /** Waits until the words restore the space, if they are in use and their relay is reachable. */
 export async function untilListed(app: Engine, space: Space, signal: AbortSignal): Promise<void> {
-  if (!usesRecovery(app.held)) return;
+  if (!usesRecovery(app.held.personal.get())) return;
   const personal = await personalOf(app);
   const isFutile = (): boolean =>
     [personal.core, space.core].some((core) => isDisconnected(app, core));

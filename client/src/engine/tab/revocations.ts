@@ -4,36 +4,29 @@
  */
 import type { DeviceId, SpaceTag } from "@skein/shared/id/id.ts";
 import { derived, each, nested, type Observable, sameValue } from "../../platform/observable.ts";
-import type { SpacePutAway } from "../api/app.ts";
 import type { DeviceAct, RevocationRow, Revocations, SpaceRevocation } from "../api/revocation.ts";
-import type { IdleSpaces } from "../core/idle-spaces.ts";
 import type { SpaceCore } from "../core/space-core.ts";
-import { personalSpace, type EngineDirectory } from "../core/space-directory.ts";
 import { OwnRevocations } from "../devices/own-revocations.ts";
-import { recentActs } from "./device-acts.ts";
-import { RevocationWatch } from "./revocation-state.ts";
+import { recentActs } from "../keys/device-acts.ts";
+import { RevocationWatch } from "../keys/revocation-state.ts";
 import { spaceTitle } from "../api/space-text.ts";
 import { describeSpace } from "../members/describe-space.ts";
-
-interface Directory extends EngineDirectory {
-  readonly idle: IdleSpaces | undefined;
-  readonly away: Observable<readonly SpacePutAway[]>;
-}
+import type { OpenSpaces } from "../open-spaces.ts";
 
 export class LiveRevocations implements Revocations {
-  readonly #held: Directory;
+  readonly #held: OpenSpaces;
   readonly #own: OwnRevocations;
   /** Spaces and conversations, including idle conversations, which were not loaded until now. */
   readonly #cores: Observable<readonly SpaceCore[]>;
 
-  static async open(held: Directory): Promise<Revocations> {
+  static async open(held: OpenSpaces): Promise<Revocations> {
     await Promise.all([held.whole, held.personal.get()?.ready]);
     return new LiveRevocations(held);
   }
 
-  private constructor(held: Directory) {
+  private constructor(held: OpenSpaces) {
     this.#held = held;
-    this.#own = new OwnRevocations(personalSpace(held)[1]);
+    this.#own = new OwnRevocations(held.personalSpace()[1]);
     this.#cores = derived([held.all], (open) => [
       ...open.map(({ core }) => core),
       ...Array.from(held.idle?.all.values() ?? [], (idle) => idle.core()),

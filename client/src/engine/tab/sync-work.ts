@@ -1,15 +1,9 @@
 /** Reports the unfinished saving and sync work of a tab (see core/pending-work.ts). */
-import type { Device } from "../core/device.ts";
-import type { LeaderLink } from "../core/leader-link.ts";
 import { namesWhere, type WorkReport } from "../core/pending-work.ts";
-import type { EngineDirectory } from "../core/space-directory.ts";
+import type { Engine } from "../engine.ts";
 
 /** The work that any tab can report, whether or not it is the leader. */
-export function tabWork(
-  device: Device,
-  held: EngineDirectory,
-  link: LeaderLink,
-): Partial<WorkReport> {
+export function tabWork({ device, held, link }: Engine): Partial<WorkReport> {
   const ofSpaces = held.cores.get().flatMap((core) => {
     const status = link.status.get().spaces.get(core.tag);
     return namesWhere({

@@ -13,8 +13,9 @@ import { assertName } from "../core/assert-name.ts";
 import type { Device } from "../core/device.ts";
 import { custodyOf, IdentityRecord, type OwnIdentity } from "../core/identity.ts";
 import type { LeaderLink } from "../core/leader-link.ts";
-import { type EngineDirectory, personalSpace } from "../core/space-directory.ts";
 import type { StorageWatch } from "../core/storage-state.ts";
+import type { Engine } from "../engine.ts";
+import type { OpenSpaces } from "../open-spaces.ts";
 
 /** Problems that explain why the device has no identity. They are cleared once it has one. */
 const isMissingIdentityProblem = ({ kind }: Trouble): boolean =>
@@ -33,11 +34,11 @@ export class Account {
   readonly custody: Observable<Custody> = derived([this.identity], custodyOf);
   readonly #record: IdentityRecord;
   readonly #device: Device;
-  readonly #held: EngineDirectory;
+  readonly #held: OpenSpaces;
   readonly #link: LeaderLink;
   readonly #storage: StorageWatch;
 
-  constructor(device: Device, held: EngineDirectory, link: LeaderLink, storage: StorageWatch) {
+  constructor({ device, held, link, storageWatch: storage }: Engine) {
     this.#device = device;
     this.#held = held;
     this.#link = link;
@@ -66,12 +67,12 @@ export class Account {
 
   async introduce(name: string): Promise<void> {
     assertName(name);
-    const { newPerson } = await import("./first-setup.ts");
+    const { newPerson } = await import("../devices/first-setup.ts");
     const identity = await this.#record.add(await newPerson(this.#device, name));
     this.identity.set(identity);
     this.#storage.rememberKept();
     this.#device.troubles.over(isMissingIdentityProblem);
-    await this.#held.foundPersonal(identity);
+    await this.#held.entry.foundPersonal(identity);
     this.#device.tabs.post({ kind: "records" });
     void this.#storage.look();
   }
@@ -102,14 +103,14 @@ export class Account {
 
   async #seed(secret: string | undefined): Promise<OwnIdentity["seed"]> {
     if (secret === undefined) return this.custody.get() === "words" ? this.current.seed : undefined;
-    return (await import("./custody.ts")).unlockSeed(this.#device, this.current, secret);
+    return (await import("../devices/custody.ts")).unlockSeed(this.#device, this.current, secret);
   }
 
   async manager(openAllSpaces?: () => Promise<void>): Promise<DeviceManager> {
-    const { LiveDeviceManager } = await import("./device-manager.ts");
+    const { LiveDeviceManager } = await import("../devices/device-manager.ts");
     return new LiveDeviceManager(
       this,
-      personalSpace(this.#held)[1],
+      this.#held.personalSpace()[1],
       this.#link.status,
       openAllSpaces,
     );
@@ -121,8 +122,8 @@ export class Account {
       // Untranslated: an error for developers.
       throw new Error("Settings cannot be changed before this device has an identity.");
     if (value === "" || !/^device\/\w+\/out$/u.test(key)) return personal.set(key, value);
-    const { setSigned } = await import("./signed-settings.ts");
-    const { removeOther } = await import("./removal-lock.ts");
+    const { setSigned } = await import("../devices/signed-settings.ts");
+    const { removeOther } = await import("../devices/removal-lock.ts");
     await removeOther(personal, () => setSigned(personal, this.current, key, value));
   }
 
@@ -138,7 +139,7 @@ export class Account {
   /** Whether the relay refuses to store the list of spaces that recovery depends on. */
   isRecoveryRefused(): boolean {
     return (
-      this.#link.status.get().spaces.get(personalSpace(this.#held)[0].tag)?.network.kind ===
+      this.#link.status.get().spaces.get(this.#held.personalSpace()[0].tag)?.network.kind ===
       "refused"
     );
   }
@@ -152,13 +153,13 @@ export class Account {
     carried?: string,
     { secret }: LinkOptions = {},
   ): Promise<Linking | LinkingRefusal | "restored"> {
-    const { beginLinking } = await import("./linking.ts");
+    const { beginLinking } = await import("../devices/linking.ts");
     const identity = this.identity.get() && (await this.unlocked(secret));
     return beginLinking(
       {
         device: this.#device,
         identity,
-        personal: identity && personalSpace(this.#held)[0].record.get(),
+        personal: identity && this.#held.personalSpace()[0].record.get(),
         settings: this.#held.personal.get(),
         onLinked: () => this.linked(),
       },
@@ -171,7 +172,7 @@ export class Account {
     await this.readRecords();
     this.#storage.rememberKept();
     // For a user who restored from recovery words, the personal space is derived from the seed.
-    await this.#held.foundPersonal(this.current);
+    await this.#held.entry.foundPersonal(this.current);
     this.#device.tabs.post({ kind: "records" });
   }
 
@@ -179,7 +180,7 @@ export class Account {
   async readIdentity(): Promise<OwnIdentity | undefined> {
     const identity = await this.#record.read();
     if (custodyOf(identity) !== "words" || identity?.isFurther !== true) return identity;
-    await (await import("./custody.ts")).markEarlierRecovery(this.#device);
+    await (await import("../devices/custody.ts")).markEarlierRecovery(this.#device);
     return this.#record.read();
   }
 

@@ -1,21 +1,14 @@
 /** Applies what other tabs and the leader report to the spaces open in this tab. */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import type { Device } from "../core/device.ts";
-import type { LeaderLink } from "../core/leader-link.ts";
-import type { NetworkSettings } from "../core/network-settings.ts";
-import type { EngineDirectory } from "../core/space-directory.ts";
-import type { LeaderStatus } from "../core/status.ts";
 import { applyRebase, noteCopiedPosts } from "../core/rebased.ts";
-import { reportSpaceProblems } from "./space-problems.ts";
+import { reportSpaceProblems } from "../spaces/space-problems.ts";
 import { kindOf } from "../core/space-kind.ts";
+import type { Engine } from "../engine.ts";
+import type { Observable } from "../../platform/observable.ts";
 
 /** Returns the functions that unsubscribe. */
-export function followTabs(
-  device: Device,
-  held: EngineDirectory,
-  link: LeaderLink,
-  { offline, relayOnly }: NetworkSettings,
-): (() => void)[] {
+export function followTabs({ device, held, link, networkSettings }: Engine): (() => void)[] {
+  const { offline, relayOnly } = networkSettings;
   const { tabs } = device;
   const core = (tag: SpaceTag) => held.core(tag);
   const bug = (error: unknown) => device.onBug(error);
@@ -53,11 +46,8 @@ export function followTabs(
   ];
 }
 
-export function applyStatus(
-  held: EngineDirectory,
-  { spaces }: LeaderStatus,
-  isLeading: boolean,
-): void {
+export function applyStatus({ held, link, role: { isLeading } }: Engine): void {
+  const { spaces } = link.status.get();
   const isRevoked = held.personal.get()?.core.record.get().removed !== undefined;
   for (const core of held.cores.get()) {
     const status = spaces.get(core.tag);
@@ -68,10 +58,12 @@ export function applyStatus(
       core.sentUpTo(status.sent);
     }
     const { within } = core.record.get();
+    // A feature sets `conversation` while a nested space is listed to the user.
+    const space: { tag: SpaceTag; conversation?: Observable<unknown> } | undefined = held.space(
+      core.tag,
+    );
     const isSeen =
-      within === undefined ||
-      kindOf(core) === "private notes" ||
-      !!held.space(core.tag)?.conversation?.get();
+      within === undefined || kindOf(core) === "private notes" || !!space?.conversation?.get();
     reportSpaceProblems(core, status, isSeen, isRevoked);
   }
 }

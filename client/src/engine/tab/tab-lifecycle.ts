@@ -1,42 +1,20 @@
 /** Starts and stops a tab's services. Those that the first paint needs are started first. */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { DatabaseEnd } from "../../storage/idb-kv.ts";
-import type { DeviceSettingsRecord } from "../core/device-settings.ts";
-import type { Device } from "../core/device.ts";
 import type { OwnIdentity } from "../core/identity.ts";
-import type { LeaderLink } from "../core/leader-link.ts";
-import type { NetworkSettings } from "../core/network-settings.ts";
-import type { EngineDirectory } from "../core/space-directory.ts";
-import type { StorageWatch } from "../core/storage-state.ts";
-import type { Account } from "../devices/account.ts";
 import { followTabs, applyStatus } from "./tab-updates.ts";
+import type { Engine } from "../engine.ts";
 
 /** The browser's storage estimate changes slowly. */
 const checkStorageEveryMs = 60_000;
 
-interface TabServices {
-  readonly device: Device;
-  readonly held: EngineDirectory;
-  readonly link: LeaderLink;
-  readonly account: Account;
-  readonly settingsRecord: DeviceSettingsRecord;
-  readonly networkSettings: NetworkSettings;
-  readonly storageWatch: StorageWatch;
-  readonly role: {
-    readonly isLeading: boolean;
-    begin(durable: boolean): void;
-    endSpaces(): Promise<void>;
-    close(): void;
-  };
-}
-
 export class TabLifecycle {
-  readonly #services: TabServices;
+  readonly #engine: Engine;
   readonly #unsubscribers: (() => void)[] = [];
   #closed = false;
 
-  constructor(services: TabServices) {
-    this.#services = services;
+  constructor(engine: Engine) {
+    this.#engine = engine;
   }
 
   get isClosed(): boolean {
@@ -45,8 +23,8 @@ export class TabLifecycle {
 
   /** @param isFirst whether a conversation must be open for the first paint. */
   async begin(isFirst: (conversation: SpaceTag) => boolean): Promise<void> {
-    const { device, held, link, account, settingsRecord } = this.#services;
-    const { networkSettings: network, storageWatch: storage } = this.#services;
+    const { device, held, account, settingsRecord } = this.#engine;
+    const { networkSettings: network, storageWatch: storage } = this.#engine;
     // Another tab may change the records after they are read and before this tab starts listening.
     let isChanged = false;
     const stopNoting = device.tabs.on("records", () => (isChanged = true));
@@ -62,7 +40,7 @@ export class TabLifecycle {
     else storage.rememberKept();
     // Subscribe first: some spaces load long before the last one, and the leader keeps applying
     // entries meanwhile.
-    this.#unsubscribers.push(...followTabs(device, held, link, network));
+    this.#unsubscribers.push(...followTabs(this.#engine));
     await held.begin(records, isFirst);
     stopNoting();
     this.#listen();
@@ -74,7 +52,7 @@ export class TabLifecycle {
   }
 
   databaseEnded(end: DatabaseEnd): void {
-    const { device, held, role } = this.#services;
+    const { device, held, role } = this.#engine;
     const { troubles, env } = device;
     const atMs = env.clock.now();
     this.#closed = true;
@@ -96,7 +74,7 @@ export class TabLifecycle {
   }
 
   async #joinLeaderElection(identity: OwnIdentity | undefined): Promise<void> {
-    const { device, held, storageWatch: storage, role } = this.#services;
+    const { device, held, storageWatch: storage, role } = this.#engine;
     const { platform } = device;
     if (this.#closed) return;
     const { isPrivate, persistent } = await storage.look();
@@ -112,13 +90,13 @@ export class TabLifecycle {
     // The tab that created the identity was closed before it created the personal space, which
     // holds the user's settings.
     if (identity !== undefined && held.personal.get() === undefined) {
-      await held.foundPersonal(identity);
+      await held.entry.foundPersonal(identity);
     }
     await held.forgetLeft();
   }
 
   #listen(): void {
-    const { device, held, link, role } = this.#services;
+    const { device, link, role } = this.#engine;
     const { visible } = device.platform.page;
     this.#unsubscribers.push(
       visible.subscribe(() => {
@@ -127,14 +105,14 @@ export class TabLifecycle {
       device.tabs.on("records", () => this.#recordsChanged()),
       link.status.subscribe(() => {
         void role.endSpaces();
-        applyStatus(held, link.status.get(), role.isLeading);
+        applyStatus(this.#engine);
       }),
     );
   }
 
   /** Another tab has written the identity or a space. */
   #recordsChanged(): void {
-    const { device, account } = this.#services;
+    const { device, account } = this.#engine;
     account.readRecords().catch((error: unknown) => device.troubles.storage("records", error));
   }
 }

@@ -5,45 +5,36 @@
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { LogHead } from "@skein/shared/log/store.ts";
 import { protocolVersion } from "@skein/shared/protocol/version.ts";
-import type { StorageState } from "../api/app.ts";
-import type { Trouble } from "../api/trouble.ts";
 import type { Network } from "../api/sync.ts";
-import type { Device } from "../core/device.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type {
   HoleFact,
   IgnoredBecause,
-  LeaderStatus,
   PeerFacts,
   SnapshotFacts,
   SpaceStatus,
 } from "../core/status.ts";
 import { tabsVersion } from "../core/tabs.ts";
+import type { Engine } from "../engine.ts";
 
-export interface DiagnosticsInput {
-  readonly device: Device;
-  readonly cores: readonly SpaceCore[];
-  readonly status: LeaderStatus;
-  readonly storage: StorageState;
-  readonly troubles: readonly Trouble[];
-  readonly isLeading: boolean;
-}
-
-export async function diagnose(input: DiagnosticsInput): Promise<string> {
-  const { device, cores, status, storage, troubles, isLeading } = input;
+export async function diagnose(engine: Engine): Promise<string> {
+  const { device, held, link, storageWatch, role } = engine;
+  await storageWatch.look();
+  const [status, storage] = [link.status.get(), storageWatch.state.get()];
   const lines = [
     // Untranslated: a report for developers.
     `Skein, protocol ${protocolVersion}, tabs ${tabsVersion}`,
     `at ${new Date(device.env.clock.now()).toISOString()}`,
     `browser: ${device.platform.describe()}`,
-    `database: ${device.name}; this tab ${isLeading ? "leads" : "follows"}`,
+    `database: ${device.name}; this tab ${role.isLeading ? "leads" : "follows"}`,
     `keys ${device.suite.keepsSecrets ? "kept by the browser" : "kept as bytes"}`,
     `storage: ${storage.usedBytes ?? "?"} of ${storage.quotaBytes ?? "?"} bytes, ` +
       `${storage.persistent ? "" : "not "}persistent${storage.isPrivate ? ", private window" : ""}`,
     `network: ${networkLine(status.network)}`,
-    ...troubles.map((trouble) => `trouble: ${trouble.kind}`),
+    ...device.troubles.all.get().map((trouble) => `trouble: ${trouble.kind}`),
   ];
-  for (const core of cores) lines.push(...(await spaceLines(core, status.spaces.get(core.tag))));
+  for (const core of held.cores.get())
+    lines.push(...(await spaceLines(core, status.spaces.get(core.tag))));
   return `${lines.join("\n")}\n`;
 }
 
