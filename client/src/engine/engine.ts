@@ -26,11 +26,11 @@ import { type EngineOptions, type FirstView, openDevice } from "./open-device.ts
 import { OpenSpaces } from "./open-spaces.ts";
 import { enterToken } from "./relays/enter-token.ts";
 import type { Space } from "./space.ts";
-import { Joining } from "./tab/joining.ts";
 import type { Admit } from "./tab/space-entry.ts";
 import { tabWork } from "./tab/sync-work.ts";
 import { TabLifecycle } from "./tab/tab-lifecycle.ts";
 import { TabRole } from "./tab-role.ts";
+import type { FoundInvite } from "./invites/invites.ts";
 
 interface SpaceOptions {
   /** Unless it is false, this user becomes the primary owner. */
@@ -49,7 +49,7 @@ export class Engine {
   readonly attention: AttentionReporter;
   readonly account: Account;
   readonly networkSettings: NetworkSettings;
-  readonly joining: Joining;
+
   readonly lifecycle: TabLifecycle;
   readonly role: TabRole;
 
@@ -96,7 +96,7 @@ export class Engine {
     this.attention = new AttentionReporter(link, device.platform.page, tags, device.scheduler);
     this.account = new Account(this);
     this.networkSettings = new NetworkSettings(this.settingsRecord, link);
-    this.joining = new Joining(this);
+
     this.lifecycle = this.register(new TabLifecycle(this));
     this.role = new TabRole(this);
     addWorkSource(device, () => tabWork(this));
@@ -189,12 +189,23 @@ export class Engine {
   }
 
   /** Previews an invite without using it. Accepts a link of any host, or a bare `code.secret`. */
-  readInvite(link: string): Promise<InvitePreview | InviteRefusal> {
-    return this.joining.readInvite(link);
+  async readInvite(link: string): Promise<InvitePreview | InviteRefusal> {
+    const found = await this.findInvite(link);
+    return "preview" in found ? found.preview : found;
   }
 
-  join(link: string): Promise<SpaceTag | InviteRefusal> {
-    return this.joining.join(link);
+  async join(link: string): Promise<SpaceTag | InviteRefusal> {
+    // This throws without an identity, so it comes before the invite is used up.
+    const identity = this.account.current;
+    const { acceptInvite } = await import("./invites/invites.ts");
+    const found = await this.findInvite(link);
+    return "preview" in found ? acceptInvite(this.device, this.held, identity, found) : found;
+  }
+
+  async findInvite(link: string): Promise<FoundInvite | InviteRefusal> {
+    const { findInvite } = await import("./invites/invites.ts");
+    const cores = this.held.all.get().map(({ core }) => core);
+    return findInvite(this.device, cores, link);
   }
 
   /**

@@ -10,7 +10,7 @@ import type { Engine } from "./engine.ts";
 import type { LeaderTab } from "./leader/leader-tab.ts";
 import type { LedSpace } from "./leader/led-space.ts";
 import type { Space } from "./space.ts";
-import type { SnapshotContent } from "./spaces/engine-snapshots.ts";
+import type { SnapshotContent } from "./leader/engine-snapshots.ts";
 
 /** Each hook runs for all features in the order of their list. */
 export interface Feature {

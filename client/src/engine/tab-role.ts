@@ -4,7 +4,6 @@
  */
 import type { Device } from "./core/device.ts";
 import { Leadership } from "./core/leadership.ts";
-import { DueDeletions } from "./leader/due-deletions.ts";
 import type { Leader } from "./leader/leader.ts";
 import type { Engine } from "./engine.ts";
 import type { LeaderPart } from "./feature.ts";
@@ -15,7 +14,7 @@ const leadRetryMs = 3_000;
 export class TabRole {
   readonly #engine: Engine;
   readonly #device: Device;
-  readonly #deletions: DueDeletions;
+
   #leadership: Leadership | undefined;
   #leader: Leader | undefined;
   #epoch: number | undefined;
@@ -25,7 +24,6 @@ export class TabRole {
   constructor(engine: Engine) {
     this.#engine = engine;
     this.#device = engine.device;
-    this.#deletions = new DueDeletions(engine);
   }
 
   get isLeading(): boolean {
@@ -75,12 +73,9 @@ export class TabRole {
     this.#leadership?.close();
   }
 
-  /**
-   * Deletes spaces whose scheduled deletion is due. This needs a connection, since an owner may
-   * have cancelled it.
-   */
-  endSpaces(): Promise<void> {
-    return this.#deletions.run(this.#leader);
+  /** Does nothing unless this is the leader tab, which owns the network. */
+  endSpaces(): void {
+    void this.#leader?.endSpaces();
   }
 
   async #loadLeader(): Promise<[typeof Leader, LeaderPart[]]> {

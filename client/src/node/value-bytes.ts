@@ -3,6 +3,9 @@
  * versions (Chromium's IndexedDB relies on that). There are two additions: a byte view stores only
  * its own bytes, and private keys are stored as PKCS #8. Unlike in a browser, only file permissions
  * protect those keys.
+ *
+ * Data folders, credentials and one synced setting hold these bytes, so the tagged format of
+ * backups (shared/src/device/value-bytes.ts) cannot replace them without a migration.
  */
 import { createPrivateKey, KeyObject, type webcrypto } from "node:crypto";
 import { Deserializer, Serializer } from "node:v8";

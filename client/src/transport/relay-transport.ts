@@ -37,8 +37,9 @@ import { blobsOverHttp, type Fetch } from "./blobs-over-http.ts";
 import { isHeartbeat, Pulse } from "./pulse.ts";
 import { openRelaySocket } from "./relay-socket.ts";
 
-/** The state of a space's relay connection, as engine/api/sync.ts exposes it. */
+/** The state of a space's relay connection, which the leader tab holds for all tabs. */
 export type RelayState =
+  /** The user turned on "Work offline". */
   | { readonly kind: "off" }
   | { readonly kind: "connecting"; readonly relay: string }
   | { readonly kind: "connected"; readonly relay: string }
@@ -50,6 +51,7 @@ export type RelayState =
       /** Set if the relay speaks another protocol version. It stays set during a retry. */
       readonly outdated?: OutdatedSide;
     }
+  /** A permanent refusal. There is no retry until something changes. */
   | {
       readonly kind: "refused";
       readonly relay: string;

@@ -2,7 +2,7 @@
  * The state machines by which a user's devices agree on which spaces the user is in. Each device
  * has its own record of a space. All devices share a last-writer-wins list in the personal space
  * (own-space.ts). This file defines the record's transitions and the action for each combination of
- * record and list; client/src/engine/devices/own-spaces.ts performs the actions. "Put away"
+ * record and list; client/src/engine/leader/own-spaces.ts performs the actions. "Put away"
  * removes a space from one device only.
  *
  *               put away                  all is elsewhere

@@ -178,7 +178,7 @@ it("a device writes its delivery receipts to disk only if they changed or the la
   expect(await writes()).toBe(0);
 
   // A relay has lost data. The ledger only grows, so it does not reflect that.
-  core.sentUpTo({ sentTo: 0, storedTo: 0 });
+  core.ownLog.sentUpTo({ sentTo: 0, storedTo: 0 });
   expect(await writes()).toBe(1);
   expect((await readReceiptRow(kv, tag))?.storedTo).toBe(0);
 });
@@ -260,7 +260,7 @@ it("hides read receipts from a device that has not yet learned that they are off
   const markAt = ({ space }: Talker) => space.core.board.readMark(ana.channel.id, replica).size;
   await vi.waitFor(() => expect(markAt(phone)).toBe(1), eventually);
   // The device reads before the setting arrives.
-  ana.space.core.heardReceipts(replica, [
+  ana.space.core.registers.heardReceipts(replica, [
     { document: ana.channel.id, vector: phone.space.core.board.readMark(ana.channel.id, replica) },
   ]);
   phone.browser.online.set(true);

@@ -11,7 +11,7 @@ import { custodyKey, forgetKey } from "@skein/client/engine/devices/device-reque
 import { goneKey } from "@skein/client/engine/devices/signed-out.ts";
 import { PersonalSettings } from "@skein/client/engine/core/settings.ts";
 import { SpaceCore } from "@skein/client/engine/core/space-core.ts";
-import { ownSpaceOf } from "@skein/client/engine/devices/own-spaces.ts";
+import { ownSpaceOf } from "@skein/client/engine/devices/listed-keys.ts";
 import { rotateWithout } from "@skein/client/engine/devices/personal-rotation.ts";
 import { memberOf } from "@skein/client/engine/devices/custody.ts";
 import { signRevocation } from "@skein/shared/space/revoking.ts";

@@ -204,7 +204,7 @@ describe("deleting a document", () => {
       if (state === "closed") a.provider.destroy();
       await settle();
       reads.mockRestore();
-      core.filled(nextDocument(core, documentNamed(core, "plan")));
+      core.onFilled.emit(nextDocument(core, documentNamed(core, "plan")));
       await settle();
       expect([a.errors, await textIn(ana)]).toEqual([[], "Attic"]);
       expect(await namesIn(ana)).toEqual(["plan"]);

@@ -1,7 +1,7 @@
 /** `untilIdle`, which the common set-up relies on. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { LeaderFiles } from "@skein/client/runtime/files/leader-files.ts";
+import { FileKeeper } from "@skein/client/engine/blobs/file-keeper.ts";
 import { ownSpaceKey } from "@skein/shared/space/own-space.ts";
 import { another, arrive, eventually, talking, textsIn } from "../../support/app-people.ts";
 import { AppWorld } from "../../support/app-world.ts";
@@ -28,7 +28,7 @@ it("the untilIdle test helper waits for a write that a timer has yet to start", 
 
 it("no background write happens after the shared test setup returns", async () => {
   // Lease renewal is periodic maintenance. It would start during this test if set-up took ten seconds.
-  vi.spyOn(LeaderFiles.prototype, "connected").mockImplementation(() => {});
+  vi.spyOn(FileKeeper.prototype, "connected").mockImplementation(() => {});
   const people = await talking(world, "Ana", "Ben", "Cleo");
   const writes = people.map(({ space }) => vi.spyOn(space.core.device.kv, "write"));
   // Longer than the slowest debounce, so that a timer missing from the report fires here.

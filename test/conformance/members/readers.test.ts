@@ -181,8 +181,8 @@ it("a reader who rejoins is a member even if their earlier departure arrives lat
   await vi.waitFor(() => expect(tab.app.space(space.tag)).toBeUndefined(), eventually);
   const { core } = await joined(tab, link);
   const late = Promise.withResolvers<void>();
-  const registered = core.registered.bind(core);
-  vi.spyOn(core, "registered").mockImplementation(async (register) => {
+  const registered = core.registers.registered.bind(core.registers);
+  vi.spyOn(core.registers, "registered").mockImplementation(async (register) => {
     if (register.replica === space.core.replica) await late.promise;
     await registered(register);
   });

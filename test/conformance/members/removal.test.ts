@@ -63,7 +63,7 @@ it("a removed member can read nothing new, while the others keep syncing", async
   const { log, head } = cleo.space.core;
   const post = draftPost("Too late", Date.now());
   if (post.kind === "refused") throw new Error(post.reason);
-  ben.space.core.arriving({
+  ben.space.core.entries.arriving({
     ...{ replica: log, seq: head.get() + 2, hash: new Uint8Array(32), lamport: 50, deps: [] },
     ...{ document: ben.channel.id, operations: [post.operation], nonces: new Map() },
     ...{ openedAt: 1, appliedAtMs: Date.now() },

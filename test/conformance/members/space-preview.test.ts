@@ -43,8 +43,10 @@ async function paintAndLoadSlowly({
   space: { core },
   paint,
 }: Awaited<ReturnType<typeof reload>>): Promise<void> {
-  const readOutgoing = core.readOutgoing.bind(core);
-  vi.spyOn(core, "readOutgoing").mockImplementationOnce(() => pause(300).then(readOutgoing));
+  const readOutgoing = core.unsentFiles.readOutgoing.bind(core.unsentFiles);
+  vi.spyOn(core.unsentFiles, "readOutgoing").mockImplementationOnce(() =>
+    pause(300).then(readOutgoing),
+  );
   paint();
   await core.ready;
 }

@@ -1,7 +1,7 @@
 /** A relay stores a file as long as members of its space keep connecting. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
-import { LeaderFiles } from "@skein/client/runtime/files/leader-files.ts";
+import { FileKeeper } from "@skein/client/engine/blobs/file-keeper.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import { DeviceFileStore } from "@skein/shared/device/file-store.ts";
 import { another, eventually, talking, type Talker, textsIn } from "../../support/app-people.ts";
@@ -96,7 +96,7 @@ it("a device extends the expiry of files that sync late in a connection", async 
 
 it("a connected device schedules the next extension of its files' expiry within a day", async () => {
   const [ana] = await talking(world, "Ana");
-  const files = new LeaderFiles({
+  const files = new FileKeeper({
     core: ana.space.core,
     sessions: () => [],
     isAtRest: () => true,

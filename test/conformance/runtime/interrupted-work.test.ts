@@ -62,7 +62,7 @@ it.each(["leave", "putAway"] as const)(
 it("retries reading devices' status records after a storage failure, and clears the warning", async () => {
   const { core } = ben.space;
   const read = vi.spyOn(core.device.store, "registers").mockRejectedValueOnce(failure);
-  core.readRegisters();
+  core.registers.readRegisters();
   await untilWarnings("storage failed");
   await untilWarnings();
   expect(read).toHaveResolvedTimes(1);

@@ -1,6 +1,6 @@
 /** A program that closes right after it has received or read something still sends its receipts. */
 import { setTimeout as sleep } from "node:timers/promises";
-import { LeaderMarks } from "@skein/client/engine/receipts/leader-marks.ts";
+import { LeaderMarks } from "@skein/client/engine/leader/leader-marks.ts";
 import type { FullSpace } from "@skein/client/sdk/types.ts";
 import { Comparison } from "@skein/shared/sync/comparison.ts";
 import { afterEach, describe, expect, it, vi } from "vitest";

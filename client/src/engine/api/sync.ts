@@ -2,29 +2,9 @@
 import type { StallReason } from "@skein/shared/device/file-transfers.ts";
 import type { Connections } from "@skein/shared/gossip/connections.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
-import type { OutdatedSide } from "@skein/shared/protocol/version.ts";
+import type { RelayState } from "../../transport/relay-transport.ts";
 
-export type Network =
-  /** The user turned on "Work offline". */
-  | { readonly kind: "off" }
-  /** The state of the relay connection, which the leader tab holds for all tabs. */
-  | { readonly kind: "connecting"; readonly relay: string }
-  | { readonly kind: "connected"; readonly relay: string }
-  | {
-      readonly kind: "waiting";
-      readonly relay: string;
-      readonly retryAtMs: number;
-      readonly reason: string;
-      /** Set if the relay speaks another protocol version. It stays set during a retry. */
-      readonly outdated?: OutdatedSide;
-    }
-  /** A permanent refusal. There is no retry until something changes. */
-  | {
-      readonly kind: "refused";
-      readonly relay: string;
-      readonly code: number;
-      readonly reason: string;
-    };
+export type Network = RelayState;
 
 export type HandAnswer =
   /** A code to pass to the other device. */

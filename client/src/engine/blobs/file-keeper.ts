@@ -234,7 +234,7 @@ export class FileKeeper implements LeaderFeature {
   #announceTransfer(object: ObjectRef, way: "in" | "out"): void {
     const { core } = this.#options;
     const file = nameOfObject(object);
-    core.fileMoved(file, way);
+    core.unsentFiles.fileMoved(file, way);
     core.device.tabs.post({ kind: "file moved", space: core.tag, file, way });
   }
 
@@ -462,7 +462,7 @@ export class FileKeeper implements LeaderFeature {
     const { core } = this.#options;
     if ((await this.shelf.say([object], atMs)).length > 0) return;
     const files = [nameOfObject(object)];
-    core.filesGoOut(files);
+    core.unsentFiles.filesGoOut(files);
     core.device.tabs.post({ kind: "wish", wish: { kind: "send files", space: core.tag, files } });
   }
 

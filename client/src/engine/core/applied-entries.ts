@@ -40,6 +40,7 @@ export class AppliedEntries {
     this.arrivals.kept(applied.vector, []);
   }
 
+  /** Displays an entry before it is stored, unless it already is. False if too many are pending. */
   arriving(entry: ReadyEntry): boolean {
     if (this.arrivals.isFull) return false;
     if (covers(this.#core.vector.get(), entry.replica, entry.seq)) return true;

@@ -1,3 +1,16 @@
+import type { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
+import type { Replica } from "@skein/shared/replica.ts";
+import type { Effects } from "@skein/shared/sync/effects.ts";
+import type { SpaceCore } from "./space-core.ts";
+
+/** The part of `EngineServices` that exists before its services start. */
+export interface LedReplica {
+  readonly core: SpaceCore;
+  readonly replica: Replica;
+  readonly desk: OwnRegisterStore;
+  readonly effects: Effects;
+}
+
 /**
  * Work that runs for one space while this tab is the leader, the one tab of a device that syncs.
  */

@@ -1,19 +1,15 @@
 /** Loads the stored state of a space into a tab. */
 import type { LogHead } from "@skein/shared/log/store.ts";
-import type { AppliedEntries } from "./applied-entries.ts";
 import { readMembership, readOpeningCache, writeOpeningCache } from "./opening-cache.ts";
 import { readReceiptRow } from "./receipt-rows.ts";
 import type { SpaceCore } from "./space-core.ts";
 import type { SpaceMembers } from "./space-members.ts";
-import type { SpaceRegisters } from "./space-registers.ts";
 import { spansOf } from "@skein/shared/receipt/scope.ts";
 
 /** Resolves to the head of this device's log, or undefined if the log is empty. */
 export async function loadSpace(
   core: SpaceCore,
   members: SpaceMembers,
-  entries: AppliedEntries,
-  spaceRegisters: SpaceRegisters,
 ): Promise<LogHead | undefined> {
   const { store, models, kv } = core.device;
   const [readingHeads, readingCache] = [store.heads(core.tag), readOpeningCache(kv, core.tag)];
@@ -28,7 +24,7 @@ export async function loadSpace(
     store.registers(core.tag),
     readReceiptRow(kv, core.tag),
     readingCache,
-    core.readOutgoing(),
+    core.unsentFiles.readOutgoing(),
     core.follower?.readSettings(),
   ]);
   for (const { replica, branch } of heads) {
@@ -36,21 +32,21 @@ export async function loadSpace(
   }
   core.scope.learnBranches(spansOf(heads));
   const head = heads.find(({ replica }) => replica === log);
-  if (head !== undefined) core.appendedElsewhere(head);
-  entries.restore(applied);
+  if (head !== undefined) core.ownLog.appendedElsewhere(head);
+  core.entries.restore(applied);
   members.rules.holds(heads.reduce((sum, { to }) => sum + to, 0));
   const unknownBefore = parked.filter(({ document }) => document === core.documents.membership);
   await members.rules.restore([...kept, ...unknownBefore], "kept", memo);
   core.follower?.addMembership(kept);
   members.publish();
   if (receipts !== undefined) {
-    spaceRegisters.receipts.recall(receipts.ledger);
-    core.sentUpTo({
+    core.registers.receipts.recall(receipts.ledger);
+    core.ownLog.sentUpTo({
       sentTo: core.ledger.storedTo(core.log),
       storedTo: Math.max(core.sent.get().storedTo, receipts.storedTo),
     });
   }
-  await spaceRegisters.load(registers, memo);
+  await core.registers.load(registers, memo);
   // A failed cache write only makes the next start slower.
   core.device.shown.then(() => writeOpeningCache(kv, core.tag, memo)).catch(() => {});
   return head;

@@ -139,6 +139,7 @@ export class OwnLog {
     await this.#introduction;
   }
 
+  /** Continues in `log`, keeping the seq. Resets `sent`, which may describe another branch. */
   goesOnIn(log: ReplicaId): void {
     if (log === this.#log || this.#formerLogs.has(log)) return;
     this.#formerLogs.add(this.#log);

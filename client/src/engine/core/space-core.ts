@@ -9,7 +9,7 @@
  */
 import type { OrderKey } from "@skein/shared/crdt/order-key.ts";
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
-import type { OpId, RawOperation, Stamp } from "@skein/shared/crdt/crdt.ts";
+import type { RawOperation, Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { Keyring } from "@skein/shared/crypto/keyring.ts";
 import type { EntrySealer } from "@skein/shared/crypto/seal.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
@@ -17,9 +17,8 @@ import type { SigningPair } from "@skein/shared/crypto/suite.ts";
 import type { MembershipClaim } from "@skein/shared/space/membership-fact.ts";
 import type { Gate } from "@skein/shared/device/gate.ts";
 import { RegisterValues, type RegisterTopic } from "@skein/shared/device/register-topics.ts";
-import type { AppliedState, ReadyEntry } from "@skein/shared/device/store.ts";
+import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { Appending, WriterPosition, WrittenEntry } from "@skein/shared/device/writer.ts";
-import type { ReceiptPart } from "@skein/shared/gossip/receipt-part.ts";
 import type {
   BlobId,
   DocumentId,
@@ -34,7 +33,7 @@ import {
   knownDocument,
 } from "@skein/shared/log/known-document.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
-import type { LogHead, StoredRegister } from "@skein/shared/log/store.ts";
+import type { LogHead } from "@skein/shared/log/store.ts";
 import type { ReceiptLedger } from "@skein/shared/receipt/ledger.ts";
 import type { Roster } from "@skein/shared/receipt/receipt.ts";
 import type { MembershipOperation } from "@skein/shared/space/membership-operation.ts";
@@ -55,7 +54,7 @@ import { SpaceMembers } from "./space-members.ts";
 import { SpacePreview } from "./space-preview.ts";
 import { type SpaceRecord, SpaceRecords } from "./space-records.ts";
 import { SpaceRegisters } from "./space-registers.ts";
-import { untilApplied, untilFilled } from "./space-waits.ts";
+import { untilApplied } from "./space-waits.ts";
 import type { SentMarks } from "./status.ts";
 import { UnsentFiles } from "./unsent-files.ts";
 import { ReceiptScope, type ScopeFacts } from "@skein/shared/receipt/scope.ts";
@@ -166,12 +165,12 @@ export class SpaceCore {
   /** For a conversation, returns the enclosing space if it is open, which has the names. */
   outer: (() => this | undefined) | undefined;
 
+  readonly registers: SpaceRegisters;
+  readonly entries: AppliedEntries;
+  readonly ownLog: OwnLog;
+  readonly unsentFiles = new UnsentFiles(this);
   readonly #records: SpaceRecords;
   readonly #members: SpaceMembers;
-  readonly #registers: SpaceRegisters;
-  readonly #entries: AppliedEntries;
-  readonly #ownLog: OwnLog;
-  readonly #files = new UnsentFiles(this);
   #whispers = 0;
 
   static async open(...options: Parameters<typeof SpaceCore.prepare>): Promise<SpaceCore> {
@@ -222,20 +221,19 @@ export class SpaceCore {
     this.#members = new SpaceMembers(this);
     this.membership = new Cell(this.#members.rules.membership);
     this.gate = this.#members.gate;
-    this.#registers = new SpaceRegisters(this, this.#members.rules);
+    this.registers = new SpaceRegisters(this, this.#members.rules);
     this.board = new RegisterValues(this.keyring);
     // Revoked and read-only devices have no "voice": their verdicts on snapshots are ignored.
     this.board.hasVoice = (replica) => this.#members.hasVoice(replica);
     this.membership.subscribe(() => {
-      if (this.#registers.receipts.noteOwn()) this.#registers.changed();
+      if (this.registers.receipts.noteOwn()) this.registers.changed();
     });
     for (const feature of device.features) Object.assign(this, feature.core?.(this));
-    this.#entries = new AppliedEntries(this, this.#members);
-    this.#ownLog = new OwnLog(this, () => this.#entries.arrivals.lamport);
+    this.entries = new AppliedEntries(this, this.#members);
+    this.ownLog = new OwnLog(this, () => this.entries.arrivals.lamport);
     this.record.subscribe(() => updateKeyring(this));
-    const load = (): Promise<LogHead | undefined> =>
-      loadSpace(this, this.#members, this.#entries, this.#registers);
-    this.ready = this.#ownLog.open(() => this.preview?.deferLoad(load) ?? load());
+    const load = (): Promise<LogHead | undefined> => loadSpace(this, this.#members);
+    this.ready = this.ownLog.open(() => this.preview?.deferLoad(load) ?? load());
   }
 
   close(): void {
@@ -243,8 +241,8 @@ export class SpaceCore {
     // A load that is abandoned also resolves `ready`.
     if (this.preview) this.preview.outline = undefined;
     this.follower?.close();
-    this.#entries.close();
-    this.#ownLog.close();
+    this.entries.close();
+    this.ownLog.close();
   }
 
   get replica(): ReplicaId {
@@ -313,17 +311,17 @@ export class SpaceCore {
 
   /** The log that this device appends to: its original one or, after a fork, its own branch. */
   get log(): ReplicaId {
-    return this.#ownLog.log;
+    return this.ownLog.log;
   }
 
   /** The number of this tab's operations that are not committed yet. */
   get pending(): number {
-    return this.#ownLog.pending;
+    return this.ownLog.pending;
   }
 
   /** The random id of this tab's writing session, from which its CRDT client ids derive. */
   get nonce(): Uint8Array<ArrayBuffer> {
-    return this.#ownLog.nonce;
+    return this.ownLog.nonce;
   }
 
   /** Resolves once the operations are committed, in call order, with no timeout. */
@@ -332,7 +330,7 @@ export class SpaceCore {
     build: (position: WriterPosition) => readonly RawOperation[],
     appending?: Appending,
   ): Promise<WrittenEntry> {
-    return this.#ownLog.append(document, build, appending);
+    return this.ownLog.append(document, build, appending);
   }
 
   /** @param more further operations for the same entry. */
@@ -340,7 +338,7 @@ export class SpaceCore {
     operation: MembershipOperation,
     more: readonly RawOperation[] = [],
   ): Promise<WrittenEntry> {
-    return this.#ownLog.appendMembership(operation, more);
+    return this.ownLog.appendMembership(operation, more);
   }
 
   /**
@@ -350,28 +348,15 @@ export class SpaceCore {
    * messages.
    */
   introduce(): Promise<void> {
-    return this.#ownLog.introduce();
-  }
-
-  /** Continues in `log`, keeping the seq. Resets `sent`, which may describe another branch. */
-  goesOnIn(log: ReplicaId): void {
-    this.#ownLog.goesOnIn(log);
-  }
-
-  appendedElsewhere(head: LogHead): void {
-    this.#ownLog.appendedElsewhere(head);
+    return this.ownLog.introduce();
   }
 
   /**
    * Takes the leader tab's knowledge of forked logs, which decides the entries that a delivery or
-   * read receipt covers. Call it before `sentUpTo`, so that no receipt is shown without it.
+   * read receipt covers. Call it before `ownLog.sentUpTo`, so that no receipt is shown without it.
    */
   learnScope(facts: ScopeFacts, sentTo = this.sent.get().sentTo): void {
-    if (this.#registers.receipts.learnScope(facts, sentTo)) this.#registers.changed();
-  }
-
-  sentUpTo(marks: SentMarks): void {
-    this.#ownLog.sentUpTo(marks);
+    if (this.registers.receipts.learnScope(facts, sentTo)) this.registers.changed();
   }
 
   /** Whether the log's first entry exists. Until then, others do not count this as a member. */
@@ -434,12 +419,12 @@ export class SpaceCore {
 
   /** Makes the registers of these topics readable, by deriving their opaque names. */
   know(topics: readonly RegisterTopic[]): Promise<void> {
-    return this.#registers.know(topics);
+    return this.registers.know(topics);
   }
 
   /** The furthest delivery ever recorded for this device's entries. */
   get ledger(): ReceiptLedger {
-    return this.#registers.receipts.ledger;
+    return this.registers.receipts.ledger;
   }
 
   /**
@@ -447,28 +432,7 @@ export class SpaceCore {
    * may be written much later, or one in the enclosing space.
    */
   namesChanged(): void {
-    this.#registers.changed();
-  }
-
-  registered(register: StoredRegister): Promise<void> {
-    return this.#registers.registered(register);
-  }
-
-  heardReceipts(from: ReplicaId, parts: readonly ReceiptPart[]): void {
-    this.#registers.heardReceipts(from, parts);
-  }
-
-  readRegisters(): void {
-    this.#registers.readRegisters();
-  }
-
-  /** Displays an entry before it is stored, unless it already is. False if too many are pending. */
-  arriving(entry: ReadyEntry): boolean {
-    return this.#entries.arriving(entry);
-  }
-
-  applied(entries: readonly ReadyEntry[], state: AppliedState): Promise<void> {
-    return this.#entries.applied(entries, state);
+    this.registers.changed();
   }
 
   /**
@@ -476,14 +440,9 @@ export class SpaceCore {
    * stored, or after a second, so that a new entry can follow them. Undefined if there are none.
    */
   untilSeen(): Promise<void> | undefined {
-    const seen = this.#entries.arrivals.untilSeen();
+    const seen = this.entries.arrivals.untilSeen();
     if (seen !== undefined) this.onAwaited.emit();
     return seen;
-  }
-
-  /** Resolves once a displayed message is stored. Undefined if it already is. */
-  untilKept(message: OpId): Promise<void> | undefined {
-    return this.#entries.arrivals.untilKept(message);
   }
 
   /** Waits for own entries up to `seq` to be applied, at most `msMax`: there may be no leader. */
@@ -491,31 +450,9 @@ export class SpaceCore {
     return untilApplied(this, seq, msMax);
   }
 
-  /** Waits for the next snapshot part, or a change of leader: the caller must then ask again. */
-  untilFilled(document: DocumentId): { readonly once: Promise<void>; readonly stop: () => void } {
-    return untilFilled(this, document);
-  }
-
-  filled(document: DocumentId): void {
-    this.onFilled.emit(document);
-  }
-
-  /** Like `filled`, in all tabs. The leader calls it. */
+  /** Fires `onFilled` in all tabs. The leader calls it. */
   tellFilled(document: DocumentId): void {
     this.device.tabs.post({ kind: "filled", space: this.tag, document });
-    this.filled(document);
-  }
-
-  /** Reloads `outgoing`, since an uploading tab may die before it announces that it is done. */
-  readOutgoing(): Promise<void> {
-    return this.#files.readOutgoing();
-  }
-
-  filesGoOut(files: readonly BlobId[]): void {
-    this.#files.filesGoOut(files);
-  }
-
-  fileMoved(file: BlobId, way: "in" | "out"): void {
-    this.#files.fileMoved(file, way);
+    this.onFilled.emit(document);
   }
 }

@@ -24,5 +24,5 @@ export function updateKeyring(core: SpaceCore): void {
   const epochs = contentKeys.map((key) => core.keyring.add(key));
   const newest = epochs.at(-1);
   if (newest !== undefined) core.keyring.use(newest);
-  if (core.keyring.keys.length > before) core.readRegisters();
+  if (core.keyring.keys.length > before) core.registers.readRegisters();
 }

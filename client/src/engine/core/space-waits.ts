@@ -25,6 +25,7 @@ export async function untilApplied(core: SpaceCore, seq: number, msMax?: number)
   });
 }
 
+/** Waits for the next snapshot part, or a change of leader: the caller must then ask again. */
 export function untilFilled(
   core: SpaceCore,
   document: DocumentId,

@@ -12,6 +12,7 @@ export class UnsentFiles {
     this.#core = core;
   }
 
+  /** Reloads `outgoing`, since an uploading tab may die before it announces that it is done. */
   async readOutgoing(): Promise<void> {
     let countBefore: number;
     let outgoing: readonly BlobId[];

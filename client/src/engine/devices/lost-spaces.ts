@@ -16,7 +16,7 @@ import {
 import { understandSetting } from "@skein/shared/space/setting.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import { SpaceRecords } from "../core/space-records.ts";
-import { opensSpace, ownSpaceOf } from "./own-spaces.ts";
+import { opensSpace, ownSpaceOf } from "./listed-keys.ts";
 import { authorOf } from "./signed-settings.ts";
 
 type Joined = Extract<OwnSpace, { state: "in" }>;

@@ -4,7 +4,6 @@ import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { epochIdOf } from "@skein/shared/crypto/keyring.ts";
 import { openRegister } from "@skein/shared/crypto/sealed-register.ts";
 import { type RegisterTopic, topicName } from "@skein/shared/device/register-topics.ts";
-import type { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
 import type { EpochId } from "@skein/shared/id/id.ts";
 import type { StoredRegister } from "@skein/shared/log/store.ts";
 import type { Replica } from "@skein/shared/replica.ts";
@@ -17,13 +16,10 @@ import {
 import { contentKeyOf } from "@skein/shared/space/rotation.ts";
 import { hashOf, knownCertificate } from "../core/key-record.ts";
 import { keysAside } from "../core/keys-aside.ts";
-import type { SpaceCore } from "../core/space-core.ts";
 import { readEpochs } from "./key-change.ts";
+import type { LedReplica } from "../core/leader-service.ts";
 
-export interface ArchivePagesOptions {
-  readonly core: SpaceCore;
-  readonly replica: Replica;
-  readonly desk: OwnRegisterStore;
+export interface ArchivePagesOptions extends LedReplica {
   readonly registers: { readBack(topic: RegisterTopic, replica: Replica): Promise<void> };
 }
 

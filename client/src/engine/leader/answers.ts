@@ -14,7 +14,7 @@ import type { LeaderTab } from "./leader-tab.ts";
 export function answerRelayRequests(leader: LeaderTab): void {
   leader.answer(inviteRequest, async (space, fields) => {
     const answer = await askRelay(leader, space, { type: "invite", ...fields });
-    if (answer.kind === "done") leader.spaces.get(space)?.onInvited();
+    if (answer.kind === "done") leader.spaces.get(space)?.services.snapshots.keeper.onInvited();
     return answer;
   });
   leader.answer(uninviteRequest, (space, { codeHash }) =>

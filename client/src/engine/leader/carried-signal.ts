@@ -5,12 +5,10 @@ import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import type { ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import { parseWhisper } from "@skein/shared/protocol/whisper-intake.ts";
 import { decodeHandCode } from "@skein/shared/sync/hand-code.ts";
-import type { IdleSpaces } from "../core/idle-spaces.ts";
-import type { LedSpaces } from "./led-spaces.ts";
+import type { LeaderTab } from "./leader-tab.ts";
 
 export function deliverCarriedSignal(
-  spaces: LedSpaces,
-  idle: IdleSpaces | undefined,
+  { spaces, engine }: LeaderTab,
   outer: SpaceTag,
   from: ReplicaId,
   bytes: Uint8Array,
@@ -20,7 +18,8 @@ export function deliverCarriedSignal(
   const whisper = parseWhisper(code.whisper);
   if (isMalformed(whisper)) return;
   // Load the conversation if it is not loaded. It misses this signal, but the sender repeats it.
-  idle?.wake(whisper.space);
+  engine.held.idle?.wake(whisper.space);
   const conversation = spaces.get(whisper.space);
-  if (conversation?.core.record.get().within === outer) conversation.carried.hear(from, code);
+  if (conversation?.core.record.get().within === outer)
+    conversation.services.carried.hear(from, code);
 }

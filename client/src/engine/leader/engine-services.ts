@@ -28,27 +28,30 @@ import { ConnectionWatch } from "../peers/connection-watch.ts";
 import { LeaderPresence } from "../peers/leader-presence.ts";
 import { ReceiptRowWriter } from "../receipts/receipt-row-writer.ts";
 import { holdLastReceipts } from "../receipts/last-receipts.ts";
-import { LeaderMarks } from "../receipts/leader-marks.ts";
+import { LeaderMarks } from "./leader-marks.ts";
 import { LeaderReceipts } from "../receipts/leader-receipts.ts";
 import { sealKeyWhisper, shouldAnswerKeyRequest, presentOwners } from "../spaces/key-whispers.ts";
 import { LeaderBroadcast } from "../spaces/leader-broadcast.ts";
-import { EngineSnapshots, type SnapshotContent } from "../spaces/engine-snapshots.ts";
+import { EngineSnapshots, type SnapshotContent } from "./engine-snapshots.ts";
 import { LogDamage } from "../spaces/log-damage.ts";
 import type { OwnRegisters } from "../spaces/own-registers.ts";
 import { PresentDevices } from "../spaces/present-devices.ts";
 import { SyncProgress } from "../spaces/sync-progress.ts";
 import { addWorkSource } from "../core/pending-work.ts";
-import { leaderWork } from "../spaces/leader-work.ts";
+import { leaderWork } from "./leader-work.ts";
 import { ReceiptRouting } from "../receipts/receipt-routing.ts";
 import type { EngineHost, LedSpace } from "./led-space.ts";
 import { loadRetirement } from "../members/load-retirement.ts";
+import type { LeaderTab } from "./leader-tab.ts";
+import { deliverCarriedSignal } from "./carried-signal.ts";
+import type { FileKeeperOptions } from "../blobs/file-keeper.ts";
 
 const noLogs: ReadonlyMap<ReplicaId, EpochId> = new Map();
 
 /** What is read from the database before the services start. */
 export interface EngineStart {
   readonly core: SpaceCore;
-  readonly leaderEpoch: number;
+
   readonly base: ReplicaBase;
   readonly registers: OwnRegisters;
   readonly noticeName: RegisterName;
@@ -56,6 +59,9 @@ export interface EngineStart {
 
 export class EngineServices extends LeaderServices {
   readonly core: SpaceCore;
+  readonly leader: LeaderTab;
+  readonly host: EngineHost;
+  readonly shelf: SnapshotStore;
   readonly replica: Replica;
   readonly effects: Effects;
   readonly registers: OwnRegisters;
@@ -77,15 +83,16 @@ export class EngineServices extends LeaderServices {
   readonly marks: LeaderMarks;
   readonly features: LeaderFeature[] = [];
   readonly #featureServices = new LeaderServices();
-  readonly #host: EngineHost;
 
-  constructor(space: LedSpace, host: EngineHost, start: EngineStart, content: SnapshotContent) {
+  constructor(space: LedSpace, start: EngineStart, content: SnapshotContent) {
     super();
-    const { core, leaderEpoch, base, registers, noticeName } = start;
+    const { leader, host } = space;
+    const { core, base, registers, noticeName } = start;
     const { desk } = registers;
     const { device, tag } = core;
     const { env, onBug } = device;
-    this.#host = host;
+    this.leader = leader;
+    this.host = host;
     this.core = core;
     this.broadcast = new LeaderBroadcast(core);
     this.noticeName = noticeName;
@@ -95,11 +102,11 @@ export class EngineServices extends LeaderServices {
     this.passingOn = new MessageForwarder(env, core.replica);
     this.firstDevices = new FirstDevices(
       core,
-      () => host.personal(),
+      () => this.#personal(),
       () => this.replica.isAtRest && this.progress.isLevel,
     );
-    const shelf = new SnapshotStore(device.kv, tag);
-    this.replica = this.#newReplica(space, start, shelf);
+    this.shelf = new SnapshotStore(device.kv, tag);
+    this.replica = this.#newReplica(space, base);
     this.progress = new SyncProgress(core, this.replica);
     this.damage = new LogDamage(core, this.replica, () => host.onChanged());
     this.comingIn = new DeviceIntroduction({
@@ -114,19 +121,8 @@ export class EngineServices extends LeaderServices {
       },
       onChanged: () => host.onChanged(),
     });
-    this.snapshots = new EngineSnapshots(content, {
-      core,
-      leaderEpoch,
-      desk,
-      shelf,
-      noticeName,
-      replica: this.replica,
-      isPartial: base.isPartial,
-      onChanged: () => host.onChanged(),
-      onOwnAtStake: () => this.damage.sawSnapshotRefused(),
-      request: (request) => host.request(request),
-    });
-    this.carried = this.#newCarriedSignals(host);
+    this.snapshots = new EngineSnapshots(content, this, base.isPartial);
+    this.carried = this.#newCarriedSignals();
     this.presence = this.#newPresence(host);
     this.devices = new PresentDevices(core, this.presence);
     this.connections = new ConnectionWatch({
@@ -138,20 +134,10 @@ export class EngineServices extends LeaderServices {
       onChanged: () => host.onChanged(),
     });
     this.keys = this.#newKeys(space, host);
-    this.receipts = new LeaderReceipts({ core, desk, presence: this.presence });
-    this.marks = new LeaderMarks({
-      core,
-      desk,
-      readBack: (topic) => registers.readBack(topic, this.replica),
-      withhold: (topic) => registers.withhold(topic, this.replica),
-      onChanged: () => {
-        this.replica.tick();
-        host.onChanged();
-      },
-      keep: (document, vector) => host.keepMark(document, vector),
-    });
+    this.receipts = new LeaderReceipts(this, this.presence);
+    this.marks = new LeaderMarks(this);
     this.firstDevices.look();
-    this.#registerAll(host, leaderEpoch);
+    this.#registerAll(host);
     this.plugIn(
       loadLateEntries(core, this.replica, this.snapshots.keeper),
       loadRetirement(
@@ -177,11 +163,18 @@ export class EngineServices extends LeaderServices {
     this.receipts.met(present, wasCutOff);
   }
 
-  #newReplica(
-    space: LedSpace,
-    { core, leaderEpoch, base }: EngineStart,
-    shelf: SnapshotStore,
-  ): Replica {
+  fileKeeperOptions(): FileKeeperOptions {
+    return {
+      core: this.core,
+      sessions: () => this.replica.exchange.sessions,
+      isAtRest: () => this.replica.isAtRest,
+      renewMore: (relay) => this.snapshots.keeper.renewOffered(relay),
+      onChanged: () => this.host.onChanged(),
+    };
+  }
+
+  #newReplica(space: LedSpace, base: ReplicaBase): Replica {
+    const { core, shelf } = this;
     const { device, tag, gate, keyring } = core;
     const { env, suite, store, onBug } = device;
     return new Replica(
@@ -191,7 +184,7 @@ export class EngineServices extends LeaderServices {
         tag,
         self: core.replica,
         store,
-        leaderEpoch,
+        leaderEpoch: this.leader.epoch,
         keyring,
         gate,
         registers: this.desk,
@@ -213,12 +206,13 @@ export class EngineServices extends LeaderServices {
     );
   }
 
-  #newCarriedSignals(host: EngineHost): CarriedSignals {
+  #newCarriedSignals(): CarriedSignals {
+    const { within } = this.core.record.get();
     return new CarriedSignals({
       core: this.core,
       sessions: () => this.replica.exchange.sessions,
       outer: () => {
-        const outer = host.outer();
+        const outer = within && this.leader.spaces.get(within)?.services;
         return (
           outer && {
             core: outer.core,
@@ -232,7 +226,7 @@ export class EngineServices extends LeaderServices {
   }
 
   #newPresence(host: EngineHost): LeaderPresence {
-    const { core } = this;
+    const { core, leader } = this;
     return new LeaderPresence({
       core,
       replica: () => this.replica,
@@ -243,12 +237,15 @@ export class EngineServices extends LeaderServices {
       },
       onReceipts: (from, parts) => this.receipts.hear(from, parts),
       onDue: () => host.onDue(),
-      onAwareness: (news) => host.onAwareness(core.tag, news),
+      onAwareness: (news) => {
+        core.device.tabs.post({ kind: "awareness", space: core.tag, ...news });
+        leader.onAwareness.emit({ space: core.tag, ...news });
+      },
       onSignal: (from, signal) => {
         this.carried.forget(from);
         this.#onSignal(from, signal);
       },
-      onCarried: (from, code) => host.onCarried(from, code),
+      onCarried: (from, code) => deliverCarriedSignal(leader, core.tag, from, code),
       onCall: (from, code) => this.features.forEach((each) => each.onCall?.(from, code)),
       onPlea: (from, plea) => {
         if (shouldAnswerKeyRequest(core, this.devices)) this.keys.answer(from, plea);
@@ -260,28 +257,34 @@ export class EngineServices extends LeaderServices {
   }
 
   #onSignal(from: ReplicaId, signal: Signal): void {
-    if (this.devices.isWelcome(from)) this.#host.onSignal(from, signal);
+    if (this.devices.isWelcome(from)) this.leader.network.peers.hear(this.core.tag, from, signal);
+  }
+
+  /** The personal space, which the user's devices share. */
+  #personal(): SpaceCore | undefined {
+    return this.leader.engine.held.personal.get()?.core;
   }
 
   #newKeys(space: LedSpace, host: EngineHost): LeaderKeys {
-    const { core, desk } = this;
+    const { core, desk, leader } = this;
+    const parent = leader.cores.get().find(({ tag }) => tag === core.record.get().within);
     return new LeaderKeys({
       core,
-      parent: host.parentOf(core),
+      parent,
       revocations: new RevocationDelivery({
         core,
         desk,
-        parent: host.parentOf(core),
+        parent,
         replica: this.replica,
         isCurrent: () => this.broadcast.pending === 0,
         hasAllOf: (session) => space.hasAllOf(session) && this.progress.backlog().coming === 0,
         onDue: () => host.onDue(),
       }),
       isDeviceRevoked: () => {
-        const personal = host.personal();
+        const personal = this.#personal();
         return personal !== core && personal?.record.get().removed !== undefined;
       },
-      onAccess: () => host.onAccess(space),
+      onAccess: () => leader.spaces.renewAccess(space),
       reconsider: () => this.replica.reconsider(),
       othersFirst: (but) => this.devices.ownersFirst(but),
       ownersHere: () => presentOwners(core, this.devices),
@@ -300,7 +303,7 @@ export class EngineServices extends LeaderServices {
     });
   }
 
-  #registerAll(host: EngineHost, leaderEpoch: number): void {
+  #registerAll(host: EngineHost): void {
     const { core } = this;
     const { device } = core;
     const { keeper } = this.snapshots;
@@ -338,7 +341,7 @@ export class EngineServices extends LeaderServices {
       ),
       { close: core.catchUp.lead(this.replica.exchange, () => this.progress.equalsRelay) },
       this.effects,
-      new ReceiptRowWriter(core, leaderEpoch),
+      new ReceiptRowWriter(core, this.leader.epoch),
       { close: addWorkSource(device, () => leaderWork(this)) },
       { close: holdLastReceipts(this) },
       { close: core.onWritten.on(({ head, run }) => this.replica.ownAppended(head, run)) },

@@ -1,23 +1,12 @@
 /** The leader's connections to relays and peers, and the user's switches for them. */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import type { Observable } from "../../platform/observable.ts";
 import type { RelayOrigin } from "../../transport/address.ts";
 import { peerSockets } from "../../transport/peer-socket.ts";
 import { PeerTransport } from "../../transport/peer-transport.ts";
 import { RelayTransport, type RelayTransportHost } from "../../transport/relay-transport.ts";
-import type { IdleSpaces } from "../core/idle-spaces.ts";
-import type { Device } from "../core/device.ts";
-import type { SpaceCore } from "../core/space-core.ts";
 import { StunServers } from "../peers/stun-servers.ts";
-
-interface NetworkOptions {
-  readonly device: Device;
-  readonly cores: Observable<readonly SpaceCore[]>;
-  readonly idle?: IdleSpaces | undefined;
-  readonly offline: boolean;
-  readonly relayOnly: boolean;
-  readonly durable: boolean;
-}
+import type { Engine } from "../engine.ts";
+import type { OpenSpaces } from "../open-spaces.ts";
 
 export class LeaderNetwork {
   readonly transport: RelayTransport;
@@ -26,8 +15,9 @@ export class LeaderNetwork {
   #offline: boolean;
   #relayOnly: boolean;
 
-  constructor(options: NetworkOptions, host: RelayTransportHost) {
-    const { device, offline, relayOnly, durable } = options;
+  constructor(engine: Engine, durable: boolean, host: RelayTransportHost) {
+    const { device, held, networkSettings } = engine;
+    const [offline, relayOnly] = [networkSettings.offline.get(), networkSettings.relayOnly.get()];
     const { env, suite, platform, onBug } = device;
     this.#offline = offline;
     this.#relayOnly = relayOnly;
@@ -40,7 +30,7 @@ export class LeaderNetwork {
       newSocket: (address) => platform.newSocket(address),
       fetch: (address, init) => platform.fetch(address, init),
       on: !offline,
-      sharedAt: (relay) => sharedAt(options, relay),
+      sharedAt: (relay) => sharedAt(held, relay),
     });
     this.stun = new StunServers(device);
     const { newPeerSocket } = platform;
@@ -77,7 +67,7 @@ export class LeaderNetwork {
   }
 }
 
-function sharedAt({ cores, idle }: NetworkOptions, relay: RelayOrigin): SpaceTag[] {
+function sharedAt({ cores, idle }: OpenSpaces, relay: RelayOrigin): SpaceTag[] {
   const open = cores.get().map(({ tag, record }) => ({ tag, record: record.get() }));
   return [...open, ...(idle?.all.values() ?? [])]
     .filter(({ record }) => record.kind !== "personal" && record.relays.includes(relay))

@@ -1,12 +1,9 @@
 /** Routes the commands of all tabs, and the page's events, to the services of the leader tab. */
-import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { Cell, Events } from "../../platform/observable.ts";
 import type { SpaceAwareness } from "../core/leader-link.ts";
 import type { Question } from "../core/leader-requests.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import type { LeaderCommand } from "../core/tabs.ts";
-import { answerRelayRequests } from "./answers.ts";
-import { deleteAtRelay, isDeletionDue } from "./deleted-space.ts";
 import { type LeaderOptions, LeaderTab } from "./leader-tab.ts";
 
 export class Leader {
@@ -17,11 +14,12 @@ export class Leader {
   readonly onAwareness: Events<SpaceAwareness>;
   readonly services: LeaderTab;
   readonly #cleanups: (() => void)[];
+  #isEnding = false;
 
   constructor(options: LeaderOptions) {
     const services = new LeaderTab(options);
     const { device, cores, alarm, network, publisher, spaces } = services;
-    answerRelayRequests(services);
+
     this.services = services;
     this.status = publisher.status;
     this.onAwareness = services.onAwareness;
@@ -69,15 +67,15 @@ export class Leader {
       case "check connection":
         return network.transport.check();
       case "compare":
-        return spaces.get(wish.space)?.compare();
+        return spaces.get(wish.space)?.replica.exchange.compare();
       case "watch connections":
-        return spaces.get(wish.space)?.connections.watch();
+        return spaces.get(wish.space)?.services.connections.watch();
       case "want":
-        return spaces.get(wish.space)?.want(wish.document);
+        return spaces.get(wish.space)?.services.snapshots.keeper.want(wish.document);
       case "mend":
         return spaces.get(wish.space)?.mend(wish.replica, wish.seq);
       case "offline":
-        if (wish.offline) for (const space of spaces.all.values()) space.beforeLeaving();
+        if (wish.offline) for (const space of spaces.all.values()) space.replica.beforeLeaving();
         return network.setOffline(wish.offline);
       case "relay only":
         return network.setRelayOnly(wish.relayOnly);
@@ -89,7 +87,7 @@ export class Leader {
       case "gone":
         return attention.forget(tab);
       case "whisper":
-        return spaces.get(wish.space)?.presence.forward(wish.sealed);
+        return spaces.get(wish.space)?.services.presence.forward(wish.sealed);
       default:
       // Only features execute the others.
     }
@@ -99,12 +97,29 @@ export class Leader {
     return this.services.handlers.get(kind)?.(space, fields as never);
   }
 
-  isToEnd(tag: SpaceTag): Promise<boolean> {
-    return isDeletionDue(this.services, tag);
-  }
-
-  end(space: SpaceTag): Promise<boolean> {
-    return deleteAtRelay(this.services, space);
+  /**
+   * Ends the spaces whose scheduled deletion is due. This needs a connection, since an owner may
+   * have cancelled it.
+   */
+  async endSpaces(): Promise<void> {
+    const { device, engine, network } = this.services;
+    if (this.#isEnding) return;
+    this.#isEnding = true;
+    try {
+      for (const { tag, within, ending, core } of engine.held.all.get()) {
+        const { atMs = Number.POSITIVE_INFINITY } = ending.get() ?? {};
+        const { left, isLeftElsewhere } = core.record.get();
+        const isOver = within !== undefined || left !== undefined || isLeftElsewhere === true;
+        if (isOver || device.env.clock.now() < atMs || !network.transport.session(tag)) continue;
+        const loaded = await import("./deleted-space.ts").catch(() => undefined);
+        await loaded?.endSpace(this.services, tag);
+      }
+      device.troubles.storage("deleting", undefined);
+    } catch (error) {
+      device.troubles.storage("deleting", error);
+    } finally {
+      this.#isEnding = false;
+    }
   }
 
   close(): void {

@@ -6,37 +6,27 @@ import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { Answer, RelayRequest, SpaceAccess } from "@skein/shared/device/link.ts";
 import type { Installation } from "@skein/shared/device/snapshot/installation.ts";
 import type { AppliedState, ReadyEntry } from "@skein/shared/device/store.ts";
-import type { DocumentId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
+import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { Split, StoredRegister } from "@skein/shared/log/store.ts";
-import type { Signal } from "@skein/shared/protocol/signal.ts";
 import { readReplicaBase, type Replica, type ReplicaHost } from "@skein/shared/replica.ts";
-import type { Handover } from "@skein/shared/space/handover-format.ts";
 import type { Listed } from "@skein/shared/sync/comparison.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
-import type { Events } from "../../platform/observable.ts";
 import type { Sleeper } from "../../transport/alarm.ts";
 import type { PeerSpace } from "../../transport/peer-mesh.ts";
 import type { Network } from "../api/sync.ts";
-import type { CarriedSignals } from "../peers/carried-signals.ts";
-import type { AwarenessNews } from "../core/leader-link.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { PeerFacts, SpaceStatus } from "../core/status.ts";
 import type { LeaderKeys } from "../keys/leader-keys.ts";
-import type { ConnectionWatch } from "../peers/connection-watch.ts";
-import type { LeaderPresence } from "../peers/leader-presence.ts";
-import type { LeaderMarks } from "../receipts/leader-marks.ts";
-import { storePrivateMark } from "../receipts/private-mark.ts";
-import { combineContent, noticeNameOf } from "../spaces/engine-snapshots.ts";
-import { hasAllOf, isIdle, statusOf } from "../spaces/leader-status.ts";
+import { combineContent, noticeNameOf } from "./engine-snapshots.ts";
+import { hasAllOf, isIdle, statusOf } from "./leader-status.ts";
 import { OwnRegisters } from "../spaces/own-registers.ts";
-import { peerSpaceOf } from "../spaces/peer-space.ts";
+import { peerSpaceOf } from "./peer-space.ts";
 import { replayParked } from "../spaces/replay-parked.ts";
 import { spaceAccess } from "../spaces/space-access.ts";
 import { BurstPace } from "./burst-pace.ts";
 import { type EngineStart, EngineServices } from "./engine-services.ts";
 import type { CopyCoordinator } from "../core/copy-coordinator.ts";
 import type { LeaderTab } from "./leader-tab.ts";
-import type { LeaderPart } from "../feature.ts";
 
 export interface EngineHost {
   /** The space's status may have changed. */
@@ -45,25 +35,8 @@ export interface EngineHost {
   onDue(): void;
   /** Another tab is now the leader, so this one must release everything. */
   onDeposed(): void;
-  onAwareness(space: SpaceTag, news: AwarenessNews): void;
-  /** Another device sent a WebRTC signal to set up a direct connection. */
-  onSignal(from: ReplicaId, signal: Signal): void;
-  /**
-   * A device of this space forwarded a WebRTC signal for one of its conversations (private channels
-   * and direct messages, each a nested space).
-   */
-  onCarried(from: ReplicaId, code: Uint8Array): void;
-  /** For a conversation, the enclosing space, while its leader services run. */
-  outer(): LedSpace | undefined;
-  /** Stores a read mark that only the user's own devices see. Resolves once it is on disk. */
-  keepMark(document: DocumentId, vector: VersionVector): Promise<void>;
-  /** The space that a conversation belongs to. */
-  parentOf(core: SpaceCore): SpaceCore | undefined;
-  /** The personal space, which the user's devices share. */
-  personal(): SpaceCore | undefined;
-  /** The keys that authenticate the space at relays have changed. */
-  onAccess(space: LedSpace): void;
-  /** Sends a request to the space's relay. */
+
+  /** Sends a request to every connected relay of the space. */
   request(request: RelayRequest): Promise<Answer>;
 }
 
@@ -72,55 +45,45 @@ export class LedSpace implements ReplicaHost, Sleeper {
   readonly leader: LeaderTab;
   readonly host: EngineHost;
   readonly replica: Replica;
-  readonly presence: LeaderPresence;
-  readonly marks: LeaderMarks;
-  readonly connections: ConnectionWatch;
-  readonly carried: CarriedSignals;
+
   readonly keys: LeaderKeys;
-  readonly onStoredRegister: Events<void>;
+
   readonly services: EngineServices;
   readonly #bursts: BurstPace;
   readonly #copies: CopyCoordinator | undefined;
 
   /** Loads the space's stored state and starts its services. */
-  static async begin(
-    core: SpaceCore,
-    leader: LeaderTab,
-    parts: readonly LeaderPart[],
-    host: EngineHost,
-  ): Promise<LedSpace> {
-    const leaderEpoch = leader.epoch;
+  static async begin(core: SpaceCore, leader: LeaderTab): Promise<LedSpace> {
+    const { parts } = leader;
     for (const part of parts) if (part.prepare) await part.prepare(core);
     await core.ready;
-    await replayParked(core, leaderEpoch, () => host.onDeposed());
+    await replayParked(core, leader.epoch, leader.onDeposed);
     const base = await readReplicaBase(core.device.store, core.tag, core.replica);
-    core.goesOnIn(base.ownLog);
+    core.ownLog.goesOnIn(base.ownLog);
     const registers = new OwnRegisters(core);
     await registers.load(base.registers);
     const noticeName = await noticeNameOf(core);
-    return new LedSpace(leader, parts, host, { core, leaderEpoch, base, registers, noticeName });
+    return new LedSpace(leader, { core, base, registers, noticeName });
   }
 
-  private constructor(
-    leader: LeaderTab,
-    parts: readonly LeaderPart[],
-    host: EngineHost,
-    start: EngineStart,
-  ) {
+  private constructor(leader: LeaderTab, start: EngineStart) {
+    const { parts } = leader;
     this.core = start.core;
     this.leader = leader;
-    this.host = host;
+    this.host = {
+      onChanged: () => leader.changed(),
+      onDue: () => leader.alarm.look(),
+      onDeposed: leader.onDeposed,
+      request: (request) => leader.network.transport.request(this.core.tag, request),
+    };
     this.#bursts = new BurstPace(this.core.device.env.clock, this.core.device.scheduler);
     const content = combineContent(parts.flatMap((part) => part.snapshots?.(this) ?? []));
-    const services = new EngineServices(this, host, start, content);
+    const services = new EngineServices(this, start, content);
     this.services = services;
     this.replica = services.replica;
-    this.presence = services.presence;
-    this.marks = services.marks;
-    this.connections = services.connections;
-    this.carried = services.carried;
+
     this.keys = services.keys;
-    this.onStoredRegister = services.broadcast.onRegister;
+
     this.#copies = this.core.device.platform.newCopyCoordinator?.(this.core, this.replica);
     services.register(this.#copies ?? {});
     const endBurst = (): void => this.#bursts.interrupt();
@@ -179,23 +142,10 @@ export class LedSpace implements ReplicaHost, Sleeper {
     for (const feature of this.services.features) feature.whileDisconnected?.();
   }
 
-  /** Call this before the device goes offline, possibly for a long time. */
-  beforeLeaving(): void {
-    this.replica.beforeLeaving();
-  }
-
   // Commands from any tab
 
   markRead(document: DocumentId, vector: VersionVector): void {
-    this.services.effects.start(this.marks.read(document, vector), () => {});
-  }
-
-  /**
-   * On the personal space: stores a read mark for another space's document. Resolves once it is on
-   * disk.
-   */
-  keepMark(document: DocumentId, vector: VersionVector): Promise<void> {
-    return storePrivateMark(this.core, this.marks, document, vector);
+    this.services.effects.start(this.services.marks.read(document, vector), () => {});
   }
 
   setName(name: string): void {
@@ -204,40 +154,9 @@ export class LedSpace implements ReplicaHost, Sleeper {
     this.host.onChanged();
   }
 
-  async setPhoto(photo: Uint8Array): Promise<void> {
-    await this.services.registers.readBack({ kind: "photo" }, this.replica);
-    if (this.services.desk.setPhoto(photo)) this.host.onDue();
-  }
-
-  setPush(preferences: Uint8Array): void {
-    if (!this.services.desk.setPush(preferences)) return;
-    this.replica.tick();
-    this.host.onDue();
-  }
-
-  /** Publishes conversation keys for devices that have not joined those conversations yet. */
-  handOver(handovers: readonly Handover[]): void {
-    this.services.desk.setHandovers(handovers);
-    this.replica.tick();
-    this.host.onChanged();
-  }
-
-  /** Prioritizes the snapshot parts of a document that the user is waiting for. */
-  want(document: DocumentId): void {
-    this.services.snapshots.keeper.want(document);
-  }
-
-  onInvited(): void {
-    this.services.snapshots.keeper.onInvited();
-  }
-
   /** Starts the repair of a corrupted entry by reading it. The read is expected to fail. */
   mend(replica: ReplicaId, seq: number): void {
     this.replica.exchange.read(replica, seq, 1).catch(() => {});
-  }
-
-  compare(): void {
-    this.replica.exchange.compare();
   }
 
   wakeAtMs(): number {
@@ -296,7 +215,7 @@ export class LedSpace implements ReplicaHost, Sleeper {
     const { exchange } = this.replica;
     if (this.services.passingOn.take(exchange.sessions, session, publicKey, whisper)) return;
     this.#copies?.onWhisper(publicKey, whisper);
-    this.presence.hear(session, publicKey, whisper);
+    this.services.presence.hear(session, publicKey, whisper);
   }
 
   beforeLending(): Promise<void> | undefined {
@@ -315,7 +234,7 @@ export class LedSpace implements ReplicaHost, Sleeper {
   }
 
   onSplit(replica: ReplicaId): void {
-    this.core.goesOnIn(this.replica.ownLog);
+    this.core.ownLog.goesOnIn(this.replica.ownLog);
     this.services.snapshots.keeper.onSplit();
     this.onFork(replica);
   }

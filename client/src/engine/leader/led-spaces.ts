@@ -6,31 +6,17 @@ import type { SpaceAccess } from "@skein/shared/device/link.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { isDeletedLocally } from "@skein/shared/space/parting.ts";
 import { Effects } from "@skein/shared/sync/effects.ts";
-import type { Observable } from "../../platform/observable.ts";
 import type { PeerSpace } from "../../transport/peer-mesh.ts";
-import type { PeerTransport } from "../../transport/peer-transport.ts";
-import type { RelayTransport } from "../../transport/relay-transport.ts";
-import type { Device } from "../core/device.ts";
 import { shownKeys } from "../core/key-record.ts";
 import { hostsGuests } from "../core/space-kind.ts";
-import type { LedSpace } from "./led-space.ts";
+import { LedSpace } from "./led-space.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import type { LeaderTab } from "./leader-tab.ts";
 
 const pollMs = 50;
 const arrivesWithinMs = 5_000;
 /** The retry delay after a database failure while opening a space. */
 const beginAgainMs = 3_000;
-
-interface LedSpacesOptions {
-  readonly device: Device;
-  readonly cores: Observable<readonly SpaceCore[]>;
-  readonly transport: RelayTransport;
-  readonly peers: PeerTransport;
-  begin(core: SpaceCore): Promise<LedSpace>;
-  /** Called before the space is connected. Returns what to stop when it closes. */
-  onStarted(space: LedSpace): () => void;
-  onChanged(): void;
-}
 
 interface Prepared {
   readonly space: LedSpace;
@@ -41,15 +27,15 @@ interface Prepared {
 export class LedSpaces {
   readonly #spaces = new Map<SpaceTag, LedSpace>();
   readonly all: ReadonlyMap<SpaceTag, LedSpace> = this.#spaces;
-  readonly #options: LedSpacesOptions;
+  readonly #leader: LeaderTab;
   readonly #effects: Effects;
   readonly #beginning = new Set<SpaceTag>();
   readonly #stops = new Map<SpaceTag, () => void>();
   #closed = false;
 
-  constructor(options: LedSpacesOptions) {
-    this.#options = options;
-    this.#effects = new Effects(options.device.onBug);
+  constructor(leader: LeaderTab) {
+    this.#leader = leader;
+    this.#effects = new Effects(leader.device.onBug);
   }
 
   get(tag: SpaceTag): LedSpace | undefined {
@@ -65,7 +51,7 @@ export class LedSpaces {
   /** After a key change. Direct connections stay open, because they check membership themselves. */
   renewAccess(space: LedSpace): void {
     if (this.get(space.core.tag) !== space) return;
-    const { transport, peers } = this.#options;
+    const { transport, peers } = this.#leader.network;
     this.#effects.start(space.access(), (access) => transport.renew(access));
     this.#effects.start(space.access(true), (access) => peers.renewAccess(access));
   }
@@ -80,7 +66,7 @@ export class LedSpaces {
   async whenConnected(tag: SpaceTag): Promise<LedSpace | undefined> {
     await this.#until(() => {
       const isComing = this.#beginning.has(tag) && !this.#spaces.has(tag);
-      return !isComing && this.#options.transport.stateOf(tag).kind !== "connecting";
+      return !isComing && this.#leader.network.transport.stateOf(tag).kind !== "connecting";
     }, arrivesWithinMs);
     return this.get(tag);
   }
@@ -104,14 +90,14 @@ export class LedSpaces {
   }
 
   async #until(isDone: () => boolean, msMax: number): Promise<void> {
-    const { device } = this.#options;
+    const { device } = this.#leader;
     const untilMs = device.env.clock.now() + msMax;
     const isOver = (): boolean => this.#closed || device.env.clock.now() >= untilMs || isDone();
     await device.scheduler.poll(pollMs, isOver);
   }
 
   #closeRemoved(): void {
-    const { cores, transport, peers } = this.#options;
+    const { cores, network } = this.#leader;
     const tags = new Set(cores.get().map(({ tag }) => tag));
     for (const [tag, space] of this.#spaces) {
       if (tags.has(tag)) continue;
@@ -119,15 +105,15 @@ export class LedSpaces {
       // The user may join again.
       this.#beginning.delete(tag);
       this.#stops.get(tag)?.();
-      transport.remove(tag);
-      peers.remove(tag);
+      network.transport.remove(tag);
+      network.peers.remove(tag);
       space.close();
     }
   }
 
   /** Conversations begin after their space. */
   #beginAdded(): void {
-    const { cores, device } = this.#options;
+    const { cores, device } = this.#leader;
     for (const core of cores.get()) {
       const { tag } = core;
       const { within, left } = core.record.get();
@@ -155,12 +141,12 @@ export class LedSpaces {
   }
 
   async #prepare(core: SpaceCore): Promise<Prepared> {
-    const space = await this.#options.begin(core);
+    const space = await LedSpace.begin(core, this.#leader);
     if (this.#closed) space.close();
     try {
       // Withdraw the read positions that the user no longer shares, before any peer can request
       // them.
-      await space.marks.begin();
+      await space.services.marks.begin();
     } catch (error) {
       space.close();
       throw error;
@@ -169,7 +155,7 @@ export class LedSpaces {
   }
 
   #start({ space, access, peerSpace }: Prepared): void {
-    const { device, cores, transport, peers } = this.#options;
+    const { device, cores, network, engine, attention, alarm, parts } = this.#leader;
     const { core } = space;
     const { tag } = core;
     if (!cores.get().includes(core)) {
@@ -177,23 +163,26 @@ export class LedSpaces {
       return this.#beginAgain(tag);
     }
     this.#spaces.set(tag, space);
-    this.#stops.set(tag, this.#options.onStarted(space));
+    attention.replay(space);
+    space.keys.revocations?.start(engine.held.personal);
+    const stops = [alarm.add(space), ...parts.flatMap((part) => part.whileLed?.(space) ?? [])];
+    this.#stops.set(tag, () => stops.forEach((stop) => stop?.()));
     // The previous leader may have died between applying entries and announcing them.
     const { applied } = space.replica;
     device.tabs.post({ kind: "applied", space: tag, entries: [], state: applied });
-    this.#effects.start(core.applied([], applied), () => this.#options.onChanged());
+    this.#effects.start(core.entries.applied([], applied), () => this.#leader.changed());
     // A tab may have appended entries while the database was being read.
     this.#effects.start(device.store.writerBase(tag, core.log), ({ head }) => {
       if (head !== undefined) space.replica.ownAppended(head);
     });
-    transport.add(access, core.record.get().relays);
+    network.transport.add(access, core.record.get().relays);
     // Keys may have changed while the database was read.
     const shown = shownKeys(core.record.get()).certificates;
     if (shown.length !== access.certificates.length) this.renewAccess(space);
     // A direct connection would show the host's IP address to guests.
-    if (!hostsGuests(core)) peers.add(peerSpace);
+    if (!hostsGuests(core)) network.peers.add(peerSpace);
     device.troubles.storage(`leading ${tag}`, undefined);
-    this.#options.onChanged();
+    this.#leader.changed();
     this.#beginAdded();
   }
 }

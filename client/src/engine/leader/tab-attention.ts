@@ -17,15 +17,15 @@ export class TabAttention {
   set(tab: string, space: SpaceTag, attention: Attention): void {
     const ofTab = this.#byTab.get(tab) ?? new Map<SpaceTag, Attention>();
     this.#byTab.set(tab, ofTab.set(space, attention));
-    this.#spaces.get(space)?.presence.attend(tab, attention);
+    this.#spaces.get(space)?.services.presence.attend(tab, attention);
   }
 
   forget(tab: string): void {
     this.#byTab.delete(tab);
-    for (const { presence } of this.#spaces.values()) presence.forget(tab);
+    for (const { services } of this.#spaces.values()) services.presence.forget(tab);
   }
 
-  replay({ core, presence }: LedSpace): void {
+  replay({ services: { core, presence } }: LedSpace): void {
     for (const [tab, ofTab] of this.#byTab) {
       const attention = ofTab.get(core.tag);
       if (attention !== undefined) presence.attend(tab, attention);

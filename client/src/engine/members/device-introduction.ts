@@ -5,25 +5,18 @@
  * them (`SpaceCore.introduce`). A device that may write introduces itself in its log, and a
  * read-only one in a register (a signed value outside the log).
  */
-import type { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
 import { prefixOf } from "@skein/shared/id/id.ts";
 import { dependenciesMax } from "@skein/shared/log/plain.ts";
-import type { Replica } from "@skein/shared/replica.ts";
 import { encodeMembershipOperation } from "@skein/shared/space/membership-operation.ts";
-import type { Effects } from "@skein/shared/sync/effects.ts";
 import type { Sleeper } from "../../transport/alarm.ts";
-import type { SpaceCore } from "../core/space-core.ts";
 import { hasLeftBy } from "./members.ts";
 import { joinDependencies } from "../core/admission.ts";
+import type { LedReplica } from "../core/leader-service.ts";
 
 /** If catching up takes longer than this, the device introduces itself anyway. */
 const catchUpTimeoutMs = 10_000;
 
-export interface DeviceIntroductionOptions {
-  readonly core: SpaceCore;
-  readonly desk: OwnRegisterStore;
-  readonly replica: Replica;
-  readonly effects: Effects;
+export interface DeviceIntroductionOptions extends LedReplica {
   /** Whether a relay or peer is connected. */
   readonly isMet: () => boolean;
   /** Whether all of their entries are stored and applied here. */

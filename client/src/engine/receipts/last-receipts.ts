@@ -1,22 +1,15 @@
 /** Lets a program that closes send the receipts that still wait for their turn. */
-import type { Replica } from "@skein/shared/replica.ts";
-import type { Effects } from "@skein/shared/sync/effects.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import type { LedReplica } from "../core/leader-service.ts";
 
 const pollMs = 5;
 /** A slow disk or relay delays closing by at most this long. */
 const waitMsMax = 3_000;
 
-interface LedSpace {
-  readonly core: SpaceCore;
-  readonly replica: Replica;
-  readonly effects: Effects;
-}
-
-const led = new WeakMap<SpaceCore, LedSpace>();
+const led = new WeakMap<SpaceCore, LedReplica>();
 
 /** Call in the leader tab. Returns a function that ends the registration. */
-export function holdLastReceipts(space: LedSpace): () => void {
+export function holdLastReceipts(space: LedReplica): () => void {
   led.set(space.core, space);
   return () => led.delete(space.core);
 }

@@ -11,6 +11,7 @@ import type { ReceiptPart } from "@skein/shared/gossip/receipt-part.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { LeaderPresence } from "../peers/leader-presence.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import type { LedReplica } from "../core/leader-service.ts";
 
 /**
  * Online devices should have acknowledged an entry within this time. It doubles with each retry.
@@ -20,16 +21,10 @@ const missedAfterMsMax = 3_600_000;
 /** With more devices than this, one broadcast replaces individual requests. */
 const askedMax = 20;
 
-export interface LeaderReceiptsOptions {
-  readonly core: SpaceCore;
-  readonly desk: OwnRegisterStore;
-  readonly presence: Pick<LeaderPresence, "here" | "tellReceipts">;
-}
-
 export class LeaderReceipts {
   readonly #core: SpaceCore;
   readonly #registers: OwnRegisterStore;
-  readonly #presence: LeaderReceiptsOptions["presence"];
+  readonly #presence: LeaderPresence;
   readonly #post: ReceiptSender;
   /** The length of this device's log when this tab became the leader. */
   readonly #headBefore: number;
@@ -37,7 +32,7 @@ export class LeaderReceipts {
   #missedAfterMs = missedAfterMs;
   #missedAtMs = Number.POSITIVE_INFINITY;
 
-  constructor({ core, desk, presence }: LeaderReceiptsOptions) {
+  constructor({ core, desk }: LedReplica, presence: LeaderPresence) {
     this.#core = core;
     this.#registers = desk;
     this.#presence = presence;
@@ -83,7 +78,7 @@ export class LeaderReceipts {
     if (parts.length === 0) return this.#post.tellAgain([from]);
     const { device, tag } = this.#core;
     device.tabs.post({ kind: "receipts", space: tag, from, parts });
-    this.#core.heardReceipts(from, parts);
+    this.#core.registers.heardReceipts(from, parts);
   }
 
   wakeAtMs(): number {

@@ -4,16 +4,13 @@
  * without a relay.
  */
 import type { OpId } from "@skein/shared/crdt/crdt.ts";
-import type { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
 import { registerPace } from "@skein/shared/device/register-pace.ts";
 import type { MemberId } from "@skein/shared/id/id.ts";
-import type { Replica } from "@skein/shared/replica.ts";
 import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import { advertiseInbox, lacksInbox } from "../core/features.ts";
 import { mayUseInboxes, usesInboxes } from "../core/inbox-use.ts";
-import type { LeaderService } from "../core/leader-service.ts";
+import type { LeaderService, LedReplica } from "../core/leader-service.ts";
 import { confirmsAdmission, readmittedMembers } from "../core/readmitted.ts";
-import type { SpaceCore } from "../core/space-core.ts";
 
 /** A relay reconnects within this time. */
 const graceMs = 2_000;
@@ -21,14 +18,8 @@ const graceMs = 2_000;
 /** A review visits every device, and a newcomer receives several registers from each. */
 const largeSpaceReviewMs = 250;
 
-interface LedSpace {
-  readonly core: SpaceCore;
-  readonly desk: OwnRegisterStore;
-  readonly replica: Replica;
-}
-
 export class ReceiptRouting implements LeaderService {
-  readonly #space: LedSpace;
+  readonly #space: LedReplica;
   readonly #undo: readonly (() => void)[];
   #withoutInbox: ReadonlySet<MemberId> = new Set();
   #reviewAtMs = Infinity;
@@ -37,7 +28,7 @@ export class ReceiptRouting implements LeaderService {
   #readmission: OpId | undefined;
   #routed = "";
 
-  constructor(space: LedSpace, onDue: () => void) {
+  constructor(space: LedReplica, onDue: () => void) {
     this.#space = space;
     const { core } = space;
     const review = (): void => {

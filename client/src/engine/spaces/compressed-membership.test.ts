@@ -33,7 +33,9 @@ it("rebuilds a snapshot's member list from a stored compressed copy", async () =
   const options = {
     core: { device: { suite }, documents: { membership: "members" }, board: { compressed } },
     shelf: { get: async () => undefined, put: async (added: Blob[]) => stored.push(...added) },
-    source: { object: (ref: ObjectRef) => openObject(suite, ref, async () => chunk) },
+    snapshots: {
+      keeper: { object: (ref: ObjectRef) => openObject(suite, ref, async () => chunk) },
+    },
   };
   await decompressMembership(options as never, "author" as never, { parts: [part] } as never);
   expect(stored).toEqual(blobs);

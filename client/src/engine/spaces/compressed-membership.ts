@@ -15,7 +15,7 @@ import type { SpaceCore } from "../core/space-core.ts";
 interface CopyOptions {
   readonly core: SpaceCore;
   readonly shelf: SnapshotStore;
-  readonly source: Pick<SnapshotCoordinator, "object">;
+  readonly snapshots: { readonly keeper: Pick<SnapshotCoordinator, "object"> };
 }
 
 /** Smaller operations are not worth another object at the relay. */
@@ -23,11 +23,11 @@ const compressedFromBytes = 32_768;
 
 /** Stores the copy on this device. Undefined if none is worthwhile. */
 export async function compressMembership(
-  { core, shelf, source }: CopyOptions,
+  { core, shelf, snapshots }: CopyOptions,
   manifest: Manifest,
 ): Promise<ObjectRef | undefined> {
   const part = largeMembership(core, manifest);
-  const plain = part && (await source.object(part.object));
+  const plain = part && (await snapshots.keeper.object(part.object));
   if (!(plain instanceof Uint8Array)) return undefined;
   const compressed = await transform(() => new CompressionStream("deflate"), plain, plain.length);
   if (compressed === undefined) return undefined;
@@ -39,7 +39,7 @@ export async function compressMembership(
 
 /** Does nothing if the author has no copy, or it is unavailable, outdated or invalid. */
 export async function decompressMembership(
-  { core, shelf, source }: CopyOptions,
+  { core, shelf, snapshots }: CopyOptions,
   author: ReplicaId,
   manifest: Manifest,
 ): Promise<void> {
@@ -49,7 +49,7 @@ export async function decompressMembership(
   const { key, size, chunks } = part.object;
   // An earlier attempt to install this snapshot has stored its chunks.
   if (chunks[0] !== undefined && (await shelf.get(chunks[0])) !== undefined) return;
-  const compressed = await source.object(copy);
+  const compressed = await snapshots.keeper.object(copy);
   if (!(compressed instanceof Uint8Array)) return;
   const plain = await transform(() => new DecompressionStream("deflate"), compressed, size);
   const { suite } = core.device;

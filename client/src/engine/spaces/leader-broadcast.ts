@@ -41,7 +41,7 @@ export class LeaderBroadcast {
   /** Shows an entry in every tab before it is stored. False if too many are shown already. */
   arriving(entry: ReadyEntry): boolean {
     const core = this.#core;
-    if (!core.arriving(entry)) return false;
+    if (!core.entries.arriving(entry)) return false;
     core.device.tabs.post({ kind: "arriving", space: core.tag, entry });
     return true;
   }
@@ -55,13 +55,13 @@ export class LeaderBroadcast {
       state,
     });
     this.#pending++;
-    return core.applied(entries, state).finally(() => this.#pending--);
+    return core.entries.applied(entries, state).finally(() => this.#pending--);
   }
 
   registered(register: StoredRegister): Promise<void> {
     const core = this.#core;
     core.device.tabs.post({ kind: "register", space: core.tag, register });
     this.onRegister.emit();
-    return core.registered(register);
+    return core.registers.registered(register);
   }
 }

@@ -48,7 +48,7 @@ export class SyncProgress {
     );
     const storedTo = Math.max(0, ...durable.map((session) => session.storedTo(core.log)));
     core.learnScope(this.#replica.scopeFacts, storedTo);
-    if (durable.length > 0) core.sentUpTo({ sentTo: storedTo, storedTo });
+    if (durable.length > 0) core.ownLog.sentUpTo({ sentTo: storedTo, storedTo });
     return durable.length > 0;
   }
 

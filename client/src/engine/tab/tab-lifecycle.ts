@@ -84,7 +84,7 @@ export class TabLifecycle {
     role.begin(persistent && !isPrivate);
     const stopLooking = device.scheduler.every(checkStorageEveryMs, () => {
       if (platform.page.visible.get()) void storage.look();
-      void role.endSpaces();
+      role.endSpaces();
     });
     this.#unsubscribers.push(stopLooking);
     // The tab that created the identity was closed before it created the personal space, which
@@ -104,7 +104,7 @@ export class TabLifecycle {
       }),
       device.tabs.on("records", () => this.#recordsChanged()),
       link.status.subscribe(() => {
-        void role.endSpaces();
+        role.endSpaces();
         applyStatus(this.#engine);
       }),
     );

@@ -13,10 +13,10 @@ export function followTabs({ device, held, link, networkSettings }: Engine): (()
   const core = (tag: SpaceTag) => held.core(tag);
   const bug = (error: unknown) => device.onBug(error);
   return [
-    tabs.on("appended", ({ space, head }) => core(space)?.appendedElsewhere(head)),
-    tabs.on("arriving", ({ space, entry }) => void core(space)?.arriving(entry)),
+    tabs.on("appended", ({ space, head }) => core(space)?.ownLog.appendedElsewhere(head)),
+    tabs.on("arriving", ({ space, entry }) => void core(space)?.entries.arriving(entry)),
     tabs.on("applied", ({ space, entries, state }) => {
-      core(space)?.applied(entries, state).catch(bug);
+      core(space)?.entries.applied(entries, state).catch(bug);
     }),
     tabs.on("rebased", ({ space, rebased }) => {
       const open = core(space);
@@ -26,22 +26,24 @@ export function followTabs({ device, held, link, networkSettings }: Engine): (()
       const open = core(space);
       if (open !== undefined) noteCopiedPosts(open, moves);
     }),
-    tabs.on("file moved", ({ space, file, way }) => core(space)?.fileMoved(file, way)),
+    tabs.on("file moved", ({ space, file, way }) => core(space)?.unsentFiles.fileMoved(file, way)),
     tabs.on("hollow", ({ space, entry }) => core(space)?.onHollow.emit(entry)),
-    tabs.on("filled", ({ space, document }) => core(space)?.filled(document)),
+    tabs.on("filled", ({ space, document }) => core(space)?.onFilled.emit(document)),
     tabs.on("missed", ({ space }) => core(space)?.onMissed.emit()),
     tabs.on("past", ({ space, note }) => core(space)?.onPast.emit(note)),
     tabs.on("register", ({ space, register }) => {
-      core(space)?.registered(register).catch(bug);
+      core(space)?.registers.registered(register).catch(bug);
     }),
-    tabs.on("receipts", ({ space, from, parts }) => core(space)?.heardReceipts(from, parts)),
+    tabs.on("receipts", ({ space, from, parts }) =>
+      core(space)?.registers.heardReceipts(from, parts),
+    ),
     tabs.on("wish", ({ wish }) => {
       if (wish.kind === "offline") offline.set(wish.offline);
       if (wish.kind === "relay only") relayOnly.set(wish.relayOnly);
-      if (wish.kind === "send files") core(wish.space)?.filesGoOut(wish.files);
+      if (wish.kind === "send files") core(wish.space)?.unsentFiles.filesGoOut(wish.files);
     }),
     link.onSuccession.on(() => {
-      for (const each of held.cores.get()) each.readRegisters();
+      for (const each of held.cores.get()) each.registers.readRegisters();
     }),
   ];
 }
@@ -54,8 +56,8 @@ export function applyStatus({ held, link, role: { isLeading } }: Engine): void {
     if (status === undefined) continue;
     core.learnScope(status.scope, status.sent.sentTo);
     if (!isLeading) {
-      core.goesOnIn(status.ownLog);
-      core.sentUpTo(status.sent);
+      core.ownLog.goesOnIn(status.ownLog);
+      core.ownLog.sentUpTo(status.sent);
     }
     const { within } = core.record.get();
     // A feature sets `conversation` while a nested space is listed to the user.

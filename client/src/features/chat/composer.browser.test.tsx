@@ -259,7 +259,7 @@ it("an unfinished edit is discarded when its message expires", async () => {
   await show(undefined);
   await expect.poll(onDisk, eventually).toContain("Plums!");
   // Unsent messages do not expire.
-  space.core.sentUpTo({ sentTo: space.core.head.get(), storedTo: 0 });
+  space.core.ownLog.sentUpTo({ sentTo: space.core.head.get(), storedTo: 0 });
   aheadMs = 8 * dayMs;
   await show(general);
   await expect.element(composer).toHaveValue("");
@@ -308,7 +308,7 @@ it("a caption added to an already sent file shows “waiting to be sent”, and 
   await userEvent.keyboard("{Enter}");
   await expect.element(waiting("letter.txt"), eventually).toBeInTheDocument();
   const head = space.core.head.get();
-  space.core.sentUpTo({ sentTo: head, storedTo: head });
+  space.core.ownLog.sentUpTo({ sentTo: head, storedTo: head });
   space.core.outgoing.set(new Set());
   await pressAt("letter.txt", "e");
   await userEvent.keyboard("For Ben{Enter}");

@@ -1,7 +1,6 @@
 /** Downloads missing attachments one at a time, for a caller that is about to read them. */
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import type { SpaceFiles } from "../files/api.ts";
-import { Scheduler } from "../../platform/scheduler.ts";
 
 const lookEveryMs = 50;
 /** The longest wait to learn whether any peer has a file. */
@@ -17,7 +16,7 @@ export function createFileDownloader(
 ): (files: SpaceFiles, object: ObjectRef) => Promise<boolean> {
   let leftMs = patienceMs;
   return async (files, object) => {
-    const { scheduler = new Scheduler() } = files;
+    const { scheduler } = files;
     const place = files.place(object);
     // Opening the file detects chunks that are missing from the disk.
     if (place.get().kind === "here") await files.open(object, "");

@@ -84,6 +84,10 @@ export function startCopyJob({
   };
 }
 
+/** Whether everything that this device wrote in the space is stored elsewhere, with its files. */
+export const hasSentAll = ({ core, sync }: Space): boolean =>
+  core.sent.get().sentTo >= core.head.get() && !sync.get().sendsFiles;
+
 /** A removed member, or a reader with unsent entries. Both may still have guest links to close. */
 const neverCatchesUp = ({ isRemoved, core }: Space): boolean =>
   isRemoved.get() || (core.mayOnlyRead && core.sent.get().storedTo < core.head.get());

@@ -8,14 +8,15 @@ import { audiencesOf, guestNoteOf } from "../conversations/note-audiences.ts";
 import type { FileCopyProblems } from "../files/api.ts";
 import type { NoteAudience } from "./api.ts";
 import { guestNameOf } from "./guest-name.ts";
-import type { DeletionPlan, NotePlace, NoteSharing } from "./sharing-api.ts";
+import type { DeletionPlan, NotePlace } from "./sharing-api.ts";
 import { SpaceGuestLinks } from "./space-guest-links.ts";
+import type { LiveNoteSharing } from "./note-sharing.ts";
 
 declare module "../../engine/engine.ts" {
   interface Engine {
     readonly sharing: {
       /** @param space the space that stores the note, which may be a conversation. */
-      open(space: SpaceTag, note: DocumentId): Promise<NoteSharing>;
+      open(space: SpaceTag, note: DocumentId): Promise<LiveNoteSharing>;
       /** @param notes are in that space's trash. Notes inside a folder must be listed too. */
       planDeletion(space: SpaceTag, notes: readonly DocumentId[]): Promise<DeletionPlan>;
       /**

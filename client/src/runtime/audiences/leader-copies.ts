@@ -5,10 +5,9 @@
  */
 import { guestNoteId } from "../../model/note/derived-ids.ts";
 import { Cell, derived, type Observable } from "../../platform/observable.ts";
-import type { Device } from "../../engine/core/device.ts";
 import { hostsGuests } from "../../engine/core/space-kind.ts";
 import type { LeaderStatus } from "../../engine/core/status.ts";
-import { startCopyJob } from "./copy-job.ts";
+import { startCopyJob, hasSentAll } from "./copy-job.ts";
 import { closeLink, dismissGuests, endExposedInvites } from "./guest-links.ts";
 import { findOriginal, type NoteRef, parentOf, siblingsOf } from "./note-ref.ts";
 import type { Space } from "../../engine/space.ts";
@@ -22,9 +21,10 @@ import {
   type Records,
   watchDocument,
 } from "./records.ts";
-import { hasSentAll, retireOriginal } from "./retire-original.ts";
+
 import { dismissRemovedMembers } from "./removed-guests.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
+import type { Engine } from "../../engine/engine.ts";
 
 type Stop = () => void;
 
@@ -42,9 +42,9 @@ export class LeaderCopies {
   #hasMoves = false;
   #isClosed = false;
 
-  constructor(device: Device, held: OpenSpaces, status: Observable<LeaderStatus>) {
+  constructor({ device, held, link }: Engine) {
     this.#held = held;
-    this.#status = status;
+    this.#status = link.status;
     const report = (error?: unknown): void => {
       if (!this.#isClosed) device.troubles.storage("shared notes", error);
     };
@@ -153,7 +153,9 @@ export class LeaderCopies {
         this.#status.subscribe(() => unsent !== undefined && hasSentAll(unsent) && onChange()),
       ],
       run: async () => {
-        unsent = await retireOriginal(this.#held, from, target, move);
+        const loaded = await import("./retire-original.ts").catch(() => undefined);
+        if (loaded === undefined) return false;
+        unsent = await loaded.retireOriginal(this.#held, from, target, move);
         return unsent === undefined || "poll";
       },
     });

@@ -8,8 +8,7 @@ import { watchDemotion } from "./watch-demotion.ts";
 export { dismissGuestsOf } from "./guest-links.ts";
 
 export function inTab(leader: LeaderTab): void {
-  const { device, held, link } = leader.engine;
-  leader.register(new LeaderCopies(device, held, link.status));
+  leader.register(new LeaderCopies(leader.engine));
 }
 
 export function whileLed({ core, leader }: LedSpace): readonly (() => void)[] {

@@ -44,10 +44,13 @@ interface LateEdits {
 
 const loadMoves = () => import("./move-note.ts");
 
-export class LiveNoteSharing implements NoteSharing {
+export class LiveNoteSharing {
   readonly links: Observable<readonly GuestLink[]>;
+  /** Revoked links that may still open, because no device of their creator has confirmed the revocation. */
   readonly closingLinks: Observable<readonly GuestLink[]>;
+  /** The notes that this one was moved from, which their audiences can still read. */
   readonly originals = new Cell<readonly NotePlace[]>([]);
+  /** An original that was edited after this note was moved from it, and whose changes are not merged. */
   readonly editedOriginal: Observable<NotePlace | undefined>;
   readonly #held: OpenSpaces;
   readonly #ref: NoteRef;
@@ -93,6 +96,7 @@ export class LiveNoteSharing implements NoteSharing {
     this.#watch("records", (onChange) => watchDocument(core, core.documents.settings, onChange));
   }
 
+  /** Copies the note and trashes the original. Resolves with the new id. Can reject with `SharingRefused`. */
   async move(audience: SpaceTag, { isFromTrash = false } = {}): Promise<DocumentId> {
     const target = this.#held.space(audience);
     if (target === undefined)
@@ -102,6 +106,7 @@ export class LiveNoteSharing implements NoteSharing {
     return moveNote(this.#held, this.#ref, target, isFromTrash);
   }
 
+  /** Resolves `editedOriginal` by merging or ignoring its changes. */
   async settle(answer: "merge" | "ignore"): Promise<void> {
     const edited = this.#edited.get();
     if (edited === undefined) return;
@@ -119,6 +124,7 @@ export class LiveNoteSharing implements NoteSharing {
     await this.#refresh();
   }
 
+  /** Needs the relay. Resolves with the link. Can reject with `SharingRefused`. */
   async createLink(role: GuestRole): Promise<string> {
     const { createGuestLink } = await import("./guest-links.ts");
     try {
@@ -128,10 +134,12 @@ export class LiveNoteSharing implements NoteSharing {
     }
   }
 
+  /** As `createLink`, for one of the user's own links that admits nobody. Its guests stay. */
   async renewLink(link: GuestLink): Promise<string> {
     return (await import("./guest-links.ts")).renewGuestLink(this.#held, this.#ref, link);
   }
 
+  /** Any editor can. It takes effect when a device of the link's creator learns of it. */
   async revokeLink(link: SpaceTag): Promise<void> {
     await recordLink(this.#ref.space.core, link, undefined);
     await this.#refresh();

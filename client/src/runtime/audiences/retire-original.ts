@@ -12,10 +12,7 @@ import type { Space } from "../../engine/space.ts";
 import type { OpenSpaces } from "../../engine/open-spaces.ts";
 import { type MoveRecord, recordMove } from "./records.ts";
 import { isDeletedForGood, narrows, successorsOf } from "./successors.ts";
-
-/** Whether everything that this device wrote in the space is stored elsewhere, with its files. */
-export const hasSentAll = ({ core, sync }: Space): boolean =>
-  core.sent.get().sentTo >= core.head.get() && !sync.get().sendsFiles;
+import { hasSentAll } from "./copy-job.ts";
 
 /** Resolves with the space whose changes have to be sent first, if any. */
 export async function retireOriginal(

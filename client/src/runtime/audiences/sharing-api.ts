@@ -1,7 +1,7 @@
 /** The views' interface to guest links, and to moving a note to another audience (its readers). */
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
-import type { Observable } from "../../platform/observable.ts";
 import type { SpaceDescription } from "../../engine/api/space-kind.ts";
+import type { Engine } from "../../engine/engine.ts";
 
 export type GuestRole = "reader" | "editor";
 
@@ -47,23 +47,4 @@ export interface DeletionPlan {
 /** Nothing was moved or shared. The message is written for the user. */
 export class SharingRefused extends Error {}
 
-export interface NoteSharing {
-  readonly links: Observable<readonly GuestLink[]>;
-  /** Revoked links that may still open, because no device of their creator has confirmed the revocation. */
-  readonly closingLinks: Observable<readonly GuestLink[]>;
-  /** The notes that this one was moved from, which their audiences can still read. */
-  readonly originals: Observable<readonly NotePlace[]>;
-  /** An original that was edited after this note was moved from it, and whose changes are not merged. */
-  readonly editedOriginal: Observable<NotePlace | undefined>;
-  /** Copies the note and trashes the original. Resolves with the new id. Can reject with `SharingRefused`. */
-  move(audience: SpaceTag, options?: { readonly isFromTrash?: boolean }): Promise<DocumentId>;
-  /** Resolves `editedOriginal` by merging or ignoring its changes. */
-  settle(answer: "merge" | "ignore"): Promise<void>;
-  /** Needs the relay. Resolves with the link. Can reject with `SharingRefused`. */
-  createLink(role: GuestRole): Promise<string>;
-  /** As `createLink`, for one of the user's own links that admits nobody. Its guests stay. */
-  renewLink(link: GuestLink): Promise<string>;
-  /** Any editor can. It takes effect when a device of the link's creator learns of it. */
-  revokeLink(link: SpaceTag): Promise<void>;
-  close(): void;
-}
+export type NoteSharing = Awaited<ReturnType<Engine["sharing"]["open"]>>;

@@ -1,6 +1,6 @@
 /** Runs the backfill after a snapshot, and keeps relays from pruning what it needs. */
 import type { LedSpace } from "../../engine/leader/led-space.ts";
-import type { SnapshotContent } from "../../engine/spaces/engine-snapshots.ts";
+import type { SnapshotContent } from "../../engine/leader/engine-snapshots.ts";
 import { mayOrderDrops } from "../chat/body-drops.ts";
 import { LeaderBackfill } from "./leader-backfill.ts";
 

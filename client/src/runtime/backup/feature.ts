@@ -18,7 +18,7 @@ declare module "../../engine/engine.ts" {
 export const backupFeature: Feature = {
   name: "backup",
   tab(engine) {
-    const { device, held, link, account, networkSettings } = engine;
+    const { device, held, link, account } = engine;
     const onBackedUp = (): void => {
       for (const core of held.cores.get()) core.onBackedUp.emit();
     };
@@ -40,20 +40,7 @@ export const backupFeature: Feature = {
           await restoreBackup(device, file, options);
           await account.linked();
         },
-        async restoreErased() {
-          const { restoreErased } = await import("./restore-erased.ts");
-          const { offline, relayOnly } = networkSettings;
-          const settings = { offline: offline.get(), relayOnly: relayOnly.get() };
-          const idle = held.idle?.all.values();
-          await restoreErased(
-            device,
-            device.lock,
-            account.current,
-            held.cores.get(),
-            settings,
-            idle,
-          );
-        },
+        restoreErased: async () => (await import("./restore-erased.ts")).restoreErased(engine),
       },
     };
   },

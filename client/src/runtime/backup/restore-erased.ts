@@ -4,29 +4,27 @@
  * length is unknown, so continuing it could reuse a position.
  */
 import { stores } from "@skein/shared/device/stores.ts";
-import type { IdleConversation } from "../conversations/idle-conversations.ts";
-import type { Device } from "../../engine/core/device.ts";
-import { type DeviceSettings, DeviceSettingsRecord } from "../../engine/core/device-settings.ts";
-import { identityRecords, type OwnIdentity, storeKeys } from "../../engine/core/identity.ts";
-import type { SpaceCore } from "../../engine/core/space-core.ts";
+import { DeviceSettingsRecord } from "../../engine/core/device-settings.ts";
+import { identityRecords, storeKeys } from "../../engine/core/identity.ts";
 import { newReplica, type SpaceRecord, spaceRecords } from "../../engine/core/space-records.ts";
-import type { DeviceLock } from "../lock/device-lock.ts";
+import type { Engine } from "../../engine/engine.ts";
 
-/**
- * Does nothing if another tab has restored the device or set up a new one. `cores` are the loaded
- * spaces, and `idle` the conversations that are stored but not loaded.
- */
-export async function restoreErased(
-  { name, platform, suite }: Device,
-  lock: DeviceLock,
-  me: OwnIdentity,
-  cores: readonly SpaceCore[],
-  settings: Partial<DeviceSettings>,
-  idle: Iterable<Pick<IdleConversation, "tag" | "record">> = [],
-): Promise<void> {
-  const open = cores.map(({ tag, record }) => ({ tag, record: record.get() }));
+/** Does nothing if another tab has restored the device or set up a new one. */
+export async function restoreErased({
+  device,
+  held,
+  account,
+  networkSettings,
+}: Engine): Promise<void> {
+  const { name, platform, suite, lock } = device;
+  const me = account.current;
+  const settings = {
+    offline: networkSettings.offline.get(),
+    relayOnly: networkSettings.relayOnly.get(),
+  };
+  const open = held.cores.get().map(({ tag, record }) => ({ tag, record: record.get() }));
   const spaces = await Promise.all(
-    [...open, ...idle].map(async ({ tag, record }) => {
+    [...open, ...(held.idle?.all.values() ?? [])].map(async ({ tag, record }) => {
       const restored: SpaceRecord = {
         ...record,
         replica: await newReplica(suite, me, tag),

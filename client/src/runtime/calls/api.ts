@@ -3,13 +3,8 @@ import type { DocumentId, MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { VideoSource } from "@skein/shared/protocol/call-signal.ts";
 import type { LinkState } from "../../model/calls/call-link.ts";
 import type { SessionEnd } from "../../model/calls/call-session.ts";
-import type {
-  CaptureProblem,
-  CaptureState,
-  DeviceKind,
-  MediaDevice,
-} from "../../platform/call-port.ts";
-import type { Events, Observable } from "../../platform/observable.ts";
+import type { CaptureProblem } from "../../platform/call-port.ts";
+import type { Engine } from "../../engine/engine.ts";
 
 export interface CallPlace {
   /** For a conversation, its own space. */
@@ -71,35 +66,6 @@ export type CallEnd =
   | "needs TURN"
   | CaptureProblem;
 
-export interface CallControls {
-  /** Leaves any current call. Starts a new one, unless `joinsOnly` is set or there is one. */
-  join(place: CallPlace, options: { readonly video: boolean; readonly joinsOnly: boolean }): void;
-  decline(place: CallPlace): void;
-  hangUp(): void;
-  setMuted(isMuted: boolean): Promise<void>;
-  setVideo(source: VideoSource): Promise<void>;
-  listDevices(): Promise<readonly MediaDevice[]>;
-  chooseDevice(kind: DeviceKind, id: string): Promise<void>;
-  /** A participant's video. It can change whenever their `link` does. */
-  streamOf(participant: string): MediaStream | undefined;
-}
+export type CallControls = Awaited<ReturnType<Calls["controls"]>>;
 
-export interface Calls {
-  readonly live: Observable<readonly LiveCall[]>;
-  readonly current: Observable<CurrentCall | undefined>;
-  /** The user's own media in the current call. */
-  readonly capture: Observable<CaptureState | undefined>;
-  /** The keys of the participants who are speaking. */
-  readonly speaking: Observable<readonly string[]>;
-  /** Fires when the current call ends or cannot begin. */
-  readonly onEnded: Pick<Events<CallEnd>, "on">;
-  /** Fires when the user's video stays off, because too many others send theirs. */
-  readonly onCameraLimit: Pick<Events<void>, "on">;
-  /**
-   * Call this while a view can show the current call, and the result when it no longer does. A call
-   * that loses its last view ends, so that the microphone is never on unseen.
-   */
-  show(): () => void;
-  /** Loads the code of calls. */
-  controls(): Promise<CallControls>;
-}
+export type Calls = Awaited<ReturnType<Engine["calls"]>>;

@@ -14,7 +14,7 @@ import {
 } from "../../platform/call-port.ts";
 import { type Cell, sameValue } from "../../platform/observable.ts";
 import type { CoalescedTask, Timer } from "../../platform/scheduler.ts";
-import type { CallControls, CallEnd, CallPlace } from "./api.ts";
+import type { CallEnd, CallPlace } from "./api.ts";
 import { ActiveCall, type JoinOptions } from "./active-call.ts";
 import { hasCalls, isExcluded } from "./call-policy.ts";
 import { finishStoredRecord } from "./call-record.ts";
@@ -24,7 +24,7 @@ import type { TabCalls } from "./tab-calls.ts";
 
 const postponeLockEveryMs = 10_000;
 
-export class CallService implements CallControls {
+export class CallService {
   readonly #calls: TabCalls;
   readonly #newMedia: (() => CallMedia) | undefined;
   readonly #channels = new Map<string, ChannelCall>();
@@ -57,6 +57,7 @@ export class CallService implements CallControls {
     this.#tick();
   }
 
+  /** Leaves any current call. Starts a new one, unless `joinsOnly` is set or there is one. */
   join(place: CallPlace, options: JoinOptions): void {
     const { tab, capture, onEnded } = this.#calls;
     const { lock } = tab.device;
@@ -125,6 +126,7 @@ export class CallService implements CallControls {
     await this.#active?.media.chooseDevice(kind, id);
   }
 
+  /** A participant's video. It can change whenever their `link` does. */
   streamOf(participant: string): MediaStream | undefined {
     return this.#active?.connections.streamOf(participant);
   }

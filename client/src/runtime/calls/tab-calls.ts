@@ -2,7 +2,7 @@
 import type { ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { CaptureState } from "../../platform/call-port.ts";
 import { Cell, Events } from "../../platform/observable.ts";
-import type { CallEnd, Calls, CurrentCall, LiveCall } from "./api.ts";
+import type { CallEnd, CurrentCall, LiveCall } from "./api.ts";
 import type { Engine } from "../../engine/engine.ts";
 import type { CallService } from "./call-service.ts";
 import { unfinishedRecordKeys } from "./record-keys.ts";
@@ -10,12 +10,16 @@ import { unfinishedRecordKeys } from "./record-keys.ts";
 /** Changing spaces replaces the view within this time. */
 const unseenMsMax = 2_000;
 
-export class TabCalls implements Calls {
+export class TabCalls {
   readonly live = new Cell<readonly LiveCall[]>([]);
   readonly current = new Cell<CurrentCall | undefined>(undefined);
+  /** The user's own media in the current call. */
   readonly capture = new Cell<CaptureState | undefined>(undefined);
+  /** The keys of the participants who are speaking. */
   readonly speaking = new Cell<readonly string[]>([]);
+  /** Fires when the current call ends or cannot begin. */
   readonly onEnded = new Events<CallEnd>();
+  /** Fires when the user's video stays off, because too many others send theirs. */
   readonly onCameraLimit = new Events<void>();
   readonly tab: Engine;
   readonly #stops: readonly (() => void)[];
@@ -33,6 +37,7 @@ export class TabCalls implements Calls {
     if (unfinishedRecordKeys(device).length > 0) this.#use((service) => service.finishRecords());
   }
 
+  /** Loads the code of calls. */
   async controls(): Promise<CallService> {
     if (this.#service !== undefined) return this.#service;
     const [{ CallService: Service }, newMedia] = await Promise.all([
@@ -43,6 +48,10 @@ export class TabCalls implements Calls {
     return (this.#service ??= new Service(this, newMedia));
   }
 
+  /**
+   * Call this while a view can show the current call, and the result when it no longer does. A call
+   * that loses its last view ends, so that the microphone is never on unseen.
+   */
   show(): () => void {
     this.#views++;
     return () => {

@@ -23,6 +23,7 @@ import { catalogProgress } from "./catalog-progress.ts";
 import { viewInRow } from "./catalog-row.ts";
 import { appendFields, convertedFields, fieldsIn, newFieldStore } from "./stored-fields.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
+import { untilFilled } from "../../engine/core/space-waits.ts";
 
 /** Each wait takes up to five seconds. Together they outlast the retry of a snapshot's part. */
 const pendingWaitsMax = 15;
@@ -82,7 +83,7 @@ async function verifiedStates(
     device.models.document(tag, document);
   for (let waits = 0; waits < pendingWaitsMax; waits++) {
     // Subscribe before reading, so that a part that arrives in between is not missed.
-    const filled = new Map(core.catalogDocuments.map((id) => [id, core.untilFilled(id)]));
+    const filled = new Map(core.catalogDocuments.map((id) => [id, untilFilled(core, id)]));
     try {
       const { pending } = await catalogProgress(core);
       if (pending !== undefined) {

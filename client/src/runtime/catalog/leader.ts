@@ -1,6 +1,6 @@
 /** Saves what a snapshot would replace of the first version of the catalog. */
 import type { LedSpace } from "../../engine/leader/led-space.ts";
-import type { SnapshotContent } from "../../engine/spaces/engine-snapshots.ts";
+import type { SnapshotContent } from "../../engine/leader/engine-snapshots.ts";
 import { saveFirstCatalog } from "../erasure/first-catalog.ts";
 
 export function snapshots({ core }: LedSpace): Partial<SnapshotContent> {

@@ -1,23 +1,16 @@
 /** Keeps an open channel's draft consistent with the message that it edits or replies to. */
 import type { OpId, Stamp } from "@skein/shared/crdt/crdt.ts";
-import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { Observable } from "../../platform/observable.ts";
 import type { ChannelAmendments } from "../messages/channel-amendments.ts";
-import { type MessageViews, nameOfStamp } from "../messages/message-views.ts";
+import { nameOfStamp } from "../messages/message-views.ts";
 import { type Draft, type Message, stampOfName } from "./api.ts";
-import type { ChannelWindow } from "./channel-window.ts";
 import { isEditOf, type StoredDraft } from "./draft.ts";
+import type { ChannelHost } from "./channel-window.ts";
 
-interface DraftHost {
-  readonly channel: DocumentId;
-  readonly window: ChannelWindow;
-  readonly amendments: ChannelAmendments;
-  readonly views: MessageViews;
+interface DraftHost extends ChannelHost {
   /** The message that the draft edits or replies to, once it is loaded. */
   readonly about: Observable<Message | undefined>;
-  keyHere(message: string): string | undefined;
-  inBackground(reading: Promise<unknown>): void;
 }
 
 export class ChannelDraft {

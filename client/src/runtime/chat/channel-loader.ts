@@ -5,16 +5,14 @@ import { type Message as StoredMessage, messageOf } from "@skein/shared/crdt/op/
 import { orderKey } from "@skein/shared/crdt/order-key.ts";
 import { applyMax } from "@skein/shared/device/applying.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
-import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { MessageRecord } from "@skein/shared/read-models/message-rows.ts";
-import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { ChannelAmendments } from "../messages/channel-amendments.ts";
 import type { Read } from "../messages/channel-reads.ts";
 import { expiresMs } from "../messages/message-views.ts";
 import type { FirstUnread } from "../unread/first-unread.ts";
 import type { ChannelDraft } from "./channel-draft.ts";
 import { type ChannelPages, firstPage } from "./channel-pages.ts";
-import type { ChannelWindow } from "./channel-window.ts";
+import type { ChannelWindow, ChannelHost } from "./channel-window.ts";
 
 /** The number of read messages that are loaded above the first unread one. */
 const unreadContext = 20;
@@ -25,17 +23,10 @@ const inViewMessages = 6;
 /** Beyond the window's end, cached replies, files and amendments are dropped this often. */
 const pruneEveryOperations = 1_000;
 
-interface LoaderHost {
-  readonly core: SpaceCore;
-  readonly channel: DocumentId;
-  readonly window: ChannelWindow;
-  readonly amendments: ChannelAmendments;
+interface LoaderHost extends ChannelHost {
   readonly pages: ChannelPages;
   readonly unread: FirstUnread;
   readonly draft: ChannelDraft;
-  isClosed(): boolean;
-  inBackground(reading: Promise<unknown>): void;
-  onChanged(): void;
 }
 
 export class ChannelLoader {

@@ -7,12 +7,9 @@ import { type OrderKey, orderKey } from "@skein/shared/crdt/order-key.ts";
 import { compareStamps, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
 import type { MessagePage } from "@skein/shared/read-models/message-rows.ts";
-import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { ChannelAmendments } from "../messages/channel-amendments.ts";
 import type { Read } from "../messages/channel-reads.ts";
-import type { ChannelWindow } from "./channel-window.ts";
 import { Cell } from "../../platform/observable.ts";
-import type { SpaceCore } from "../../engine/core/space-core.ts";
+import type { ChannelHost } from "./channel-window.ts";
 
 /** The size of the first page. Pages loaded while scrolling have `pageMessages` messages. */
 export const firstPage = 60;
@@ -22,12 +19,7 @@ const aroundMessages = 50;
 /** Many screens long, so that the user never sees the window's far end being dropped. */
 const windowSizeMax = 500;
 
-export interface ChannelPagesOptions {
-  readonly core: SpaceCore;
-  readonly channel: DocumentId;
-  readonly window: ChannelWindow;
-  readonly amendments: ChannelAmendments;
-  readonly onChanged: () => void;
+export interface ChannelPagesOptions extends ChannelHost {
   /** Called when messages have been dropped from the window. */
   readonly onLeft: () => void;
   /** Called to give priority to needed messages that are still downloading. */

@@ -15,9 +15,11 @@
 import { type OrderKey, orderKey } from "@skein/shared/crdt/order-key.ts";
 import { compareStamps, keyOfId } from "@skein/shared/crdt/crdt.ts";
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
-import type { ReplicaId } from "@skein/shared/id/id.ts";
+import type { ReplicaId, DocumentId } from "@skein/shared/id/id.ts";
 import { loadedMessagesMax } from "./api.ts";
-import type { WindowRow } from "../messages/message-views.ts";
+import type { WindowRow, MessageViews } from "../messages/message-views.ts";
+import type { ChannelAmendments } from "../messages/channel-amendments.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 interface Page {
   /** Oldest first. */
@@ -249,4 +251,22 @@ export class ChannelWindow {
     this.#rows.splice(at, 0, { key, stored: message, text, timeMs });
     return true;
   }
+}
+
+/**
+ * What the parts of an open channel share. Its `window` is the messages in memory, and `amendments`
+ * their edits, deletions, reactions and pins. A `message` parameter is a row's key in the window,
+ * or a message's stable name, which is the same on every device.
+ */
+export interface ChannelHost {
+  readonly core: SpaceCore;
+  readonly channel: DocumentId;
+  readonly window: ChannelWindow;
+  readonly amendments: ChannelAmendments;
+  readonly views: MessageViews;
+  /** Returns the message's key, or undefined if it is outside the window. */
+  keyHere(message: string): string | undefined;
+  isClosed(): boolean;
+  inBackground(reading: Promise<unknown>): void;
+  readonly onChanged: () => void;
 }

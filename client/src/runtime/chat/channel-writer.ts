@@ -17,7 +17,7 @@ import { withMessagesMoved } from "@skein/shared/read-models/moved-messages.ts";
 import type { RawOperation, Stamp } from "@skein/shared/crdt/crdt.ts";
 import { type Draft, type PostResult, stampOfName } from "./api.ts";
 import { authorsIn, type ChannelAmendments } from "../messages/channel-amendments.ts";
-import type { ChannelWindow } from "./channel-window.ts";
+import type { ChannelWindow, ChannelHost } from "./channel-window.ts";
 import type { StoredDraft } from "./draft.ts";
 import { forgetRemoval, noteRemoval, noteUndoable } from "./left-removals.ts";
 import { type MessageViews, nameOfStamp } from "../messages/message-views.ts";
@@ -32,23 +32,11 @@ import type { ChannelOptions } from "./channel.ts";
 /** Limits the wait for a deletion: only the leader tab applies entries, and there may be none. */
 const appliedMsMax = 10_000;
 
-/**
- * The open channel. Its `window` is the messages in memory, and `amendments` their edits,
- * deletions, reactions and pins. A `message` parameter is a row's key in the window, or a message's
- * stable name, which is the same on every device.
- */
-interface WriterHost {
-  readonly window: ChannelWindow;
-  readonly amendments: ChannelAmendments;
-  readonly views: MessageViews;
+interface WriterHost extends ChannelHost {
   readonly draft: StoredDraft;
-  /** Returns the message's key, or undefined if it is outside the window. */
-  keyHere(message: string): string | undefined;
   stored(message: string): Promise<StoredMessage | undefined>;
-  isClosed(): boolean;
   changeDraft(change: Partial<Draft>): void;
   showNewest(): void;
-  onChanged(): void;
 }
 
 export class ChannelWriter {

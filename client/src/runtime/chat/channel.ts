@@ -22,7 +22,7 @@ import { ChannelDraft, draftTargetOf, stampsOf } from "./channel-draft.ts";
 import { ChannelLoader } from "./channel-loader.ts";
 import { ChannelPages } from "./channel-pages.ts";
 import { ChannelReceipts } from "./channel-receipts.ts";
-import { ChannelWindow } from "./channel-window.ts";
+import { ChannelWindow, type ChannelHost } from "./channel-window.ts";
 import { ChannelWriter } from "./channel-writer.ts";
 import { StoredDraft } from "./draft.ts";
 import { FirstUnread, type ReadState } from "../unread/first-unread.ts";
@@ -100,17 +100,7 @@ export class LiveChannel implements OpenChannel {
     this.firstUnread = this.#unread.key;
     this.#amendments = new ChannelAmendments(core, channel);
     this.#views = new MessageViews(core, this.#amendments, space.removals.hidden);
-    this.#receipts = new ChannelReceipts({
-      core,
-      channel,
-      faults: space.outbox.faults,
-      rows: this.#rows,
-      changed: this.#amendments.version,
-      message: (key) => this.#window.message(key),
-      files: (message) => this.#amendments.filesOf(message),
-      changes: (message) => this.#amendments.of(message).changes,
-    });
-    const host = {
+    const host: ChannelHost = {
       core,
       channel,
       window: this.#window,
@@ -121,6 +111,16 @@ export class LiveChannel implements OpenChannel {
       inBackground: (reading: Promise<unknown>) => this.#inBackground(reading),
       onChanged: () => this.#changed(),
     };
+    this.#receipts = new ChannelReceipts({
+      core,
+      channel,
+      faults: space.outbox.faults,
+      rows: this.#rows,
+      changed: this.#amendments.version,
+      message: (key) => this.#window.message(key),
+      files: (message) => this.#amendments.filesOf(message),
+      changes: (message) => this.#amendments.of(message).changes,
+    });
     this.#pages = new ChannelPages({
       ...host,
       onLeft: () => this.#forgetOthers(),
@@ -313,7 +313,7 @@ export class LiveChannel implements OpenChannel {
     const stored = this.#window.message(message);
     if (stored === undefined) return;
     const { core } = this.#options;
-    const kept = core.preview?.outline ? core.ready : core.untilKept(stored.id);
+    const kept = core.preview?.outline ? core.ready : core.entries.arrivals.untilKept(stored.id);
     // Wait until the message is durable. Its sender treats a read receipt as proof of delivery.
     if (kept !== undefined) return void kept.then(() => this.markRead(message));
     if (!this.#unread.read(stored)) return;

@@ -1,6 +1,6 @@
 /** Erases expired and deleted messages, with their files and edits. */
 import type { LedSpace } from "../../engine/leader/led-space.ts";
-import type { SnapshotContent } from "../../engine/spaces/engine-snapshots.ts";
+import type { SnapshotContent } from "../../engine/leader/engine-snapshots.ts";
 import type { FilesInUse } from "../erasure/unused-files.ts";
 import { indexEarlierAnswers } from "./earlier-answers.ts";
 import { forgetEdits, forgetEditsIn } from "./forget-edits.ts";

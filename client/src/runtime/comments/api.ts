@@ -5,8 +5,8 @@
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import type { CommentMark, CommentPlace } from "@skein/shared/note/comment-places.ts";
 import type { Observable } from "../../platform/observable.ts";
-import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { Message, OpenChannel, PostResult } from "../chat/api.ts";
+import type { Message } from "../chat/api.ts";
+import type { Space } from "../../engine/space.ts";
 
 /** Identifies an input: on the note, on a text range (`words`), a reply (`answer`) or an edit. */
 export type DraftName = "note" | `${"words" | "answer" | "edit"} ${string}`;
@@ -37,22 +37,4 @@ export interface CommentThread {
   readonly messages: readonly Message[];
 }
 
-export interface NoteComments {
-  /** Oldest first. */
-  readonly threads: Observable<readonly CommentThread[]>;
-  readonly note: DocumentId;
-  readonly channel: OpenChannel;
-  readonly drafts: CommentDrafts;
-  /** Starts a thread on a text range, or on the whole note if `place` is undefined. */
-  add(text: string, place: CommentPlace | undefined): Promise<PostResult>;
-  answer({ name }: CommentThread, text: string): Promise<PostResult>;
-  /** Edits one of the user's comments. */
-  edit(key: string, text: string): Promise<PostResult>;
-  resolve({ name }: CommentThread, isResolved: boolean): void;
-  /**
-   * Deletes one of the user's comments. Returns an undo function, which works for a few seconds and
-   * then returns false.
-   */
-  remove({ name, mark, messages }: CommentThread, key: string): () => boolean;
-  close(): void;
-}
+export type NoteComments = Awaited<ReturnType<Space["comments"]["open"]>>;

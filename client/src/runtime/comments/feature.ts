@@ -6,7 +6,7 @@ import { derived, type Observable } from "../../platform/observable.ts";
 import type { NoteRow } from "../notes/api.ts";
 import { CommentedNotes } from "../notes/commented-notes.ts";
 import { notesFeature } from "../notes/feature.ts";
-import type { NoteComments } from "./api.ts";
+import type { NoteComments } from "./note-comments.ts";
 import { recordAssignment, recordedAssignments } from "./assignment-records.ts";
 
 declare module "../../engine/space.ts" {

@@ -16,12 +16,7 @@ import type { Message, OpenChannel, PostResult } from "../chat/api.ts";
 import type { OpenNote } from "../notes/api.ts";
 import { Cell, derived, type Observable } from "../../platform/observable.ts";
 import { CommentDrafts } from "./comment-drafts.ts";
-import {
-  type CommentThread,
-  type NoteComments as NoteCommentsApi,
-  type DraftName,
-  draftName,
-} from "./api.ts";
+import { type CommentThread, type DraftName, draftName } from "./api.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 
 /** The note's document. Opening it for comments does not count as viewing the note. */
@@ -29,7 +24,8 @@ export type CommentedNote = Pick<OpenNote, "id" | "doc" | "close">;
 
 const unmarked: CommentMark = { place: undefined, isResolved: false };
 
-export class NoteComments implements NoteCommentsApi {
+export class NoteComments {
+  /** Oldest first. */
   readonly threads: Observable<readonly CommentThread[]>;
   readonly note: DocumentId;
   readonly channel: OpenChannel;
@@ -50,6 +46,7 @@ export class NoteComments implements NoteCommentsApi {
     );
   }
 
+  /** Starts a thread on a text range, or on the whole note if `place` is undefined. */
   async add(text: string, place: CommentPlace | undefined): Promise<PostResult> {
     const posted = await this.channel.post(text);
     if (place === undefined) return this.#clearDraftWhenCommitted(posted, draftName.note, text);
@@ -66,6 +63,7 @@ export class NoteComments implements NoteCommentsApi {
     );
   }
 
+  /** Edits one of the user's comments. */
   async edit(key: string, text: string): Promise<PostResult> {
     const name = this.channel.nameOf(key) ?? key;
     return this.#clearDraftWhenCommitted(
@@ -79,6 +77,10 @@ export class NoteComments implements NoteCommentsApi {
     resolveComment(this.#note.doc, name, isResolved);
   }
 
+  /**
+   * Deletes one of the user's comments. Returns an undo function, which works for a few seconds and
+   * then returns false.
+   */
   remove({ name, mark, messages }: CommentThread, key: string): () => boolean {
     const undoRemoval = this.channel.remove(key);
     const isLast = messages.every((message) => message.key === key || message.isDeleted);

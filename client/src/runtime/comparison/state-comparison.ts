@@ -16,9 +16,9 @@ import {
 import type { ShownContent } from "@skein/shared/gossip/whisper-content.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { Allowance } from "@skein/shared/sync/allowance.ts";
-import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { ComparedDevice, Comparison, DifferentDocument } from "../../engine/api/sync.ts";
-import type { SnapshotEngines } from "@skein/shared/device/snapshot/checkpoint-builder.ts";
+import type { EngineServices } from "../../engine/leader/engine-services.ts";
+import { enginesOf } from "../notes/snapshot-engines.ts";
 
 /** The most devices asked per comparison. The others are asked next time. */
 const askedMax = 32;
@@ -50,16 +50,15 @@ interface Asked {
   different: readonly DifferentDocument[];
 }
 
-export function stateComparisonOf({
-  core,
-  ...options
-}: Pick<StateComparisonOptions, "present" | "whisper" | "version" | "onChanged"> & {
-  readonly core: SpaceCore;
-}): StateComparison {
+export function stateComparisonOf(services: EngineServices): StateComparison {
+  const { core, host, replica, devices, presence } = services;
   const { device, tag, documents } = core;
   const { env, kv, store, suite, onBug } = device;
   return new StateComparison({
-    ...options,
+    version: () => replica.applied.version,
+    present: () => devices.present(),
+    whisper: (to, content) => presence.tell(to, content),
+    onChanged: () => host.onChanged(),
     env,
     onBug,
     digest: async () => {
@@ -245,13 +244,4 @@ function differencesOf(
     const [here, there] = [hexOf(own.get(document)), hexOf(theirs.get(document))];
     return here === there ? [] : [{ document, here, there }];
   });
-}
-
-/** Loads the CRDT engines for the space's documents on demand. */
-export async function enginesOf({ device, documents }: SpaceCore): Promise<SnapshotEngines> {
-  const [{ snapshotEngines }] = await Promise.all([
-    import("@skein/shared/read-models/snapshot/engines.ts"),
-    device.platform.loadAutomerge(),
-  ]);
-  return snapshotEngines(device.suite, documents.catalog, documents.firstCatalog);
 }

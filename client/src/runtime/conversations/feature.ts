@@ -74,13 +74,13 @@ export const conversationsFeature: Feature = {
   name: "conversations",
   needs: [commentsFeature],
   tab(engine) {
-    const { held, account } = engine;
+    const { held } = engine;
     held.findIdle = (records) => findIdle(engine, records);
     return {
       conversations: {
         async start(within, conversation) {
           const { startConversation } = await import("./start-conversation.ts");
-          return startConversation(held, account, within, conversation);
+          return startConversation(engine, within, conversation);
         },
         async onlyMe(within) {
           // Untranslated: an error for programs.

@@ -25,7 +25,7 @@ import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import type { OpId } from "@skein/shared/crdt/crdt.ts";
 import { isRevokedDevice, isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import type { Deferral, Offer } from "../../engine/devices/judge-offer.ts";
-import { withOwnKeys } from "../../engine/devices/own-spaces.ts";
+import { withOwnKeys } from "../../engine/devices/listed-keys.ts";
 import { pendingReadmissions, readmissionId } from "./readmissions.ts";
 import { WaitingOffers } from "./waiting-offers.ts";
 import { loggedEpochs } from "../../engine/devices/personal-keys.ts";

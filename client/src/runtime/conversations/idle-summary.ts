@@ -174,6 +174,6 @@ async function nextWorkMs({ space: { core, tag }, led }: SummaryOptions): Promis
   const isNotifying =
     told === "fenced" || (told !== undefined && !dominates(told.seen, core.vector.get()));
   if (hasWork || hasPushes || isNotifying || doubt !== undefined) return 0;
-  const leasesMs = hasLeases ? await led.files.renewalDueMs() : Infinity;
+  const leasesMs = hasLeases ? await led.files.keeper.renewalDueMs() : Infinity;
   return Math.min(expiryMs ?? Infinity, left?.dueMs ?? Infinity, leasesMs);
 }

@@ -38,8 +38,11 @@ export function inTab(leader: LeaderTab): Partial<LeaderTab> {
         .flatMap(({ parent, summary }) => (parent.tag === tag ? (summary.handover ?? []) : [])),
     give(tag, handovers) {
       const space = spaces.get(tag);
-      space?.handOver(handovers);
-      return space !== undefined;
+      if (space === undefined) return false;
+      space.services.desk.setHandovers(handovers);
+      space.replica.tick();
+      leader.changed();
+      return true;
     },
   });
   return { handingOver: leader.register(handingOver) };

@@ -3,8 +3,8 @@ import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { NewConversation } from "../chat/api.ts";
 import { assertName } from "../../engine/core/assert-name.ts";
 import type { Space } from "../../engine/space.ts";
-import type { Account } from "../../engine/tab/account.ts";
 import type { OpenSpaces } from "../../engine/open-spaces.ts";
+import type { Engine } from "../../engine/engine.ts";
 
 /** The number of members that the founder adds in the first entry, which holds 256 operations. */
 const namedAtOnceMax = 200;
@@ -12,8 +12,7 @@ const namedAtOnceMax = 200;
 const appliedMsMax = 10_000;
 
 export async function startConversation(
-  held: OpenSpaces,
-  account: Account,
+  { held, account }: Engine,
   within: SpaceTag,
   { kind, name, others }: NewConversation,
 ): Promise<SpaceTag> {

@@ -5,7 +5,7 @@
 import { advanceYjs } from "@skein/shared/device/snapshot/yjs-state.ts";
 import { hasOnlyDocuments } from "../../engine/core/only-documents.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
-import type { SnapshotContent } from "../../engine/spaces/engine-snapshots.ts";
+import type { SnapshotContent } from "../../engine/leader/engine-snapshots.ts";
 
 export function documentSnapshots(core: SpaceCore): SnapshotContent {
   return {

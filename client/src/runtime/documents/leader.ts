@@ -10,7 +10,7 @@ import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { usesRecovery } from "../../engine/devices/recovery-use.ts";
 import type { LeaderTab } from "../../engine/leader/leader-tab.ts";
 import type { LedSpace } from "../../engine/leader/led-space.ts";
-import type { SnapshotContent } from "../../engine/spaces/engine-snapshots.ts";
+import type { SnapshotContent } from "../../engine/leader/engine-snapshots.ts";
 import { nested } from "../../platform/observable.ts";
 import type { RetryingTask } from "../../platform/scheduler.ts";
 import { keepLateDocuments } from "../erasure/before-installing.ts";

@@ -2,7 +2,7 @@
 import type { Manifest } from "@skein/shared/device/snapshot/manifest.ts";
 import { betweenReads } from "../../engine/core/steady-reads.ts";
 import type { LedSpace } from "../../engine/leader/led-space.ts";
-import type { SnapshotContent } from "../../engine/spaces/engine-snapshots.ts";
+import type { SnapshotContent } from "../../engine/leader/engine-snapshots.ts";
 import { storeHistories } from "../notes/store-histories.ts";
 import { runDeletionTask, runDocumentDeletions } from "./deletion-task.ts";
 
@@ -62,8 +62,8 @@ async function reapply(
   space: LedSpace,
   isSuitable?: (manifest: Manifest) => boolean,
 ): Promise<boolean> {
-  const { keeper, options } = space.services.snapshots;
-  const { core, desk, shelf } = options;
+  const { keeper } = space.services.snapshots;
+  const { core, desk, shelf } = space.services;
   const hadPublished = desk.notice.published !== undefined;
   if (isSuitable !== undefined) await storeHistories(core);
   let isDone = false;

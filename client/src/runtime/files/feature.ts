@@ -2,7 +2,7 @@
 import type { Feature } from "../../engine/feature.ts";
 import { lazily } from "../../platform/lazy.ts";
 import { messagesFeature } from "../messages/feature.ts";
-import type { SpaceFiles } from "./api.ts";
+import type { SpaceFiles } from "./files.ts";
 
 declare module "../../engine/space.ts" {
   interface Space {

@@ -15,13 +15,7 @@ import { changesFiles, filesIn, filesOf, filesWhere, hasAny, largestFiles } from
 import type { LeaderLink } from "../../engine/core/leader-link.ts";
 import { Cell, derived, Events, type Observable, sameValue } from "../../platform/observable.ts";
 import { type SpaceCore, partsEveryMs } from "../../engine/core/space-core.ts";
-import {
-  type FilePage,
-  type FilePlace,
-  freeFilesRequest,
-  type ListedFile,
-  type SpaceFiles as SpaceFilesApi,
-} from "./api.ts";
+import { type FilePage, type FilePlace, freeFilesRequest, type ListedFile } from "./api.ts";
 import type { Readable } from "../../engine/api/files.ts";
 import type { RelayUsage } from "../../engine/api/relay.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
@@ -29,7 +23,7 @@ import type { Scheduler } from "../../platform/scheduler.ts";
 import { TabClaims } from "../../engine/core/tab-claims.ts";
 import { LocalFiles } from "../../engine/blobs/local-files.ts";
 
-export class SpaceFiles implements SpaceFilesApi {
+export class SpaceFiles {
   readonly #core: SpaceCore;
   readonly #link: LeaderLink;
   readonly #blobStore: DeviceFileStore;
@@ -39,9 +33,13 @@ export class SpaceFiles implements SpaceFilesApi {
   readonly #attached = new Map<DocumentId, TabClaims>();
   /** Other tabs' attachments that the user has removed in this one. */
   readonly #dismissed = new Set<BlobId>();
+  /** The tab's scheduler, so that waiting for a file ends when the tab closes. */
   readonly scheduler: Scheduler;
+  /** Increments whenever the file lists may have changed. */
   readonly changes = new Cell(0);
+  /** Fires when another tab changes a channel's draft, or the draft's files are sent. */
   readonly onDraft = new Events<DocumentId>();
+  /** Fires when any tab cancels a file's download. */
   readonly onLeft = new Events<BlobId>();
   readonly #isHere = new Map<BlobId, Cell<boolean | undefined>>();
   /** Files that this tab is showing and that are not downloaded yet. */
@@ -89,10 +87,15 @@ export class SpaceFiles implements SpaceFilesApi {
     });
   }
 
+  /**
+   * Encrypts a file and stores it locally. Nothing is uploaded until its message is sent. Rejects
+   * if reading or storing fails, or if `signal` aborts.
+   */
   keep(file: Readable, onBytes: (bytes: number) => void, signal: AbortSignal): Promise<ObjectRef> {
     return this.#local.keep(file, onBytes, signal);
   }
 
+  /** The attachments of a channel's draft that are still stored. */
   async draft(channel: DocumentId): Promise<readonly AttachedFile[]> {
     const all = await this.#drafts.of(channel);
     const files = all.filter(({ object }) => !this.#dismissed.has(nameOfObject(object)));
@@ -102,23 +105,30 @@ export class SpaceFiles implements SpaceFilesApi {
     return files.filter((_, at) => isWhole(kept[at]));
   }
 
+  /**
+   * Adds a file to a draft. It outlives the tab, until it is discarded or its message is committed.
+   * @param place the sort position within the draft.
+   */
   async intoDraft(channel: DocumentId, file: AttachedFile, place: number): Promise<void> {
     await this.claim(channel, file);
     await this.#drafts.put(channel, file, place);
     this.#announceDraft(channel);
   }
 
+  /** Makes a draft's file this tab's, unless another open tab has it. Resolves with which. */
   claim(channel: DocumentId, { object }: AttachedFile): Promise<boolean> {
     const open = () => new TabClaims(this.#core.device, `draft/${this.#core.tag}/${channel}`);
     return getOrInsert(this.#attached, channel, open).claim(nameOfObject(object));
   }
 
+  /** Discards a draft's file. If it is another tab's, it only leaves this tab's draft. */
   async detach(channel: DocumentId, file: AttachedFile): Promise<void> {
     if (await this.claim(channel, file)) return this.discard(channel, file);
     this.#dismissed.add(nameOfObject(file.object));
     this.onDraft.emit(channel);
   }
 
+  /** Removes a file from a draft, unless it was already sent. */
   async discard(channel: DocumentId, file: AttachedFile): Promise<void> {
     this.#attached.get(channel)?.release(nameOfObject(file.object));
     await this.#drafts.drop(channel, [file]);
@@ -126,6 +136,7 @@ export class SpaceFiles implements SpaceFilesApi {
     for (const object of objectsOf(file)) await this.#blobStore.drop(object, "chosen");
   }
 
+  /** Call this once the message with these files is committed. */
   async sent(channel: DocumentId, files: readonly AttachedFile[]): Promise<void> {
     await this.#drafts.drop(channel, files);
     for (const { object } of files) this.#attached.get(channel)?.release(nameOfObject(object));
@@ -138,6 +149,12 @@ export class SpaceFiles implements SpaceFilesApi {
     this.#core.device.tabs.post({ kind: "draft", space: this.#core.tag, channel });
   }
 
+  /**
+   * Queues files for upload, even if this tab then closes. Call it before posting their message. If
+   * some are no longer stored, it returns those and queues none.
+   * @param goes `later` defers the upload until the next files are queued or this tab calls
+   * `sendOut`.
+   */
   async say(
     files: readonly AttachedFile[],
     goes: "now" | "later" = "now",
@@ -149,16 +166,18 @@ export class SpaceFiles implements SpaceFilesApi {
       return files.filter((file) => objectsOf(file).some((object) => lost.includes(object)));
     }
     const names = objects.map(nameOfObject);
-    this.#core.filesGoOut(names);
+    this.#core.unsentFiles.filesGoOut(names);
     for (const name of names) this.#cellOf(name).set(true);
     if (goes === "now") this.#link.wish({ kind: "send files", space: tag, files: names });
     return [];
   }
 
+  /** Starts the uploads that `say` deferred. */
   sendOut(): void {
     this.#link.wish({ kind: "send files", space: this.#core.tag, files: [] });
   }
 
+  /** Observes whether a file is on this device. This does not start a download. */
   place(object: ObjectRef): Observable<FilePlace> {
     const name = nameOfObject(object);
     const isHere = this.#cellOf(name);
@@ -173,6 +192,7 @@ export class SpaceFiles implements SpaceFilesApi {
     );
   }
 
+  /** The upload's progress, if any. It includes the preview, which the message waits for too. */
   sending(file: AttachedFile): Observable<Transfer | undefined> {
     return derived(
       [this.#transfers, this.#core.outgoing],
@@ -187,6 +207,7 @@ export class SpaceFiles implements SpaceFilesApi {
     );
   }
 
+  /** Reports the files whose upload is stalled for this reason. Returns an unsubscribe function. */
   watchStanding(stands: StallReason, onNames: (names: readonly string[]) => void): () => void {
     const standing = derived(
       [this.#transfers, this.#core.outgoing],
@@ -216,6 +237,7 @@ export class SpaceFiles implements SpaceFilesApi {
     };
   }
 
+  /** Starts downloading a file. Call the returned function when it is no longer needed. */
   fetch(object: ObjectRef): () => void {
     const wanted = { object };
     this.#wanted.add(wanted);
@@ -233,6 +255,7 @@ export class SpaceFiles implements SpaceFilesApi {
     }
   }
 
+  /** Cancels a download. The chunks received so far are kept. */
   leave(object: ObjectRef): void {
     this.#left(object);
     this.#link.wish({ kind: "leave file", space: this.#core.tag, object });
@@ -243,14 +266,17 @@ export class SpaceFiles implements SpaceFilesApi {
     this.onLeft.emit(nameOfObject(object));
   }
 
+  /** Decrypts a file. Undefined if it is incomplete or does not match its reference. */
   open(object: ObjectRef, type: string): Promise<Blob | undefined> {
     return this.#local.open(object, type, () => this.#cellOf(nameOfObject(object)).set(false));
   }
 
+  /** Like `open`, chunk by chunk. The return value says whether the file was complete and valid. */
   read(object: ObjectRef): ReturnType<LocalFiles["read"]> {
     return this.#local.read(object);
   }
 
+  /** A page of a channel's files. Query again when `changes` fires. */
   async list(channel: DocumentId, before?: OrderKey): Promise<FilePage> {
     const page = await filesIn(this.#core, channel, before);
     return {
@@ -259,23 +285,31 @@ export class SpaceFiles implements SpaceFilesApi {
     };
   }
 
+  /** The message attachments that are complete on this device. Small previews are always kept. */
   here(): Promise<readonly ListedFile[]> {
     return filesWhere(this.#core, this.#blobStore, true);
   }
 
+  /** The attachments that are missing or incomplete on this device. */
   missing(): Promise<readonly ListedFile[]> {
     return filesWhere(this.#core, this.#blobStore, false);
   }
 
+  /** Largest first, whether or not they are on this device. A file sent twice is listed once. */
   largest(countMax: number): Promise<readonly ListedFile[]> {
     return largestFiles(this.#core, countMax);
   }
 
+  /** Asks the relay for the space's usage, quotas and expiry policy. */
   async relayUsage(): Promise<RelayUsage> {
     const { relayStorage } = await import("../../engine/relays/relay-storage.ts");
     return (await relayStorage(this.#core)).usage();
   }
 
+  /**
+   * Deletes the local copies of files that a relay confirms it has. They are downloaded again on
+   * demand. Resolves with the deleted ids, or undefined if no relay replies.
+   */
   async free(objects: readonly ObjectRef[]): Promise<readonly BlobId[] | undefined> {
     const { tag, device } = this.#core;
     const files = await this.#link.ask(freeFilesRequest, tag, objects);

@@ -7,18 +7,15 @@ import { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import { filesAfter } from "@skein/shared/read-models/file-rows.ts";
 import { DraftFiles } from "@skein/shared/read-models/draft-files.ts";
-import type { DeviceFileStore } from "@skein/shared/device/file-store.ts";
-import type { FileTransfers } from "@skein/shared/device/file-transfers.ts";
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import { stores } from "@skein/shared/device/stores.ts";
-import type { BlobId, DocumentId } from "@skein/shared/id/id.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { isFileCommand } from "../../engine/blobs/file-command.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import type { LeaderFeature } from "../../engine/core/leader-feature.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
-import type { SpaceStatus } from "../../engine/core/status.ts";
 import { setHasRelayBlobs } from "./relay-blobs-flag.ts";
 import {
   FileKeeper,
@@ -35,78 +32,42 @@ const scanBatchSize = 64;
 /** The operation kind of a message deletion. */
 const deleteKind = 0x32;
 
-export interface LeaderFilesOptions extends FileKeeperOptions {
-  readonly core: SpaceCore;
-  /** Called daily while the device is in sync, if the space has attachments. */
-  readonly onRenewed?: (isClosed: () => boolean) => Promise<void>;
-}
-
 export class LeaderFiles implements LeaderFeature {
-  readonly shelf: DeviceFileStore;
-  readonly transfers: FileTransfers;
+  /** Plug it in too. */
+  readonly keeper: FileKeeper;
   readonly #core: SpaceCore;
-  readonly #keeper: FileKeeper;
   readonly #stop: () => void;
 
-  constructor(options: LeaderFilesOptions) {
+  /** @param onRenewed runs daily while the device is in sync, if the space has attachments. */
+  constructor(options: FileKeeperOptions, onRenewed: (isClosed: () => boolean) => Promise<void>) {
     const { core } = options;
     const { device, tag } = core;
     this.#core = core;
-    this.#keeper = new FileKeeper(options, {
+    this.keeper = new FileKeeper(options, {
       batches: () => this.#batches(),
       drafted: () => new DraftFiles(device.kv, tag).names(),
       onDropped: () => setHasRelayBlobs(device.kv, tag, true),
       onRenewed: async (relay) => {
         await this.#reclaim(relay);
         if ((await this.#batches().next()).done === true) return;
-        await options.onRenewed?.(() => this.#keeper.isClosed);
+        await onRenewed(() => this.keeper.isClosed);
       },
     });
-    this.shelf = this.#keeper.shelf;
-    this.transfers = this.#keeper.transfers;
+
     this.#stop = core.onApplied.on((entries) => {
-      this.#keeper.inBackground(() => this.#dropDeleted(entries));
-      if (device.platform.keepsFiles === true) this.#keeper.fetchAll(entries.flatMap(objectsIn));
+      this.keeper.inBackground(() => this.#dropDeleted(entries));
+      if (device.platform.keepsFiles === true) this.keeper.fetchAll(entries.flatMap(objectsIn));
     });
   }
 
   close(): void {
     this.#stop();
-    this.#keeper.close();
-  }
-
-  connected(): void {
-    this.#keeper.connected();
   }
 
   onCommand(command: LeaderCommand): void {
-    if (isFileCommand(command)) this.#keeper.move(command);
-    else if (command.kind === "compare") this.connected();
-    else if (command.kind === "connect now") this.transfers.connected();
-  }
-
-  onChunkRequested(chunk: BlobId): void {
-    this.#keeper.onChunkRequested(chunk);
-  }
-
-  status(): Partial<SpaceStatus> {
-    return this.#keeper.status();
-  }
-
-  renewalDueMs(): Promise<number> {
-    return this.#keeper.renewalDueMs();
-  }
-
-  wakeAtMs(): number {
-    return this.#keeper.wakeAtMs();
-  }
-
-  tick(): void {
-    this.#keeper.tick();
-  }
-
-  free(objects: readonly ObjectRef[]): Promise<readonly BlobId[] | undefined> {
-    return this.#keeper.free(objects);
+    if (isFileCommand(command)) this.keeper.move(command);
+    else if (command.kind === "compare") this.keeper.connected();
+    else if (command.kind === "connect now") this.keeper.transfers.connected();
   }
 
   /**
@@ -117,7 +78,7 @@ export class LeaderFiles implements LeaderFeature {
     const objects = entries.flatMap(({ plain }) => (plain ? objectsIn(plain) : []));
     if (objects.length === 0) return;
     const erasing = new Set(entries.map(({ replica, seq }) => `${replica}:${seq}`));
-    await this.#keeper.dropUnnamed(objects, erasing);
+    await this.keeper.dropUnnamed(objects, erasing);
   }
 
   /**
@@ -127,7 +88,7 @@ export class LeaderFiles implements LeaderFeature {
     if (files.length === 0) return;
     const erasing = new Set(files.map(({ id }) => `${id.replica}:${id.seq}`));
     const objects = files.flatMap(({ file }) => objectsOf(file));
-    await this.#keeper.dropUnnamed(objects, erasing);
+    await this.keeper.dropUnnamed(objects, erasing);
   }
 
   /** Deletes the files of messages that these entries delete, and cancels their transfers. */
@@ -143,7 +104,7 @@ export class LeaderFiles implements LeaderFeature {
         }
       }
     }
-    await this.#keeper.dropUnnamed(deleted);
+    await this.keeper.dropUnnamed(deleted);
   }
 
   async #isDeleted(channel: DocumentId, { id, lamport, file }: PlacedFile): Promise<boolean> {
@@ -164,10 +125,10 @@ export class LeaderFiles implements LeaderFeature {
     const loaded = await import("./reclaim.ts").catch(() => undefined);
     for (
       let count = 0;
-      count < reclaimAttemptsMax && !this.#keeper.isClosed && !relay.isClosed;
+      count < reclaimAttemptsMax && !this.keeper.isClosed && !relay.isClosed;
       count++
     ) {
-      if (await loaded?.reclaim(this.#core, relay, () => this.#keeper.neededChunks())) return;
+      if (await loaded?.reclaim(this.#core, relay, () => this.keeper.neededChunks())) return;
     }
   }
 

@@ -13,32 +13,19 @@ declare module "../../engine/leader/led-space.ts" {
 export function inTab(leader: LeaderTab): void {
   leader.answer(freeFilesRequest, async (space, objects) => {
     await leader.spaces.whenConnected(space);
-    return leader.spaces.get(space)?.files.free(objects);
+    return leader.spaces.get(space)?.files.keeper.free(objects);
   });
 }
 
-export function inSpace({
-  core,
-  host,
-  leader,
-  replica,
-  services,
-  sessions,
-}: LedSpace): Partial<LedSpace> {
-  const files = new LeaderFiles({
-    core,
-    sessions,
-    isAtRest: () => replica.isAtRest,
-    renewMore: (relay) => services.snapshots.keeper.renewOffered(relay),
-    async onRenewed(isClosed) {
-      if (!core.mayWrite) return;
-      const { eraseUnusedFiles } = await import("../erasure/unused-files.ts");
-      await eraseUnusedFiles(core, isClosed);
-    },
-    onLoss: () => leader.engine.held.idle?.wakeWithin(core.record.get().within ?? core.tag),
-    onChanged: () => host.onChanged(),
+export function inSpace({ core, leader, services }: LedSpace): Partial<LedSpace> {
+  const onLoss = (): void =>
+    leader.engine.held.idle?.wakeWithin(core.record.get().within ?? core.tag);
+  const files = new LeaderFiles({ ...services.fileKeeperOptions(), onLoss }, async (isClosed) => {
+    if (!core.mayWrite) return;
+    const { eraseUnusedFiles } = await import("../erasure/unused-files.ts");
+    await eraseUnusedFiles(core, isClosed);
   });
-  services.plugIn(files);
+  services.plugIn(files.keeper, files);
   return { files };
 }
 

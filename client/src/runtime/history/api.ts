@@ -1,7 +1,8 @@
 /** The views' interface to a note's earlier versions and the authors of its text. */
 import type { MemberId } from "@skein/shared/id/id.ts";
 import type { Content } from "../../model/content/content.ts";
-import type { Events, Cell } from "../../platform/observable.ts";
+import type { Events } from "../../platform/observable.ts";
+import type { Space } from "../../engine/space.ts";
 
 export interface Author {
   /** Undefined if the author is no longer known. */
@@ -38,24 +39,7 @@ export type Restored =
   /** The user is a reader, or a newer version of the app wrote the note. */
   | { readonly kind: "refused" };
 
-export interface NoteHistory {
-  /** Newest first. The first is the current content. */
-  readonly versions: Cell<readonly NoteVersion[]>;
-  /** The named versions, newest first. */
-  readonly named: Cell<readonly NoteVersion[]>;
-  /** Undefined if the version no longer exists. */
-  read(key: string): Promise<VersionContent | undefined>;
-  /**
-   * Restores a version as an ordinary edit by the user: it can be undone, and concurrent edits by
-   * others are kept. Rejects if the version cannot be read.
-   */
-  restore(key: string): Promise<Restored>;
-  /** Names a version for all members, which retains it. False if the note is too long. */
-  name(key: string, name: string): Promise<boolean>;
-  /** Removes the name for all members. Resolves with an undo function. */
-  unname(key: string): Promise<() => Promise<void>>;
-  close(): void;
-}
+export type NoteHistory = Awaited<ReturnType<Space["history"]["open"]>>;
 
 export type WrittenBy = readonly [count: number, author: Author | undefined];
 

@@ -4,7 +4,8 @@ import { historyProjection } from "@skein/shared/read-models/projection.ts";
 import type { Feature } from "../../engine/feature.ts";
 import type { OpenNote } from "../notes/api.ts";
 import { notesFeature } from "../notes/feature.ts";
-import type { LiveAuthors, NoteHistory } from "./api.ts";
+import type { LiveAuthors } from "./api.ts";
+import type { NoteHistory } from "./note-history.ts";
 
 declare module "../../engine/space.ts" {
   interface Space {

@@ -1,6 +1,6 @@
 /** Publishes and fetches the version histories that go with snapshots. */
 import type { LedSpace } from "../../engine/leader/led-space.ts";
-import type { SnapshotContent } from "../../engine/spaces/engine-snapshots.ts";
+import type { SnapshotContent } from "../../engine/leader/engine-snapshots.ts";
 import { LeaderHistories } from "./leader-histories.ts";
 
 declare module "../../engine/leader/led-space.ts" {

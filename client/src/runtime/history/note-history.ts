@@ -33,13 +33,7 @@ import {
   readNoteHistory,
   unknownStartMs,
 } from "../notes/past.ts";
-import type {
-  Author,
-  NoteVersion,
-  VersionContent,
-  Restored,
-  NoteHistory as NoteHistoryApi,
-} from "./api.ts";
+import type { Author, NoteVersion, VersionContent, Restored } from "./api.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
 import { type MovedVersion, movedVersionsIn } from "./moved-versions.ts";
 
@@ -58,8 +52,10 @@ const readAfterMs = 500;
 /** This device's own entries are applied almost immediately as long as there is a leader tab. */
 const appliedMsMax = 1_500;
 
-export class NoteHistory implements NoteHistoryApi {
+export class NoteHistory {
+  /** Newest first. The first is the current content. */
   readonly versions = new Cell<readonly NoteVersion[]>([]);
+  /** The named versions, newest first. */
   readonly named = new Cell<readonly NoteVersion[]>([]);
   readonly #options: NoteHistoryOptions;
   readonly #unsubscribers: (() => void)[];
@@ -94,6 +90,7 @@ export class NoteHistory implements NoteHistoryApi {
     ];
   }
 
+  /** Undefined if the version no longer exists. */
   async read(key: string): Promise<VersionContent | undefined> {
     const named = this.#named.get(key);
     if (named !== undefined) {
@@ -109,6 +106,10 @@ export class NoteHistory implements NoteHistoryApi {
     return { content: text.content, written };
   }
 
+  /**
+   * Restores a version as an ordinary edit by the user: it can be undone, and concurrent edits by
+   * others are kept. Rejects if the version cannot be read.
+   */
   async restore(key: string): Promise<Restored> {
     const version = await this.read(key);
     if (version === undefined) throw new Error("the version cannot be read");
@@ -125,6 +126,7 @@ export class NoteHistory implements NoteHistoryApi {
     };
   }
 
+  /** Names a version for all members, which retains it. False if the note is too long. */
   async name(key: string, name: string): Promise<boolean> {
     const named = this.#named.get(key);
     if (named !== undefined) {
@@ -151,6 +153,7 @@ export class NoteHistory implements NoteHistoryApi {
     return true;
   }
 
+  /** Removes the name for all members. Resolves with an undo function. */
   async unname(key: string): Promise<() => Promise<void>> {
     const named = this.#named.get(key);
     if (named === undefined) return async () => {};

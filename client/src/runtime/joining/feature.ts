@@ -1,6 +1,6 @@
 /** The list of invites, join requests, and codes that people pass by hand. */
-import type { ReplicaId } from "@skein/shared/id/id.ts";
-import type { AskedRow, AskerRow, InviteRow } from "../../engine/api/invites.ts";
+import type { ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
+import type { AskedRow, AskerRow, InviteRow, InviteRefusal } from "../../engine/api/invites.ts";
 import type { HandAnswer } from "../../engine/api/sync.ts";
 import { handRequest } from "../../engine/core/leader-requests.ts";
 import type { Feature } from "../../engine/feature.ts";
@@ -13,6 +13,14 @@ declare module "../../engine/engine.ts" {
   interface Engine {
     /** Join requests from the user's devices, each listed until it is accepted or deleted. */
     readonly asked: Observable<readonly AskedRow[]>;
+    readonly joining: {
+      /** Sends a join request, for a link that needs approval. An owner answers when next online. */
+      ask(link: string): Promise<"asked" | InviteRefusal>;
+      /** Cancels a pending join request, or deletes a finished one. */
+      forgetAsked(id: string): Promise<void>;
+      /** Undoes `putAway`. False if the user has left the space on another device. */
+      bringBack(tag: SpaceTag): Promise<boolean>;
+    };
   }
 }
 
@@ -39,7 +47,26 @@ declare module "../../engine/space.ts" {
 
 export const joiningFeature: Feature = {
   name: "joining",
-  tab: ({ held }) => ({ asked: askedRows(held.personal) }),
+  tab: (engine) => ({
+    asked: askedRows(engine.held.personal),
+    joining: {
+      async ask(link) {
+        const { ask } = await import("../../engine/invites/asked.ts");
+        const found = await engine.findInvite(link);
+        return "preview" in found
+          ? ask(engine.device, engine.held.personalSpace()[1], found)
+          : found;
+      },
+      forgetAsked: async (id) => engine.held.personalSpace()[1].set(id, ""),
+      async bringBack(tag) {
+        const { listedIn, recordOf } = await import("../../engine/devices/space-list.ts");
+        const space = listedIn(engine.held.personalSpace()[1], tag);
+        if (space === "unknown" || space?.state !== "in") return false;
+        await engine.held.entry.enterOwn(tag, recordOf(engine.device, space));
+        return true;
+      },
+    },
+  }),
   space: ({ core, link, tag }) => ({
     invites: {
       rows: inviteRows(core, link.status),

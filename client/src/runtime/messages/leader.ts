@@ -4,7 +4,7 @@ import { readErasures } from "@skein/shared/read-models/erasing.ts";
 import { snapshotRules } from "@skein/shared/read-models/snapshot/snapshot-rules.ts";
 import { kindOf } from "../../engine/core/space-kind.ts";
 import type { LedSpace } from "../../engine/leader/led-space.ts";
-import type { SnapshotContent } from "../../engine/spaces/engine-snapshots.ts";
+import type { SnapshotContent } from "../../engine/leader/engine-snapshots.ts";
 import { maintainOutline } from "../../engine/spaces/leader-outline.ts";
 import { authorsIn } from "./channel-amendments.ts";
 

@@ -14,12 +14,8 @@ export const moderationFeature: Feature = {
   name: "moderation",
   needs: [catalogFeature],
   space(space) {
-    const { core, catalog, engine } = space;
-    space.register(new LeaderRestrictions(core, catalog));
-    return {
-      moderation: async () =>
-        (await import("./space-moderation.ts")).moderationOf(core, catalog, engine),
-    };
+    space.register(new LeaderRestrictions(space));
+    return { moderation: async () => (await import("./space-moderation.ts")).moderationOf(space) };
   },
   loadLeader: () => import("./leader.ts"),
 };

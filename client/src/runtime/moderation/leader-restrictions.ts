@@ -2,23 +2,23 @@
  * In an owner's leader tab, completes the record of announcement-only ("restricted") channels:
  * from where in each log a restriction applies, and the channel's fields.
  */
-import type { SpaceCatalog } from "../catalog/catalog.ts";
-import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { RetryingTask } from "../../platform/scheduler.ts";
+import type { Space } from "../../engine/space.ts";
 
 export class LeaderRestrictions {
   readonly #task: RetryingTask;
   readonly #undo: readonly (() => void)[];
   #isLeading = false;
 
-  constructor(core: SpaceCore, catalog: SpaceCatalog) {
+  constructor(space: Space) {
+    const { core, catalog } = space;
     const { rules, catchUp } = core;
     const isDue = (): boolean =>
       this.#isLeading && rules.restricted.size > 0 && rules.mayModerate && catchUp.isInSync.get();
     this.#task = core.device.scheduler.retrying(async () => {
       if (!isDue()) return true;
       const { completeRestrictions } = await import("./owner-actions.ts");
-      await completeRestrictions(core, catalog);
+      await completeRestrictions(space);
       return true;
     }, "announcement channels");
     const request = (): void => {

@@ -7,21 +7,21 @@ import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import { type AnnouncementStep, encodeAnnouncement } from "@skein/shared/chat/announcements.ts";
 import type { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
-import type { SpaceCatalog } from "../catalog/catalog.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { deletionOf } from "../messages/deletion.ts";
 import { baselineOf, recordOwnersChanges } from "./restricted-channels.ts";
+import type { Space } from "../../engine/space.ts";
 
 /** An entry holds 256 operations. */
 const deletionsPerEntryMax = 120;
 const appliedMsMax = 10_000;
 
 export async function appendSteps(
-  core: SpaceCore,
-  catalog: SpaceCatalog,
+  space: Space,
   channel: DocumentId,
   steps: readonly AnnouncementStep[],
 ): Promise<void> {
+  const { core } = space;
   // Read before the baseline, which must have every change that the cut accepts.
   const applied = new Map<ReplicaId, number>();
   for (const [log, seq] of core.vector.get()) {
@@ -29,17 +29,18 @@ export async function appendSteps(
     applied.set(signer, Math.max(seq, applied.get(signer) ?? 0));
   }
   const operations = steps.flatMap((step) => encodeAnnouncement(channel, step, applied));
-  if (steps.includes("cut")) operations.push(...(await baselineOf(core, catalog, channel)));
+  if (steps.includes("cut")) operations.push(...(await baselineOf(space, channel)));
   await core.rules.append(() => operations);
 }
 
 /** Adds the cuts, baselines and owners' changes that restrictions lack. The device must be in sync. */
-export async function completeRestrictions(core: SpaceCore, catalog: SpaceCatalog): Promise<void> {
-  for (const channel of core.rules.awaitingCut) await appendSteps(core, catalog, channel, ["cut"]);
+export async function completeRestrictions(space: Space): Promise<void> {
+  const { core } = space;
+  for (const channel of core.rules.awaitingCut) await appendSteps(space, channel, ["cut"]);
   for (const [channel, { hasBaseline }] of core.rules.restricted) {
-    const baseline = hasBaseline ? [] : await baselineOf(core, catalog, channel);
+    const baseline = hasBaseline ? [] : await baselineOf(space, channel);
     if (baseline.length > 0) await core.rules.append(() => baseline);
-    await recordOwnersChanges(core, catalog, channel);
+    await recordOwnersChanges(space, channel);
   }
 }
 

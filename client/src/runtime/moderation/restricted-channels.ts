@@ -8,13 +8,11 @@ import { keyOfId, type RawOperation } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { type ChannelFields, fieldsOf } from "@skein/shared/catalog/channel-fields.ts";
 import type { RefusedChange } from "./api.ts";
-import type { SpaceCatalog } from "../catalog/catalog.ts";
-import type { SpaceCore } from "../../engine/core/space-core.ts";
+import type { Space } from "../../engine/space.ts";
 
 /** The fields that a restriction starts with. Empty while the catalog is still being downloaded. */
 export async function baselineOf(
-  core: SpaceCore,
-  catalog: SpaceCatalog,
+  { core, catalog }: Space,
   channel: DocumentId,
 ): Promise<RawOperation[]> {
   const pending = await core.device.models.pending(core.tag);
@@ -25,8 +23,7 @@ export async function baselineOf(
 
 /** Records the catalog changes of owners who did not know of the restriction. */
 export async function recordOwnersChanges(
-  core: SpaceCore,
-  catalog: SpaceCatalog,
+  { core, catalog }: Space,
   channel: DocumentId,
 ): Promise<void> {
   const { rules } = core;
@@ -48,8 +45,7 @@ export async function recordOwnersChanges(
 }
 
 export async function refusedChanges(
-  core: SpaceCore,
-  catalog: SpaceCatalog,
+  { core, catalog }: Space,
   channel: DocumentId,
 ): Promise<readonly RefusedChange[]> {
   await core.ready;

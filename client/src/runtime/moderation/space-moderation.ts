@@ -8,30 +8,26 @@ import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { blockKey, blockValue } from "../../engine/api/blocking.ts";
 import type { Moderation } from "./api.ts";
-import type { SpaceCatalog } from "../catalog/catalog.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { SpaceRecords } from "../../engine/core/space-records.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
-import type { Settings } from "../unread/unread-flags.ts";
 import { appendDeletions, appendSteps } from "./owner-actions.ts";
 import { recordOwnersChanges, refusedChanges } from "./restricted-channels.ts";
+import type { Space } from "../../engine/space.ts";
 
 const pageMessages = 500;
 
-export const moderationOf = (
-  core: SpaceCore,
-  catalog: SpaceCatalog,
-  settings: Settings,
-): Moderation => ({
-  setAnnouncementOnly: (channel, isOn) => setAnnouncementOnly(core, catalog, channel, isOn),
-  refusedChanges: (channel) => refusedChanges(core, catalog, channel),
-  deleteMessagesOf: (member) => deleteMessagesOf(core, member),
+export const moderationOf = (space: Space): Moderation => ({
+  setAnnouncementOnly: (channel, isOn) => setAnnouncementOnly(space, channel, isOn),
+  refusedChanges: (channel) => refusedChanges(space, channel),
+  deleteMessagesOf: (member) => deleteMessagesOf(space.core, member),
   async setBlocked(member, isBlocked) {
+    const { core } = space;
     if (member === core.me) throw new RangeError(t("You cannot block yourself."));
     if (isBlocked === core.rules.isBlocked(member)) return;
     const records = await new SpaceRecords(core.device.kv).all();
     const earlier = records.flatMap(({ key, value }) => (value.within === undefined ? [] : [key]));
-    await settings.setSetting(blockKey(member), isBlocked ? blockValue(earlier) : "");
+    await space.engine.setSetting(blockKey(member), isBlocked ? blockValue(earlier) : "");
   },
 });
 
@@ -41,11 +37,11 @@ async function requireOwner(core: SpaceCore): Promise<void> {
 }
 
 async function setAnnouncementOnly(
-  core: SpaceCore,
-  catalog: SpaceCatalog,
+  space: Space,
   channel: DocumentId,
   isOn: boolean,
 ): Promise<void> {
+  const { core, catalog } = space;
   await requireOwner(core);
   if (isOn === core.rules.isAnnouncementOnly(channel)) return;
   // The cut is the log positions after which only owners' messages count. A device that is behind
@@ -53,10 +49,10 @@ async function setAnnouncementOnly(
   const cut = core.catchUp.isInSync.get() ? (["cut"] as const) : [];
   if (!isOn) {
     // The catalog is about to apply again, so it must not keep the changes that were refused.
-    await recordOwnersChanges(core, catalog, channel);
+    await recordOwnersChanges(space, channel);
     await catalog.restoreChannel(channel);
   }
-  await appendSteps(core, catalog, channel, isOn ? ["restrict", ...cut] : ["open"]);
+  await appendSteps(space, channel, isOn ? ["restrict", ...cut] : ["open"]);
 }
 
 async function deleteMessagesOf(core: SpaceCore, member: MemberId): Promise<number> {

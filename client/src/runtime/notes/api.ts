@@ -6,6 +6,7 @@ import type { Cell, Observable } from "../../platform/observable.ts";
 import type { Trouble } from "../../engine/api/trouble.ts";
 import type { NoteGesture } from "@skein/shared/catalog/catalog-history.ts";
 import type { NoteFiles } from "../files/api.ts";
+import type { Space } from "../../engine/space.ts";
 
 /** The backlinks of a note. See `NoteMentions`. */
 export interface FoundMentions {
@@ -79,22 +80,7 @@ export type Loss = "put back" | "take out";
 export type RoomOffer = "off" | "token" | "open" | "unreachable";
 
 /** Publishes notes to external Yjs editors, through an unencrypted copy on the relay. */
-export interface Publishing {
-  /** Queries the relay on every call. */
-  offer(): Promise<RoomOffer>;
-  /** Publishes a note, with this device as its carrier. Pass `token` if the relay requires one. */
-  publish(note: DocumentId, token: string | undefined): Promise<void>;
-  /** Makes this device the carrier in place of another. */
-  takeOver(note: DocumentId): Promise<void>;
-  /** Stops publishing. This device empties the copy once it reaches the relay. */
-  stop(note: DocumentId): Promise<void>;
-  /** Empties the relay's copy of an unpublished note. False if the relay is unreachable. */
-  empty(address: RoomAddress): Promise<boolean>;
-  /** Resolves the `asking` state. */
-  settle(note: DocumentId, loss: Loss): void;
-  /** The state of each note that this device is the carrier of. */
-  readonly carriers: Observable<ReadonlyMap<DocumentId, CarrierState>>;
-}
+export type Publishing = Space["publishing"];
 
 export interface OpenNote {
   readonly id: DocumentId;

@@ -33,6 +33,7 @@ import { recordLostWrite, warnIfInterrupted } from "../../engine/core/interrupte
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { Timer } from "../../platform/scheduler.ts";
 import type { Space } from "../../engine/space.ts";
+import { untilFilled } from "../../engine/core/space-waits.ts";
 
 /** This device's own entries are applied almost immediately as long as there is a leader tab. */
 const appliedMsMax = 1_500;
@@ -105,7 +106,7 @@ export class LiveNote {
   static async #readComplete({ space, core, document }: LiveNoteOptions): Promise<DocumentState> {
     for (;;) {
       // Subscribe before reading, so that a part that arrives in between is not missed.
-      const filled = core.untilFilled(document);
+      const filled = untilFilled(core, document);
       const state = await core.device.models.document(core.tag, document);
       if (!state.pending) {
         filled.stop();

@@ -138,9 +138,8 @@ export class OpenNotes {
       import("./tell-cursor.ts"),
     ]);
     const space = this.#space;
-    const { core, link } = space;
-    const cursors = cursorLink(core, link, document);
-    return Note.open({ space, core, document, renamedAt: this.#renamedAt, ...cursors });
+    const cursors = cursorLink(space, document);
+    return Note.open({ space, core: space.core, document, renamedAt: this.#renamedAt, ...cursors });
   }
 
   /** Saves the edits that a closed page has left (note-backup.ts). */

@@ -6,14 +6,15 @@
  */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { roomOfferAddress } from "../../transport/address.ts";
-import type { CarrierState, Loss, Publishing, RoomAddress, RoomOffer } from "./api.ts";
+import type { CarrierState, Loss, RoomAddress, RoomOffer } from "./api.ts";
 import { Cell, sameValue } from "../../platform/observable.ts";
 import { readerEndings } from "../../engine/core/reader-endings.ts";
 import type { NoteCarriers } from "./note-carriers.ts";
 import { stopPublishing } from "./stop-publishing.ts";
 import type { Space } from "../../engine/space.ts";
 
-export class PublishedNotes implements Publishing {
+export class PublishedNotes {
+  /** The state of each note that this device is the carrier of. */
   readonly carriers = new Cell<ReadonlyMap<DocumentId, CarrierState>>(new Map());
   readonly #space: Space;
   readonly #unsubscribers: readonly (() => void)[];
@@ -36,6 +37,7 @@ export class PublishedNotes implements Publishing {
     ];
   }
 
+  /** Queries the relay on every call. */
   async offer(): Promise<RoomOffer> {
     const { platform, relay } = this.#space.core.device;
     try {
@@ -47,24 +49,29 @@ export class PublishedNotes implements Publishing {
     }
   }
 
+  /** Publishes a note, with this device as its carrier. Pass `token` if the relay requires one. */
   publish(note: DocumentId, token: string | undefined): Promise<void> {
     return this.#space.catalog.publishNote(note, token);
   }
 
+  /** Makes this device the carrier in place of another. */
   takeOver(note: DocumentId): Promise<void> {
     return this.#space.catalog.carryNote(note);
   }
 
+  /** Stops publishing. This device empties the copy once it reaches the relay. */
   stop(note: DocumentId): Promise<void> {
     return stopPublishing(this.#space.core, this.#space.catalog, note);
   }
 
+  /** Empties the relay's copy of an unpublished note. False if the relay is unreachable. */
   async empty(address: RoomAddress): Promise<boolean> {
     const { device } = this.#space.core;
     const { emptyRoom } = await import("../bridge/empty-room.ts");
     return emptyRoom(address, (to) => device.platform.newSocket(to), device.scheduler);
   }
 
+  /** Resolves the `asking` state. */
   settle(note: DocumentId, loss: Loss): void {
     const { device, tag: space } = this.#space.core;
     if (this.#leads) this.#running?.settle(note, loss);

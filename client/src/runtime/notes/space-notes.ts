@@ -8,8 +8,6 @@ import { Crossings } from "./crossings.ts";
 import { favouriteKey, favouritesIn, favouriteValue } from "./favourites.ts";
 import { noteTimes } from "./note-times.ts";
 import { OpenNotes } from "./open-notes.ts";
-import { startCompaction } from "../../engine/core/tail-compaction.ts";
-import { withSnapshots } from "./compaction.ts";
 
 const sortKey = (space: SpaceTag): string => `sort/${space}`;
 
@@ -32,7 +30,6 @@ export class SpaceNotes {
    */
   readonly rewinds: Observable<number>;
   readonly #space: Space;
-  #stopCompacting: (() => void) | undefined;
 
   constructor(space: Space) {
     const { core, tag, catalog, engine } = space;
@@ -92,16 +89,12 @@ export class SpaceNotes {
     return engine.setSetting(sortKey(tag), sort === "hand" ? "" : `1 ${sort}`);
   }
 
-  /** The leader compacts long update histories, and settles crossed edits. */
+  /** The leader settles crossed edits. */
   lead(isLeading: boolean): void {
-    const { leading } = this.#space;
-    this.#stopCompacting?.();
     this.crossings.lead(isLeading);
-    this.#stopCompacting = leading && startCompaction(withSnapshots(this.#space, leading));
   }
 
   close(): void {
-    this.#stopCompacting?.();
     this.crossings.close();
     this.loaded.close();
   }

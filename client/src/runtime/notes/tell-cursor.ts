@@ -2,24 +2,23 @@
 import { encodeWhisperContent } from "@skein/shared/gossip/whisper-content.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { cursorAddresses, cursorReaders } from "./cursor-readers.ts";
-import type { SpaceCore } from "../../engine/core/space-core.ts";
-import type { LeaderLink } from "../../engine/core/leader-link.ts";
 import type { LiveNoteOptions } from "./note.ts";
 import type { DevicePresence } from "@skein/shared/presence/presence.ts";
 import { sharesLocation } from "../../engine/peers/location-privacy.ts";
+import type { Space } from "../../engine/space.ts";
 
 /** A generous limit: a name and two positions take a few hundred bytes. */
 const cursorBytesMax = 8_192;
 
 export function cursorLink(
-  core: SpaceCore,
-  link: LeaderLink,
+  space: Space,
   document: DocumentId,
 ): Pick<LiveNoteOptions, "onCursor" | "watchReaders"> {
+  const { core, link } = space;
   const presence = (): readonly DevicePresence[] =>
     link.status.get().spaces.get(core.tag)?.presence ?? [];
   return {
-    onCursor: (update) => tellCursor({ core, link }, presence(), document, update),
+    onCursor: (update) => tellCursor(space, presence(), document, update),
     watchReaders(onNewReader) {
       let known: ReadonlySet<ReplicaId> = new Set();
       return link.status.subscribe(() => {
@@ -34,7 +33,7 @@ export function cursorLink(
 
 /** @param update a y-protocols awareness update. */
 function tellCursor(
-  { core, link }: { readonly core: SpaceCore; readonly link: LeaderLink },
+  { core, link }: Space,
   presence: readonly DevicePresence[],
   document: DocumentId,
   update: Uint8Array,

@@ -23,7 +23,7 @@ export class SpaceOutbox {
       device.scheduler.track("outbox", this.#watchOutbox()),
     );
     const readOutgoing = () => {
-      void device.troubles.attempt(`files ${tag}`, core.readOutgoing());
+      void device.troubles.attempt(`files ${tag}`, core.unsentFiles.readOutgoing());
     };
     this.#undo.push(link.onLed(tag, readOutgoing));
     const own = derived([this.waiting, catalog.tree], ({ items }, tree) =>

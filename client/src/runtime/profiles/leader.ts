@@ -2,8 +2,10 @@
 import type { LedSpace } from "../../engine/leader/led-space.ts";
 import { publishPhoto } from "./publish-photo.ts";
 
-export function whileLed(space: LedSpace): readonly (() => void)[] {
-  return [
-    publishPhoto(space.core, space.leader.engine.held.personal, (photo) => space.setPhoto(photo)),
-  ];
+export function whileLed({ core, leader, host, services }: LedSpace): readonly (() => void)[] {
+  const setPhoto = async (photo: Uint8Array): Promise<void> => {
+    await services.registers.readBack({ kind: "photo" }, services.replica);
+    if (services.desk.setPhoto(photo)) host.onDue();
+  };
+  return [publishPhoto(core, leader.engine.held.personal, setPhoto)];
 }

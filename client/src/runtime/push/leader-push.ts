@@ -23,10 +23,13 @@ import { scheduleSecretOf } from "./schedule-secret.ts";
 import { PushSender } from "./sender.ts";
 import type { RetryingTask } from "../../platform/scheduler.ts";
 import { language } from "../../language/t.ts";
-import { pushTexts } from "../../model/chat/push-texts.ts";
+
 import type { LeaderTab } from "../../engine/leader/leader-tab.ts";
 
 const renewEveryMs = 3_600_000;
+
+const loadTexts = async (): Promise<NonNullable<PushDevice["texts"]>> =>
+  (await import("../../model/chat/push-texts.ts")).pushTexts();
 
 export class LeaderPush {
   readonly #leader: LeaderTab;
@@ -112,8 +115,11 @@ export class LeaderPush {
           ? { ...ownPreferences(core, settings, written), target }
           : signOutsOnly(core, settings),
       );
+      const led = this.#leader.isClosed ? undefined : this.#leader.spaces.get(tag);
       // From this signed value, other members' devices learn how to notify this one.
-      if (!this.#leader.isClosed) this.#leader.spaces.get(tag)?.setPush(register);
+      if (led?.services.desk.setPush(register) !== true) continue;
+      led.replica.tick();
+      led.host.onDue();
     }
     this.#subscribing.request();
     return true;
@@ -151,7 +157,7 @@ export class LeaderPush {
       page: platform.replica === undefined ? "/" : `/?replica=${platform.replica}`,
       shows: lock?.state.get().hasPassphrase === true ? "nothing" : notifies,
       spaces: keys,
-      ...(language !== "en" && { texts: this.#own?.texts ?? pushTexts() }),
+      ...(language !== "en" && { texts: this.#own?.texts ?? (await loadTexts()) }),
       blocking: {
         secret: device.privacy.blockSecret,
         ids: [...new Set(held.all.get().flatMap(({ core }) => blockedIds(core)))],

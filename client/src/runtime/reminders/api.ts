@@ -1,6 +1,6 @@
 /** The views' interface to reminders. They are set through the keys in reminder-settings.ts. */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import type { Observable } from "../../platform/observable.ts";
+import type { Engine } from "../../engine/engine.ts";
 
 /**
  * Whether reminders reach this device while the app is closed.
@@ -29,8 +29,4 @@ export interface ReminderState {
   readonly notices: readonly ReminderNotice[];
 }
 
-export interface Reminders {
-  readonly state: Observable<ReminderState>;
-  /** Removes a notice from all tabs. */
-  dismiss(id: string): void;
-}
+export type Reminders = Awaited<ReturnType<Engine["reminders"]>>;

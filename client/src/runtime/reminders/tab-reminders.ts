@@ -1,10 +1,10 @@
 /** Shares the leader tab's reminder state with every tab, and starts its service in the leader. */
 import { Cell, sameValue, until } from "../../platform/observable.ts";
 import type { Engine } from "../../engine/engine.ts";
-import type { Reminders, ReminderState } from "./api.ts";
+import type { ReminderState } from "./api.ts";
 import type { LeaderReminders } from "./leader-reminders.ts";
 
-export class TabReminders implements Reminders {
+export class TabReminders {
   readonly state: Cell<ReminderState> = new Cell<ReminderState>({
     delivery: new Map(),
     notices: [],
@@ -24,6 +24,7 @@ export class TabReminders implements Reminders {
     tabs.post({ kind: "ask reminders" });
   }
 
+  /** Removes a notice from all tabs. */
   dismiss(id: string): void {
     if (this.#leader) this.#leader.due.dismiss(id);
     else this.#tab.device.tabs.post({ kind: "ask reminders", dismissed: id });

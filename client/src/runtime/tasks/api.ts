@@ -1,10 +1,7 @@
 /** The views' interface to the to-do items in all notes of one space. */
-import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { Content } from "../../model/content/content.ts";
 import type { CalendarEvent } from "../../model/events/event.ts";
 import type { Task } from "../../model/tasks/task.ts";
-import type { Observable } from "../../platform/observable.ts";
 
 export interface TaskList {
   /** The open tasks. Without templates, and notes that are archived or in the trash. */
@@ -27,14 +24,3 @@ export type TaskChange =
 
 /** `gone`: the task or note was deleted or reworded. `refused`: the note is read-only here. */
 export type TaskResult = "saved" | "gone" | "refused";
-
-export interface SpaceTasks {
-  /** Kept current while it has a subscriber. */
-  readonly list: Observable<TaskList>;
-  /** Indexes a backlog of changed notes, so that the list opens quickly later. */
-  prepare(): Promise<void>;
-  /** Resolves once `list` shows the change. */
-  change(note: DocumentId, task: Task, change: TaskChange): Promise<TaskResult>;
-  /** Appends a task, with `files` below it. Queue their upload first, with `SpaceFiles.say`. */
-  add(note: DocumentId, line: Content, files?: readonly AttachedFile[]): Promise<TaskResult>;
-}

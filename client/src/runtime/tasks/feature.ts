@@ -14,10 +14,7 @@ declare module "../../engine/space.ts" {
 export const tasksFeature: Feature = {
   name: "tasks",
   needs: [notesFeature],
-  space: ({ core, catalog, notes }) => ({
-    tasks: lazily(async () => {
-      const { TaskIndex: Loaded } = await import("./task-index.ts");
-      return Loaded.open(core, catalog, notes.loaded);
-    }),
+  space: (space) => ({
+    tasks: lazily(async () => (await import("./task-index.ts")).TaskIndex.open(space)),
   }),
 };

@@ -7,13 +7,11 @@ import type { CalendarEvent } from "../../model/events/event.ts";
 import { surplusTwins } from "../../model/events/imported-twins.ts";
 import type { Task } from "../../model/tasks/task.ts";
 import { Cell, derived, Events, type Observable, sameValue } from "../../platform/observable.ts";
-import type { SpaceTasks, TaskChange, TaskList, TaskResult } from "./api.ts";
+import type { TaskChange, TaskList, TaskResult } from "./api.ts";
 import { updateKind } from "@skein/shared/device/placement.ts";
-import type { SpaceCore } from "../../engine/core/space-core.ts";
-import type { SpaceCatalog } from "../catalog/catalog.ts";
 import { NoteFiles } from "../files/note-files.ts";
-import type { OpenNotes } from "../notes/open-notes.ts";
 import { type IndexedNote, lastUpdates, loadTasks, saveTasks } from "./stored-tasks.ts";
+import type { Space } from "../../engine/space.ts";
 
 /** The batch size. `prepare` leaves fewer changed notes than this until the list is opened. */
 const batchNotes = 25;
@@ -21,11 +19,10 @@ const showEveryNotes = 250;
 const refreshEveryMs = 300;
 const appliedWithinMs = 5_000;
 
-export class TaskIndex implements SpaceTasks {
+export class TaskIndex {
+  /** Kept current while it has a subscriber. */
   readonly list: Observable<TaskList>;
-  readonly #core: SpaceCore;
-  readonly #catalog: SpaceCatalog;
-  readonly #open: OpenNotes;
+  readonly #space: Space;
   readonly #indexed: Map<DocumentId, IndexedNote>;
   readonly #stale = new Set<DocumentId>();
   readonly #incomplete = new Set<DocumentId>();
@@ -46,19 +43,13 @@ export class TaskIndex implements SpaceTasks {
   /** Has no note if any may have changed. */
   readonly #onChanged = new Events<DocumentId | undefined>();
 
-  static async open(core: SpaceCore, catalog: SpaceCatalog, open: OpenNotes): Promise<TaskIndex> {
-    return new TaskIndex(core, catalog, open, await loadTasks(core));
+  static async open(space: Space): Promise<TaskIndex> {
+    return new TaskIndex(space, await loadTasks(space.core));
   }
 
-  private constructor(
-    core: SpaceCore,
-    catalog: SpaceCatalog,
-    open: OpenNotes,
-    indexed: Map<DocumentId, IndexedNote>,
-  ) {
-    this.#core = core;
-    this.#catalog = catalog;
-    this.#open = open;
+  private constructor(space: Space, indexed: Map<DocumentId, IndexedNote>) {
+    const { core, catalog } = space;
+    this.#space = space;
     this.#indexed = indexed;
     const refresh = async (): Promise<void> => {
       if (this.#watchers > 0) await this.#refresh();
@@ -77,7 +68,7 @@ export class TaskIndex implements SpaceTasks {
         if (operations.some(({ kind }) => kind === updateKind)) changed(document);
     });
     core.onFilled.on((document) => {
-      if (this.#catalog.tree.get().get(document) || this.#incomplete.has(document))
+      if (this.#space.catalog.tree.get().get(document) || this.#incomplete.has(document))
         changed(document);
     });
     core.onMissed.on(() => changed());
@@ -110,6 +101,7 @@ export class TaskIndex implements SpaceTasks {
     };
   }
 
+  /** Indexes a backlog of changed notes, so that the list opens quickly later. */
   prepare(): Promise<void> {
     return this.#refresh(batchNotes);
   }
@@ -125,7 +117,7 @@ export class TaskIndex implements SpaceTasks {
   async readEvents(): Promise<Map<DocumentId, CalendarEvent>> {
     // Untranslated: an error for programs.
     if ((await this.read()).state === "failed") throw new Error("The notes could not be read.");
-    const tree = this.#catalog.tree.get();
+    const tree = this.#space.catalog.tree.get();
     return new Map(
       [...this.#indexed].flatMap(([id, [, , , event]]) =>
         event && tree.get(id) ? [[id, event]] : [],
@@ -137,12 +129,12 @@ export class TaskIndex implements SpaceTasks {
     const event = new Cell<CalendarEvent | "reading" | "none">("reading");
     const read = async (): Promise<void> => {
       const { readTasks } = await import("./read-tasks.ts");
-      const indexed = await readTasks(this.#core, note);
+      const indexed = await readTasks(this.#space.core, note);
       const now = indexed === undefined ? "reading" : (indexed[3] ?? "none");
       if (!sameValue(now, event.get())) event.set(now);
     };
     const tryRead = (): Promise<void> => read().catch(() => event.set("none"));
-    const soon = this.#core.device.scheduler.coalesce(0, tryRead, "task list");
+    const soon = this.#space.core.device.scheduler.coalesce(0, tryRead, "task list");
     return {
       get: () => event.get(),
       subscribe: (listener) => {
@@ -160,9 +152,9 @@ export class TaskIndex implements SpaceTasks {
   write<T>(work: () => Promise<T>): Promise<T> {
     const result = this.#writes.then(async () => {
       // An earlier write may have been interrupted, or made by another tab.
-      await this.#core.untilApplied(this.#core.head.get(), appliedWithinMs);
+      await this.#space.core.untilApplied(this.#space.core.head.get(), appliedWithinMs);
       const value = await work();
-      await this.#core.untilApplied(this.#core.head.get(), appliedWithinMs);
+      await this.#space.core.untilApplied(this.#space.core.head.get(), appliedWithinMs);
       return value;
     });
     // The caller gets the error.
@@ -170,12 +162,14 @@ export class TaskIndex implements SpaceTasks {
     return result;
   }
 
+  /** Resolves once `list` shows the change. */
   async change(note: DocumentId, task: Task, change: TaskChange): Promise<TaskResult> {
     const { changeTask } = await import("./task-edits.ts");
-    const nowMs = this.#core.device.env.clock.now();
-    return this.#edit(note, () => changeTask(this.#open, note, task, change, nowMs));
+    const nowMs = this.#space.core.device.env.clock.now();
+    return this.#edit(note, () => changeTask(this.#space.notes.loaded, note, task, change, nowMs));
   }
 
+  /** Appends a task, with `files` below it. Queue their upload first, with `SpaceFiles.say`. */
   async add(
     note: DocumentId,
     line: Content,
@@ -183,13 +177,17 @@ export class TaskIndex implements SpaceTasks {
   ): Promise<TaskResult> {
     const { addTask } = await import("./task-edits.ts");
     return this.#edit(note, async () => {
-      if (files.length > 0) await new NoteFiles(this.#core, note).attach(files);
-      return addTask({ core: this.#core, notes: this.#open, note }, line, files);
+      if (files.length > 0) await new NoteFiles(this.#space.core, note).attach(files);
+      return addTask(
+        { core: this.#space.core, notes: this.#space.notes.loaded, note },
+        line,
+        files,
+      );
     });
   }
 
   async #edit(note: DocumentId, edit: () => Promise<TaskResult>): Promise<TaskResult> {
-    const [core, tree] = [this.#core, this.#catalog.tree.get()];
+    const [core, tree] = [this.#space.core, this.#space.catalog.tree.get()];
     if (!core.mayWrite) return "refused";
     if (tree.get(note) === undefined || tree.is("trashed", note)) return "gone";
     const result = await edit();
@@ -208,28 +206,28 @@ export class TaskIndex implements SpaceTasks {
         this.#isCompared = false;
         this.#status.set({ state: "failed" });
       });
-    return this.#core.device.scheduler.track("task list", this.#queue);
+    return this.#space.core.device.scheduler.track("task list", this.#queue);
   }
 
   async #trashTwins(): Promise<void> {
-    if (!this.#core.mayWrite || this.list.get().state !== "current") return;
+    if (!this.#space.core.mayWrite || this.list.get().state !== "current") return;
     const twins = [...this.#twins].filter(([note]) => !this.#checkedTwins.has(note));
     if (twins.length === 0) return;
     for (const [note] of twins) this.#checkedTwins.add(note);
     const { trashTwins } = await import("./trash-twins.ts");
-    await trashTwins(this.#core, this.#catalog, this.#open, twins);
+    await trashTwins(this.#space, twins);
   }
 
   async #removeCopies(): Promise<void> {
     for (const note of this.#withCopies) {
       this.#withCopies.delete(note);
-      if (!this.#core.mayWrite || !this.#catalog.tree.get().isListed(note)) continue;
-      await (await import("./remove-copies.ts")).removeCopiesIn(this.#open, note);
+      if (!this.#space.core.mayWrite || !this.#space.catalog.tree.get().isListed(note)) continue;
+      await (await import("./remove-copies.ts")).removeCopiesIn(this.#space.notes.loaded, note);
     }
   }
 
   async #compare(): Promise<void> {
-    const { device, tag, catalogDocuments } = this.#core;
+    const { device, tag, catalogDocuments } = this.#space.core;
     this.#isCompared = true;
     const last = await device.kv.read([stores.documents], (tx) => lastUpdates(tx, tag));
     for (const document of catalogDocuments) last.delete(document);
@@ -243,7 +241,7 @@ export class TaskIndex implements SpaceTasks {
     if (stale.length > 0 && stale.length < backlogMin) return;
     let isChanged = false;
     for (let at = 0; at < stale.length; at += batchNotes) {
-      if (this.#watchers + this.#readers === 0) await this.#core.device.typing.longPause();
+      if (this.#watchers + this.#readers === 0) await this.#space.core.device.typing.longPause();
       const batch = stale.slice(at, at + batchNotes).map((note) => this.#read(note));
       isChanged = (await Promise.all(batch)).includes(true) || isChanged;
       if (stale.length > batchNotes && at % showEveryNotes === 0)
@@ -254,14 +252,14 @@ export class TaskIndex implements SpaceTasks {
     this.#unsavedNotes += stale.length;
     if (!isChanged && this.#unsavedNotes < batchNotes) return;
     this.#unsavedNotes = 0;
-    await saveTasks(this.#core, this.#indexed);
+    await saveTasks(this.#space.core, this.#indexed);
   }
 
   /** Reads a note's tasks and event. Returns true if they have changed. */
   async #read(note: DocumentId): Promise<boolean> {
     const { readTasks } = await import("./read-tasks.ts");
     this.#stale.delete(note);
-    const now = await readTasks(this.#core, note, () => this.#withCopies.add(note));
+    const now = await readTasks(this.#space.core, note, () => this.#withCopies.add(note));
     if (now === undefined) {
       this.#incomplete.add(note);
       return false;

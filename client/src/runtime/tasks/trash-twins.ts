@@ -4,22 +4,18 @@ import { commentsOn } from "@skein/shared/note/comments-channel.ts";
 import { plainText } from "../../model/content/content.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
 import { isEventBlock } from "../../model/events/event-content.ts";
-import type { SpaceCore } from "../../engine/core/space-core.ts";
-import type { SpaceCatalog } from "../catalog/catalog.ts";
-import type { OpenNotes } from "../notes/open-notes.ts";
+import type { Space } from "../../engine/space.ts";
 
 /**
  * A note stays if it has comments, or a title or text that its twin lacks.
  * @param twins maps each surplus note to the one that stands for it.
  */
 export async function trashTwins(
-  { device, tag }: SpaceCore,
-  catalog: SpaceCatalog,
-  notes: OpenNotes,
+  { core: { device }, tag, catalog, notes }: Space,
   twins: readonly (readonly [surplus: DocumentId, kept: DocumentId])[],
 ): Promise<void> {
   const textOf = async (note: DocumentId): Promise<string> => {
-    const { doc, fragment, close } = await notes.carry(note);
+    const { doc, fragment, close } = await notes.loaded.carry(note);
     const live = new LiveContent(doc.getXmlFragment(fragment));
     const text = plainText(live.content.filter((block) => !isEventBlock(block)));
     live.close();

@@ -49,7 +49,7 @@ export class ThreadReads {
     this.#seen.clear();
     if (seen.size === 0) return;
     // The sender treats a read receipt as proof of delivery, so the message must be durable.
-    for (const id of seen.values()) await core.untilKept(id);
+    for (const id of seen.values()) await core.entries.arrivals.untilKept(id);
     const { messages, coming } = await newsIn(core, channel, marks.mark(channel), { countMax });
     const before = marks.readAhead(channel);
     const read = new Set([...before, ...seen.keys()]);

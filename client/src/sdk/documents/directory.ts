@@ -18,6 +18,7 @@ import type { Lifetime } from "../lifetime.ts";
 import type { DocumentInfo, LateEdits } from "../provider-types.ts";
 import { appliedMsMax, type DocumentHost } from "./binding.ts";
 import { canSave, departureOf } from "./space-state.ts";
+import { untilFilled } from "../../engine/core/space-waits.ts";
 
 const refreshEveryMs = 100;
 /** A watcher keeps this many changing documents in memory, so that an edit does not reload one. */
@@ -167,7 +168,7 @@ async function readWhole(
   const stored = new StoredDocument(core, id, peers);
   for (;;) {
     signal.throwIfAborted();
-    const filled = core.untilFilled(id);
+    const filled = untilFilled(core, id);
     try {
       await stored.read();
       if (stored.isComplete) return stored;

@@ -80,7 +80,7 @@ async function upload(
 ): Promise<void> {
   if ((await storeOf(core).say([object], core.device.env.clock.now())).length > 0) return;
   const files = [nameOfObject(object)];
-  core.filesGoOut(files);
+  core.unsentFiles.filesGoOut(files);
   app.link.wish({ kind: "send files", space: core.tag, files });
 }
 
@@ -163,7 +163,7 @@ export async function untilUploaded(
     core.isClosed ||
     statusOf(app, core)?.network.kind === "refused";
   while (!(await poll(isDone, signal, recheckMs))) {
-    await core.readOutgoing();
+    await core.unsentFiles.readOutgoing();
     for (const file of await programFiles(core)) {
       if (!file.isDeleted && core.outgoing.get().has(file.id))
         checkStall(file, statusOf(app, core)?.transfers.get(file.id)?.stands);

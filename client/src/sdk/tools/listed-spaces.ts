@@ -3,7 +3,7 @@ import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { tagOfOwnSpace } from "@skein/shared/space/own-space.ts";
 import { nextStep } from "@skein/shared/space/parting-steps.ts";
 import type { PersonalSettings } from "../../engine/core/settings.ts";
-import { opensSpace } from "../../engine/devices/own-spaces.ts";
+import { opensSpace } from "../../engine/devices/listed-keys.ts";
 import { listedIn, recordOf } from "../../engine/devices/space-list.ts";
 import type { Engine } from "../../engine/engine.ts";
 

@@ -2,7 +2,7 @@
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { tagOfOwnSpace } from "@skein/shared/space/own-space.ts";
 import type { PersonalSettings } from "../../engine/core/settings.ts";
-import { opensSpace } from "../../engine/devices/own-spaces.ts";
+import { opensSpace } from "../../engine/devices/listed-keys.ts";
 import { usesRecovery } from "../../engine/devices/recovery-use.ts";
 import { isListed, listedIn } from "../../engine/devices/space-list.ts";
 import { SkeinError } from "../errors.ts";

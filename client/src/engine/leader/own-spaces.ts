@@ -6,9 +6,7 @@
  * parting.ts). Every step is derived from the local records and the settings, so closing a tab
  * loses nothing.
  */
-import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import { verifyCertificateChain } from "@skein/shared/protocol/access.ts";
 import type { InviteKeys } from "@skein/shared/space/invite-bundle.ts";
 import {
   encodeOwnSpace,
@@ -20,55 +18,46 @@ import {
 import { isDeletedLocally } from "@skein/shared/space/parting.ts";
 import { nextStep } from "@skein/shared/space/parting-steps.ts";
 import type { Device } from "../core/device.ts";
-import type { OwnIdentity } from "../core/identity.ts";
-import { copySeeds, fits } from "../invites/invites.ts";
-import { type IncomingKeys, withKeysOfRelay } from "../core/key-record.ts";
 import { type Observable, sameValue } from "../../platform/observable.ts";
 import { awaitsAddress, movedRecord } from "../relays/moved-record.ts";
-import { publishDeviceInfo } from "./own-devices.ts";
+import { publishDeviceInfo } from "../devices/own-devices.ts";
 import type { PersonalSettings } from "../core/settings.ts";
-import { cancelForgedSignOuts, mustSignOut, updateCustody } from "./device-requests.ts";
-import { detachSpace } from "./detach-space.ts";
-import { finishRecovery } from "./finish-recovery.ts";
-import { updateAdminKey } from "./admin-key.ts";
-import { reopenSpace, retainSpace } from "./retained-spaces.ts";
-import { mayListKeys } from "./safe-listing.ts";
-import { isByRevoked, isSigned, setSigned } from "./signed-settings.ts";
-import { signOut } from "./signing-out.ts";
+import { cancelForgedSignOuts, mustSignOut, updateCustody } from "../devices/device-requests.ts";
+import { detachSpace } from "../devices/detach-space.ts";
+import { finishRecovery } from "../devices/finish-recovery.ts";
+import { updateAdminKey } from "../devices/admin-key.ts";
+import { reopenSpace, retainSpace } from "../devices/retained-spaces.ts";
+import { mayListKeys } from "../devices/safe-listing.ts";
+import { isByRevoked, isSigned, setSigned } from "../devices/signed-settings.ts";
+import { signOut } from "../devices/signing-out.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { type SpaceRecord, SpaceRecords } from "../core/space-records.ts";
-import { guestCopyName, onlyMeName } from "../core/space-kind.ts";
-import type { LeaderStatus } from "../core/status.ts";
-import { markIfNew } from "./own-revocations.ts";
+import { onlyMeName } from "../core/space-kind.ts";
+import { markIfNew } from "../devices/own-revocations.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
-import { keysOf, listedIn, recordOf } from "./space-list.ts";
+import { listedIn, recordOf } from "../devices/space-list.ts";
+import type { Engine } from "../engine.ts";
+import { opensSpace, ownSpaceOf, withOwnKeys } from "../devices/listed-keys.ts";
 
 /** The setting that holds the user's display name for all their devices. */
 const nameKey = "name";
 
 export interface OwnSpacesHost {
-  readonly personal: Observable<PersonalSettings | undefined>;
-  me(): OwnIdentity;
   /** Joins a space that another of the user's devices is in. */
   enter(tag: SpaceTag, record: Omit<SpaceRecord, "replica">): Promise<void>;
   /** Whether a space that another device has left must stay for now, because of unsent changes. */
   keepIfUnsent?(tag: SpaceTag): Promise<boolean>;
   /** Keeps private notes whose parent space was left on a device that did not have them. */
   keepLeftNotes?(tag: SpaceTag): Promise<void>;
-  /** Leaves a space that the list marks as left, by this or another device. */
-  follow(tag: SpaceTag): Promise<void>;
-  /** Adopts the user's name from the settings. */
-  called(name: string): Promise<void>;
-  readonly status: Observable<LeaderStatus>;
+
   /** Erases this device, after another device has signed it out. */
   forget(): Promise<void>;
-  /** Reads the identity and the space records again. */
-  reload?(): Promise<void>;
 }
 
 const checkEveryMs = 100;
 
 export class OwnSpaces {
+  readonly #engine: Engine;
   readonly #device: Device;
   readonly #cores: Observable<readonly SpaceCore[]>;
   readonly #host: OwnSpacesHost;
@@ -82,7 +71,10 @@ export class OwnSpaces {
   #isFinishingRecovery = false;
   #closed = false;
 
-  constructor(device: Device, cores: Observable<readonly SpaceCore[]>, host: OwnSpacesHost) {
+  constructor(engine: Engine, host: OwnSpacesHost) {
+    const { device, held, link } = engine;
+    const { cores } = held;
+    this.#engine = engine;
     this.#check = device.scheduler.coalesce(checkEveryMs, () => this.#run(), "listing own spaces");
     this.#device = device;
     this.#cores = cores;
@@ -90,8 +82,8 @@ export class OwnSpaces {
     this.#records = new SpaceRecords(device.kv);
     this.#unsubscribers.push(
       cores.subscribe(() => this.#follow()),
-      host.status.subscribe(() => this.#retryWithheld()),
-      host.personal.subscribe(() => this.#follow()),
+      link.status.subscribe(() => this.#retryWithheld()),
+      held.personal.subscribe(() => this.#follow()),
     );
     this.#follow();
   }
@@ -122,7 +114,7 @@ export class OwnSpaces {
       this.#followed.set(core, () => stops.forEach((stop) => stop()));
     }
     this.#unfollowSettings();
-    this.#unfollowSettings = this.#host.personal.get()?.changed.subscribe(ask) ?? (() => {});
+    this.#unfollowSettings = this.#engine.held.personal.get()?.changed.subscribe(ask) ?? (() => {});
     ask();
   }
 
@@ -131,7 +123,7 @@ export class OwnSpaces {
   }
 
   async #run(): Promise<void> {
-    const personal = this.#host.personal.get();
+    const personal = this.#engine.held.personal.get();
     if (this.#closed || personal === undefined) return;
     const { troubles, platform } = this.#device;
     try {
@@ -150,7 +142,7 @@ export class OwnSpaces {
     await updateAdminKey(personal.core);
     // This device was revoked.
     if (!personal.core.mayWrite) return;
-    const me = this.#host.me();
+    const me = this.#engine.account.current;
     if (me.isSeedTemporary && !this.#isFinishingRecovery) void this.#finishRecovery(personal.core);
     await cancelForgedSignOuts(personal, me.deviceId);
     // A `staleCopy` starts from the same old state on every run. Parallel ones would fork the log
@@ -158,12 +150,12 @@ export class OwnSpaces {
     if (!this.#device.platform.staleCopy)
       await publishDeviceInfo(this.#device, personal, me.deviceId);
     const name = personal.get(nameKey).get();
-    if (name !== undefined) await this.#host.called(name);
+    if (name !== undefined) await this.#engine.account.called(name);
     // Only the first device publishes the name. A linked device waits for it.
     else if (!me.isFurther) await personal.setFirst(nameKey, me.name);
     const isOut = await mustSignOut(personal, me.deviceId);
     const isConnected =
-      this.#host.status.get().spaces.get(personal.core.tag)?.network.kind === "connected";
+      this.#engine.link.status.get().spaces.get(personal.core.tag)?.network.kind === "connected";
     await this.#compareSpaces(personal, isOut);
     // A space that only this device has must be listed before the device is erased.
     const mustWait = (tag: SpaceTag): boolean =>
@@ -174,7 +166,7 @@ export class OwnSpaces {
       me: me.deviceId,
       cores: this.#cores,
       personal,
-      status: this.#host.status,
+      status: this.#engine.link.status,
       forget: () => this.#host.forget(),
       isClosed: () => this.#closed,
     });
@@ -183,7 +175,9 @@ export class OwnSpaces {
   async #finishRecovery(personal: SpaceCore): Promise<void> {
     this.#isFinishingRecovery = true;
     try {
-      if (await finishRecovery(personal, this.#cores, this.#host.status, () => this.#closed)) {
+      if (
+        await finishRecovery(personal, this.#cores, this.#engine.link.status, () => this.#closed)
+      ) {
         await this.#reload();
         this.#check.request();
       }
@@ -238,7 +232,8 @@ export class OwnSpaces {
       // changes the records of its conversations, so start again.
       else if (step === "follow" && (await this.#retains(personal, tag, record)))
         return this.#compareSpaces(personal, isOut);
-      if (step === "list as left" || step === "follow") await this.#host.follow(tag);
+      if (step === "list as left" || step === "follow")
+        await this.#engine.held.exit.part(tag, "listed as left");
     }
   }
 
@@ -253,7 +248,7 @@ export class OwnSpaces {
   #listAsLeft(personal: PersonalSettings, tag: SpaceTag, record: SpaceRecord): Promise<void> {
     const [key, value] = [ownSpaceKey(tag), encodeOwnSpace({ state: "left" })];
     if (record.isLeftTold === true) return personal.set(key, value);
-    return setSigned(personal, this.#host.me(), key, value);
+    return setSigned(personal, this.#engine.account.current, key, value);
   }
 
   async #retains(personal: PersonalSettings, tag: SpaceTag, record: SpaceRecord): Promise<boolean> {
@@ -277,7 +272,7 @@ export class OwnSpaces {
   }
 
   async #reload(): Promise<void> {
-    await this.#host.reload?.();
+    await this.#engine.account.readRecords();
   }
 
   async #enter(tag: SpaceTag, space: Extract<OwnSpace, { state: "in" }>): Promise<void> {
@@ -359,7 +354,7 @@ export class OwnSpaces {
       record,
       personal: personal.core,
       cores: this.#cores.get(),
-      status: this.#host.status.get(),
+      status: this.#engine.link.status.get(),
       isUpdate: record.isAnew !== true && listedIn(personal, tag) !== undefined,
     });
     if (!isSafe) return false;
@@ -382,15 +377,6 @@ const isTopLevel = (
 ): listing is OwnSpace & { state: "in"; kind: "shared" } =>
   listing?.state === "in" && listing.kind === "shared" && listing.within === undefined;
 
-export async function opensSpace(
-  device: Device,
-  keys: InviteKeys,
-  tag: SpaceTag,
-): Promise<boolean> {
-  const chain = await verifyCertificateChain(device.suite, keys.certificates);
-  return chain.kind !== "refused" && chain.space === tag && fits(device, keys, chain.newest);
-}
-
 /**
  * Ignores keys that a revoked device listed if this device has the space, so that it lists its own
  * instead.
@@ -404,25 +390,4 @@ function trustedListing(
   const isLeft = listing !== "unknown" && listing?.state === "left";
   const isHere = record !== undefined && !isDeletedLocally(record);
   return isHere && !isLeft && isByRevoked(personal, ownSpaceKey(tag)) ? undefined : listing;
-}
-
-export function withOwnKeys(record: SpaceRecord, keys: IncomingKeys): SpaceRecord {
-  const { seeds, certificates, contentKeys } = keys;
-  const isThere = (certificate: Uint8Array) =>
-    certificates.some((each) => equalBytes(each, certificate));
-  const at = record.certificates.findLastIndex(isThere);
-  const common = record.certificates[at];
-  const from = certificates.findIndex((each) => common !== undefined && equalBytes(each, common));
-  return withKeysOfRelay(record, at, {
-    seeds: copySeeds(seeds),
-    certificates: certificates.slice(from + 1).map((each) => each.slice()),
-    contentKeys: contentKeys.map((each) => each.slice()),
-  });
-}
-
-export function ownSpaceOf(record: SpaceRecord): Extract<OwnSpace, { state: "in" }> | undefined {
-  const { kind, sinceMs, within } = record;
-  if (kind === "personal") return undefined;
-  const name = kind === "shared" && within !== undefined ? guestCopyName : record.name;
-  return { state: "in", kind, name, sinceMs, within, keys: keysOf(record) };
 }

@@ -4,26 +4,12 @@
  */
 import type { SpaceAccess } from "@skein/shared/device/link.ts";
 import { encodeWhisperContent } from "@skein/shared/gossip/whisper-content.ts";
-import type { Effects } from "@skein/shared/sync/effects.ts";
 import type { PeerSpace } from "../../transport/peer-mesh.ts";
-import type { CarriedSignals } from "../peers/carried-signals.ts";
-import type { SpaceCore } from "../core/space-core.ts";
-import type { LeaderPresence } from "../peers/leader-presence.ts";
-import type { PresentDevices } from "./present-devices.ts";
-import type { SyncProgress } from "./sync-progress.ts";
 import { kindOf } from "../core/space-kind.ts";
-
-interface PeerSources {
-  readonly core: SpaceCore;
-  readonly devices: PresentDevices;
-  readonly carried: CarriedSignals;
-  readonly presence: LeaderPresence;
-  readonly progress: SyncProgress;
-  readonly effects: Effects;
-}
+import type { EngineServices } from "./engine-services.ts";
 
 export function peerSpaceOf(
-  { core, devices, carried, presence, progress, effects }: PeerSources,
+  { core, devices, carried, presence, progress, effects }: EngineServices,
   access: SpaceAccess,
   onOpen: PeerSpace["onOpen"],
 ): PeerSpace {

@@ -1,19 +1,11 @@
 /** Reports the sync work that remains in a space that this tab leads. */
-import type { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
 import type { Replica } from "@skein/shared/replica.ts";
-import type { Effects } from "@skein/shared/sync/effects.ts";
 import { namesWhere, type ReplicaReport, type WorkReport } from "../core/pending-work.ts";
 import type { SpaceCore } from "../core/space-core.ts";
-
-interface LedSpace {
-  readonly core: SpaceCore;
-  readonly replica: Replica;
-  readonly desk: OwnRegisterStore;
-  readonly effects: Effects;
-}
+import type { EngineServices } from "./engine-services.ts";
 
 /** Data that cannot be sent, for lack of a connection or of write keys, is not pending. */
-export function leaderWork({ core, replica, desk, effects }: LedSpace): WorkReport {
+export function leaderWork({ core, replica, desk, effects }: EngineServices): WorkReport {
   const sessions = [...replica.exchange.sessions];
   const hasRelay = sessions.some(({ withRelay }) => withRelay);
   const [head, { storedTo }] = [core.head.get(), core.sent.get()];

@@ -5,12 +5,10 @@
 import { dominates, type VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { until } from "../../platform/observable.ts";
-import type { SpaceCore } from "../core/space-core.ts";
-import type { LeaderMarks } from "./leader-marks.ts";
+import type { EngineServices } from "./engine-services.ts";
 
 export async function storePrivateMark(
-  core: SpaceCore,
-  marks: LeaderMarks,
+  { core, marks }: EngineServices,
   document: DocumentId,
   vector: VersionVector,
 ): Promise<void> {

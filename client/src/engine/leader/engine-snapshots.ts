@@ -3,11 +3,9 @@
  * runtime has: the members, whether the user is idle, and an owner's keys.
  */
 import { topicName } from "@skein/shared/device/register-topics.ts";
-import type { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
 import {
   type KeeperHost,
   type KeeperOptions,
-  type KeptReplica,
   SnapshotCoordinator,
 } from "@skein/shared/device/snapshot/coordinator.ts";
 import type {
@@ -16,8 +14,6 @@ import type {
 } from "@skein/shared/device/snapshot/document-history.ts";
 import { type MemberOf, offersOf } from "@skein/shared/device/snapshot/offers.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
-import type { SnapshotStore } from "@skein/shared/device/snapshot/stored-snapshots.ts";
-import type { RelayRequest, Answer } from "@skein/shared/device/link.ts";
 import type { RegisterName, ReplicaId } from "@skein/shared/id/id.ts";
 import type { TruncationRow, TruncationStatement } from "@skein/shared/log/truncation.ts";
 import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
@@ -30,27 +26,11 @@ import { applyRebase } from "../core/rebased.ts";
 import { hasOnlyDocuments } from "../core/only-documents.ts";
 import { kindOf } from "../core/space-kind.ts";
 import { addUpkeep, onUpdateBytes, upkeepMsMax } from "../core/upkeep.ts";
-import { watchAbsence } from "./absence-watch.ts";
+import { watchAbsence } from "../spaces/absence-watch.ts";
+import type { EngineServices } from "./engine-services.ts";
 
 const finishPollMs = 10;
 const appliedWithinMs = 1_000;
-
-interface EngineSnapshotsOptions {
-  readonly core: SpaceCore;
-  readonly leaderEpoch: number;
-  readonly desk: OwnRegisterStore;
-  readonly shelf: SnapshotStore;
-  readonly noticeName: RegisterName;
-  readonly replica: KeptReplica & { tick(): void };
-  readonly isPartial: boolean;
-  readonly onChanged: () => void;
-  /**
-   * Called when this device's log has forked, so that installing a snapshot would lose its entries.
-   */
-  readonly onOwnAtStake: () => void;
-  /** Sends a request to every connected relay of the space. */
-  readonly request: (request: RelayRequest) => Promise<Answer>;
-}
 
 type Pruning = Pick<TruncationStatement, "number" | "rows">;
 type ContentHooks =
@@ -103,7 +83,7 @@ export class EngineSnapshots {
   readonly keeper: SnapshotCoordinator;
   /** The time from which the user counts as idle. */
   readonly idleAtMs: () => number;
-  readonly options: EngineSnapshotsOptions;
+  readonly #services: EngineServices;
   readonly #content: SnapshotContent;
   readonly #unsubscribers: (() => void)[] = [];
   /** The number of snapshot parts that are still to be downloaded. */
@@ -113,10 +93,11 @@ export class EngineSnapshots {
   #hasUpdates = false;
   #writtenAtMs = Number.NEGATIVE_INFINITY;
 
-  constructor(content: SnapshotContent, options: EngineSnapshotsOptions) {
-    this.options = options;
+  constructor(content: SnapshotContent, services: EngineServices, isPartial: boolean) {
+    this.#services = services;
     this.#content = content;
-    const { core, leaderEpoch, desk, shelf, noticeName, replica, isPartial, onChanged } = options;
+    const { core, leader, desk, shelf, noticeName, replica } = services;
+    const onChanged = (): void => leader.changed();
     const { device, keyring, gate, board } = core;
     const { env, store, models, onBug } = device;
     const usual = device.platform.snapshots ?? snapshotPolicy;
@@ -128,7 +109,7 @@ export class EngineSnapshots {
       ...(content.rules && { rules: content.rules }),
       env,
       self: core.replica,
-      leaderEpoch,
+      leaderEpoch: leader.epoch,
       keyring,
       gate,
       store,
@@ -149,7 +130,8 @@ export class EngineSnapshots {
         mayWrite: () => core.record.get().seeds.role !== "reader",
         isOwner: () => core.record.get().seeds.role === "owner",
         memberOf: this.memberOf,
-        onOwnAtStake: options.onOwnAtStake,
+        // This device's log has forked, so that installing a snapshot would lose its entries.
+        onOwnAtStake: () => services.damage.sawSnapshotRefused(),
         onRebased: (rebased) => {
           device.tabs.post({ kind: "rebased", space: core.tag, rebased });
           applyRebase(core, rebased);
@@ -205,7 +187,7 @@ export class EngineSnapshots {
   }
 
   get facts(): SnapshotFacts {
-    const offers = offersOf(this.options.core.board.notices, this.memberOf);
+    const offers = offersOf(this.#services.core.board.notices, this.memberOf);
     return {
       phase: this.keeper.phase,
       coming: Math.max(this.#pendingParts.get(), this.#content.isPending?.() === true ? 1 : 0),
@@ -225,8 +207,8 @@ export class EngineSnapshots {
    * who confirm it.
    */
   readonly memberOf: MemberOf = (replica) => {
-    if (isRevokedLog(this.options.core.membership.get(), replica)) return undefined;
-    const { memberByReplica, members } = this.options.core.membership.get();
+    if (isRevokedLog(this.#services.core.membership.get(), replica)) return undefined;
+    const { memberByReplica, members } = this.#services.core.membership.get();
     const member = memberByReplica.get(replica);
     return member && members.get(member)?.removedBy === undefined ? member : undefined;
   };
@@ -237,7 +219,7 @@ export class EngineSnapshots {
   }
 
   #documentPorts(): DocumentPorts {
-    const { core, replica } = this.options;
+    const { core, replica } = this.#services;
     return {
       exchange: replica.exchange,
       share: () => this.#documentShare(),
@@ -256,7 +238,7 @@ export class EngineSnapshots {
   }
 
   async #documentShare(): Promise<DocumentShare> {
-    const isOnly = await hasOnlyDocuments(this.options.core);
+    const isOnly = await hasOnlyDocuments(this.#services.core);
     // Looking among the notes would slow down every start.
     if (!(isOnly || this.#hasUpdates) || !(await this.#content.hasDocuments?.())) return "none";
     return isOnly ? "only" : "some";
@@ -264,7 +246,7 @@ export class EngineSnapshots {
 
   /** Resolves once the due jobs are done, and their notice is stored and on its way. */
   async #finish(): Promise<void> {
-    const { core, desk, replica } = this.options;
+    const { core, desk, replica } = this.#services;
     if (kindOf(core) !== "workspace" || (await this.#documentShare()) === "none") return;
     await core.untilApplied(core.head.get(), appliedWithinMs);
     const isAnnounced = (): boolean =>
@@ -279,7 +261,7 @@ export class EngineSnapshots {
     snapshot: Uint8Array,
     rows: readonly TruncationRow[],
   ): Promise<boolean> {
-    const { core, request, replica } = this.options;
+    const { core, host, replica } = this.#services;
     const { suite } = core.device;
     const { seeds } = core.record.get();
     if (seeds.role !== "owner") return false;
@@ -290,13 +272,13 @@ export class EngineSnapshots {
     // A closed session no longer knows what its relay holds.
     if (limited === undefined || relays.some(({ isClosed }) => isClosed)) return false;
     if (limited.rows.length === 0) return true;
-    const loaded = await import("./pruning-orders.ts").catch(() => undefined);
+    const loaded = await import("../spaces/pruning-orders.ts").catch(() => undefined);
     if (loaded === undefined) return false;
     const statement = { suite: suite.id, space: core.tag, snapshot, ...limited };
     for (const order of await loaded.signPruning(suite, seeds.admin, statement, relays)) {
       // The rows suit only the relay that they were limited for.
       if (relays.some(({ isClosed }) => isClosed)) return false;
-      if ((await request({ type: "truncate", order })).kind !== "done") return false;
+      if ((await host.request({ type: "truncate", order })).kind !== "done") return false;
     }
     return true;
   }

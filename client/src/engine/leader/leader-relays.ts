@@ -12,24 +12,20 @@
  */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
-import { type Observable, sameValue } from "../../platform/observable.ts";
+import { sameValue } from "../../platform/observable.ts";
 import type { RelayOrigin } from "../../transport/address.ts";
 import { fetchConnectionReport, isUsable } from "../../transport/relay-reports.ts";
-import type { RelayTransport } from "../../transport/relay-transport.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { exceedsHello } from "../core/key-record.ts";
-import { isOwner, type MoveNotice, readMoveNotice, writeMoveNotice } from "./move-notice.ts";
-import { movedRecord } from "./moved-record.ts";
+import {
+  isOwner,
+  type MoveNotice,
+  readMoveNotice,
+  writeMoveNotice,
+} from "../relays/move-notice.ts";
+import { movedRecord } from "../relays/moved-record.ts";
 import { backoffMs, type Cancel } from "../../platform/scheduler.ts";
-
-export interface LeaderRelaysOptions {
-  readonly cores: Observable<readonly SpaceCore[]>;
-  readonly transport: Pick<RelayTransport, "move" | "session" | "stateOf" | "relayOf" | "request">;
-  /** Whether this device has applied everything that the relay has. */
-  readonly isInSync: (relay: Session) => boolean;
-  /** Asks for another `look`. */
-  readonly onChanged: () => void;
-}
+import type { LeaderTab } from "./leader-tab.ts";
 
 const retryMs = { first: 1_000, max: 60_000 };
 /** A device that lacks some keys never catches up. */
@@ -38,11 +34,11 @@ const catchUpMsMax = 10_000;
 const chainCheckMs = 3_600_000;
 
 export class LeaderRelays {
-  readonly #options: LeaderRelaysOptions;
+  readonly #leader: LeaderTab;
   readonly #followers = new Map<SpaceTag, RelayFollower>();
 
-  constructor(options: LeaderRelaysOptions) {
-    this.#options = options;
+  constructor(leader: LeaderTab) {
+    this.#leader = leader;
   }
 
   /** The announced relay of a space, while this device cannot connect there. */
@@ -62,14 +58,14 @@ export class LeaderRelays {
 
   /** Call after any change of a connection. It reads nothing unless there is work. */
   look(): void {
-    const cores = new Set(this.#options.cores.get());
+    const cores = new Set(this.#leader.cores.get());
     for (const [tag, follower] of this.#followers) {
       if (cores.has(follower.core)) continue;
       follower.close();
       this.#followers.delete(tag);
     }
     for (const core of cores) {
-      const follower = this.#followers.get(core.tag) ?? new RelayFollower(core, this.#options);
+      const follower = this.#followers.get(core.tag) ?? new RelayFollower(core, this.#leader);
       this.#followers.set(core.tag, follower);
       follower.look();
     }
@@ -89,7 +85,7 @@ class RelayFollower {
   #sentTo = 0;
   /** The relay connection, and whether it may still bring a notice that this device has missed. */
   #catchUp: { readonly session: Session; isOver: boolean } | undefined;
-  readonly #options: LeaderRelaysOptions;
+  readonly #leader: LeaderTab;
   readonly #undo: (() => void)[];
   /** Jobs that are running, or waiting for a timer after a failure. */
   readonly #busy = new Map<Job, Cancel | undefined>();
@@ -103,14 +99,14 @@ class RelayFollower {
   #outOfReach: readonly RelayOrigin[] | undefined;
   #closed = false;
 
-  constructor(core: SpaceCore, options: LeaderRelaysOptions) {
+  constructor(core: SpaceCore, leader: LeaderTab) {
     this.core = core;
-    this.#options = options;
+    this.#leader = leader;
     const reread = (): void => {
       this.#isNoticeStale = true;
-      options.onChanged();
+      leader.changed();
     };
-    this.#undo = [core.record.subscribe(options.onChanged)];
+    this.#undo = [core.record.subscribe(() => leader.changed())];
     if (core.record.get().kind !== "shared") return;
     this.#undo.push(
       core.membership.subscribe(reread),
@@ -129,12 +125,13 @@ class RelayFollower {
 
   look(): void {
     const { core } = this;
-    const { transport } = this.#options;
+    const { transport } = this.#leader.network;
     const { kind, relays, within, entered } = core.record.get();
     const former = transport.relayOf(core.tag);
     transport.move(core.tag, relays);
     // What the former relay has stored no longer reaches the members.
-    if (former !== undefined && !relays.includes(former)) core.sentUpTo({ sentTo: 0, storedTo: 0 });
+    if (former !== undefined && !relays.includes(former))
+      core.ownLog.sentUpTo({ sentTo: 0, storedTo: 0 });
     if (transport.stateOf(core.tag).kind === "off") return;
     const isNew = entered === undefined && (within === undefined || kind === "shared");
     if (isNew && !this.#isReachChecked && !relays.includes(core.device.relay)) {
@@ -204,18 +201,18 @@ class RelayFollower {
   /** A relay that the others have left still acknowledges entries, even before the notice arrives. */
   #doubtAcknowledgements(): void {
     const { core } = this;
-    const { transport, isInSync, onChanged } = this.#options;
+    const { transport } = this.#leader.network;
     const session = transport.session(core.tag);
     if (session !== undefined && session !== this.#catchUp?.session) {
       const begun = { session, isOver: false };
       this.#catchUp = begun;
       core.device.scheduler.after(catchUpMsMax, () => {
         begun.isOver ||= session === transport.session(core.tag);
-        onChanged();
+        this.#leader.changed();
       });
     }
     if (this.#catchUp && session && !this.#busy.has("read notice"))
-      this.#catchUp.isOver ||= isInSync(session);
+      this.#catchUp.isOver ||= this.#isInSync(session);
     const isInDoubt = this.#announced !== undefined || this.#catchUp?.isOver === false;
     if (!isInDoubt) this.#sentTo = core.sent.get().sentTo;
     // The next connection can acknowledge entries before this runs again.
@@ -225,7 +222,7 @@ class RelayFollower {
   /** Members learn of a move from the old relay, so an owner stays until it has the notice. */
   get #isStillSending(): boolean {
     const { tag, sent, head, mayWrite } = this.core;
-    const { kind } = this.#options.transport.stateOf(tag);
+    const { kind } = this.#leader.network.transport.stateOf(tag);
     // A socket that the page may not open can stay "connecting".
     const isThere = kind === "connected" || (kind === "connecting" && !this.#isOutOfReach);
     return isThere && mayWrite && sent.get().storedTo < head.get();
@@ -274,7 +271,7 @@ class RelayFollower {
   }
 
   #newHome([home]: readonly RelayOrigin[]): readonly RelayOrigin[] | undefined {
-    const spaces = this.#options.cores
+    const spaces = this.#leader.cores
       .get()
       .map(({ record }) => record.get())
       .filter(
@@ -287,14 +284,14 @@ class RelayFollower {
 
   #checkInvites(): void {
     const { core } = this;
-    const { transport, isInSync } = this.#options;
+    const { transport } = this.#leader.network;
     const [session, relay] = [transport.session(core.tag), transport.relayOf(core.tag)];
     if (session?.mode !== "write" || relay === undefined) return;
-    if (this.#invitesChecked.has(session) || !isInSync(session)) return;
+    if (this.#invitesChecked.has(session) || !this.#isInSync(session)) return;
     if (!isOwner(core, core.me) && !core.membership.get().invites.some(({ by }) => by === core.me))
       return void this.#invitesChecked.add(session);
     this.#start("invites", async () => {
-      const invites = await import("./restore-invites.ts").catch(() => undefined);
+      const invites = await import("../relays/restore-invites.ts").catch(() => undefined);
       if (invites === undefined) return false;
       const isDone = await invites.restoreInvites(core, relay, (each) =>
         transport.request(core.tag, each),
@@ -306,13 +303,13 @@ class RelayFollower {
 
   #checkChain(): void {
     const { core } = this;
-    const { transport, isInSync } = this.#options;
+    const { transport } = this.#leader.network;
     const [session, relay] = [transport.session(core.tag), transport.relayOf(core.tag)];
     const [record, atMs] = [core.record.get(), core.device.env.clock.now()];
     if (session?.mode !== "write" || relay === undefined || !core.mayWrite) return;
     if (this.#chainChecked?.relay === relay && atMs < this.#chainChecked.atMs + chainCheckMs)
       return;
-    if (!exceedsHello(core.device.suite, record) || !isInSync(session)) return;
+    if (!exceedsHello(core.device.suite, record) || !this.#isInSync(session)) return;
     this.#start("chain", async () => {
       const { preserveChain } = await import("../core/chain-upload.ts");
       const isDone = await preserveChain(core, relay);
@@ -325,10 +322,10 @@ class RelayFollower {
   #start(job: Job, run: () => Promise<boolean>): void {
     if (this.#busy.has(job)) return;
     this.#busy.set(job, undefined);
-    const { onChanged } = this.#options;
+
     const release = (): void => {
       this.#busy.delete(job);
-      onChanged();
+      this.#leader.changed();
     };
     const settle = (isDone: boolean, error?: unknown): void => {
       if (this.#closed) return;
@@ -338,8 +335,13 @@ class RelayFollower {
       if (isDone) return release();
       const waitMs = backoffMs(retryMs, failures);
       this.#busy.set(job, this.core.device.scheduler.after(waitMs, release));
-      onChanged();
+      this.#leader.changed();
     };
     run().then(settle, (error: unknown) => settle(false, error));
+  }
+
+  /** Whether this device has applied everything that the relay has. */
+  #isInSync(relay: Session): boolean {
+    return this.#leader.spaces.get(relay.tag)?.hasAllOf(relay) === true;
   }
 }

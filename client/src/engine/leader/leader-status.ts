@@ -1,20 +1,11 @@
 /** Derives a space's sync status, which every tab displays, from the leader tab's services. */
-import type { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import { tooManyLogs } from "@skein/shared/sync/exchange.ts";
 import type { Replica } from "@skein/shared/replica.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import type { Network } from "../api/sync.ts";
-import type { LeaderFeature } from "../core/leader-feature.ts";
-import type { SpaceCore } from "../core/space-core.ts";
 import type { PeerFacts, SpaceStatus } from "../core/status.ts";
-import type { LeaderKeys } from "../keys/leader-keys.ts";
-import type { ConnectionWatch } from "../peers/connection-watch.ts";
-import type { LeaderPresence } from "../peers/leader-presence.ts";
-import type { LeaderBroadcast } from "./leader-broadcast.ts";
-import type { EngineSnapshots } from "./engine-snapshots.ts";
-import type { LogDamage } from "./log-damage.ts";
-import type { SyncProgress } from "./sync-progress.ts";
+import type { EngineServices } from "./engine-services.ts";
 
 const logsWarningShare = 0.8;
 /**
@@ -23,21 +14,7 @@ const logsWarningShare = 0.8;
  */
 const refusedReplicas = new WeakSet<Replica>();
 
-interface StatusSources {
-  readonly core: SpaceCore;
-  readonly replica: Replica;
-  readonly desk: OwnRegisterStore;
-  readonly progress: SyncProgress;
-  readonly broadcast: LeaderBroadcast;
-  readonly damage: LogDamage;
-  readonly snapshots: EngineSnapshots;
-  readonly keys: LeaderKeys;
-  readonly presence: LeaderPresence;
-  readonly connections: ConnectionWatch;
-  readonly features: readonly LeaderFeature[];
-}
-
-export function hasAllOf(space: StatusSources, session: Session): boolean {
+export function hasAllOf(space: EngineServices, session: Session): boolean {
   return (
     session.isFollowing &&
     session.missing + space.progress.backlog().missing === 0 &&
@@ -46,7 +23,7 @@ export function hasAllOf(space: StatusSources, session: Session): boolean {
   );
 }
 
-export function isIdle(space: StatusSources): boolean {
+export function isIdle(space: EngineServices): boolean {
   const { missing, unknownDevices } = space.progress.backlog();
   const { forks, holes } = space.damage.facts;
   return (
@@ -59,7 +36,7 @@ export function isIdle(space: StatusSources): boolean {
   );
 }
 
-export function statusOf(space: StatusSources, network: Network, peers: PeerFacts): SpaceStatus {
+export function statusOf(space: EngineServices, network: Network, peers: PeerFacts): SpaceStatus {
   const sessions = [...space.replica.exchange.sessions];
   const { missing, unknownDevices } = space.progress.backlog();
   const logsUsed = logsUsedIn(space, network);
@@ -94,7 +71,7 @@ export function statusOf(space: StatusSources, network: Network, peers: PeerFact
  * A device beyond the limit is refused before it has all the logs, so its own count would be too
  * low.
  */
-function logsUsedIn({ core, replica, features }: StatusSources, network: Network): number {
+function logsUsedIn({ core, replica, features }: EngineServices, network: Network): number {
   if (network.kind === "waiting" && network.reason.endsWith(tooManyLogs))
     refusedReplicas.add(replica);
   else if (network.kind === "connected" && core.sent.get().storedTo >= core.head.get())

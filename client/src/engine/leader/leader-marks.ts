@@ -10,38 +10,21 @@
  *    unread.
  */
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
-import type { RegisterTopic } from "@skein/shared/device/register-topics.ts";
-import type { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
 import type { Sharing } from "@skein/shared/device/register-values.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { SpaceCore } from "../core/space-core.ts";
-
-export interface LeaderMarksOptions {
-  readonly core: SpaceCore;
-  readonly desk: OwnRegisterStore;
-  /**
-   * Loads this device's stored register (the signed value in which a mark is published), so that
-   * the next write supersedes it.
-   */
-  readonly readBack: (topic: RegisterTopic) => Promise<void>;
-  /** Stops sending the register's current value. */
-  readonly withhold: (topic: RegisterTopic) => Promise<void>;
-  /** A register write may be due. */
-  readonly onChanged: () => void;
-  /** Stores a mark in the personal space. Resolves once it is on disk. */
-  readonly keep: (document: DocumentId, vector: VersionVector) => Promise<void>;
-}
+import type { EngineServices } from "./engine-services.ts";
+import { storePrivateMark } from "./private-mark.ts";
 
 export class LeaderMarks {
-  readonly #options: LeaderMarksOptions;
+  readonly #services: EngineServices;
   readonly #unsubscribe: () => void;
   #applied: Sharing | undefined;
   #queue: Promise<void> = Promise.resolve();
   #closed = false;
 
-  constructor(options: LeaderMarksOptions) {
-    this.#options = options;
-    const { core } = options;
+  constructor(services: EngineServices) {
+    this.#services = services;
+    const { core } = services;
     const { privacy } = core.device;
     // Compare on every version change, since the setting can change before `begin` finishes, or
     // applying it can fail.
@@ -55,7 +38,7 @@ export class LeaderMarks {
 
   /** Call this before connecting to any peer. */
   async begin(): Promise<void> {
-    const { core } = this.#options;
+    const { core } = this.#services;
     const sharing = await core.device.privacy.settled(core.tag);
     // Wait only for a withdrawal. Publishing iterates over all notes.
     if (sharing.shares) this.#applySettingSoon(sharing);
@@ -64,12 +47,12 @@ export class LeaderMarks {
 
   async read(document: DocumentId, vector: VersionVector): Promise<void> {
     await this.#queue;
-    const { desk, keep, readBack, onChanged } = this.#options;
-    if (this.#applied?.shares !== true) return keep(document, vector);
+    const { desk, registers, replica } = this.#services;
+    if (this.#applied?.shares !== true) return this.#keep(document, vector);
     const topic = { kind: "read", document } as const;
-    await readBack(topic);
+    await registers.readBack(topic, replica);
     desk.markRead(topic, vector);
-    onChanged();
+    this.#changed();
   }
 
   close(): void {
@@ -77,15 +60,27 @@ export class LeaderMarks {
     this.#unsubscribe();
   }
 
+  /** Stores a mark in the personal space. Resolves once it is on disk. */
+  async #keep(document: DocumentId, vector: VersionVector): Promise<void> {
+    const personal = await this.#services.leader.spaces.whenPersonal();
+    if (personal !== undefined) await storePrivateMark(personal.services, document, vector);
+  }
+
+  /** A register write may be due. */
+  #changed(): void {
+    this.#services.replica.tick();
+    this.#services.leader.changed();
+  }
+
   #applySettingSoon(sharing: Sharing): void {
-    const { tag, device } = this.#options.core;
+    const { tag, device } = this.#services.core;
     void device.troubles.attempt(`receipts ${tag}`, this.#applySetting(sharing));
   }
 
   #applySetting(sharing: Sharing): Promise<void> {
     this.#applied = sharing;
     // Stop sending immediately, since the withdrawal waits for the disk.
-    if (!sharing.shares) this.#options.desk.holdReads();
+    if (!sharing.shares) this.#services.desk.holdReads();
     const task = this.#queue.then(() =>
       sharing.shares ? this.#publishMarks(sharing) : this.#withdrawMarks(sharing),
     );
@@ -95,21 +90,21 @@ export class LeaderMarks {
   }
 
   async #withdrawMarks(sharing: Sharing): Promise<void> {
-    const { desk, readBack, withhold, keep, onChanged } = this.#options;
+    const { desk, registers, replica } = this.#services;
     const topics = (await this.#documents()).map(
       (document) => ({ kind: "read", document }) as const,
     );
     for (const topic of topics) {
-      await readBack(topic);
-      await withhold(topic);
+      await registers.readBack(topic, replica);
+      await registers.withhold(topic, replica);
     }
     for (const topic of topics) {
       if (this.#closed) return;
       const mark = desk.readMark(topic);
-      if (mark.size > 0) await keep(topic.document, mark);
+      if (mark.size > 0) await this.#keep(topic.document, mark);
     }
     desk.setSharing(sharing);
-    onChanged();
+    this.#changed();
   }
 
   /**
@@ -118,7 +113,7 @@ export class LeaderMarks {
    */
   async #publishMarks(sharing: Sharing): Promise<void> {
     if (sharing !== this.#applied) return;
-    const { core, desk, readBack, onChanged } = this.#options;
+    const { core, desk, registers, replica } = this.#services;
     const { privacy } = core.device;
     desk.setSharing(sharing);
     const documents = sharing.since === 0 ? [] : await this.#documents();
@@ -127,15 +122,15 @@ export class LeaderMarks {
       const [topic, mark] = [{ kind: "read", document } as const, privacy.mark(document)];
       if (this.#closed) return;
       if (mark.size === 0) continue;
-      await readBack(topic);
+      await registers.readBack(topic, replica);
       desk.markRead(topic, mark);
     }
-    onChanged();
+    this.#changed();
   }
 
   /** The documents that can have read marks. */
   async #documents(): Promise<DocumentId[]> {
-    const { device, tag } = this.#options.core;
+    const { device, tag } = this.#services.core;
     const [channels, notes] = await Promise.all([
       device.projectedDocuments?.(tag),
       device.models.tails(tag),
