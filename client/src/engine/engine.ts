@@ -21,7 +21,7 @@ import { NetworkSettings } from "./core/network-settings.ts";
 import { addWorkSource, type WorkReport, workReportOf } from "./core/pending-work.ts";
 import { StorageWatch } from "./core/storage-state.ts";
 import { Account } from "./tab/account.ts";
-import { checkOrder, type Feature } from "./feature.ts";
+import { checkFeatures, type Feature } from "./feature.ts";
 import { type EngineOptions, type FirstView, openDevice } from "./open-device.ts";
 import { OpenSpaces } from "./open-spaces.ts";
 import { enterToken } from "./relays/enter-token.ts";
@@ -79,7 +79,7 @@ export class Engine {
 
   /** Call `begin` next. */
   static async create(options: EngineOptions): Promise<Engine> {
-    checkOrder(options.features);
+    checkFeatures(options.features);
     return new Engine(await openDevice(options), options);
   }
 

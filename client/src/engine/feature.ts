@@ -3,6 +3,7 @@
  * returning them from a hook, and declares their types with `declare module`.
  */
 import type { Projection } from "@skein/shared/device/applying.ts";
+import { placementOf } from "@skein/shared/device/placement.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { Device, DeviceBase } from "./core/device.ts";
 import type { SpaceCore } from "./core/space-core.ts";
@@ -17,7 +18,7 @@ export interface Feature {
   readonly name: string;
   /** The features whose members it uses when it starts. They come before it in the list. */
   readonly needs?: readonly Feature[];
-  /** Its kinds of operations, and the read models that they are applied to. */
+  /** Its kinds of operations, up to 0xff, and the read models that they are applied to. */
   readonly projection?: Projection;
   /** Runs before anything reads the database, which it may replace with a wrapper. */
   storage?(base: DeviceBase): Promise<Partial<Device>>;
@@ -49,11 +50,25 @@ export interface LeaderPart {
   whileLed?(space: LedSpace): readonly ((() => void) | undefined)[];
 }
 
-/** Throws if a feature comes before one that it needs. */
-export function checkOrder(features: readonly Feature[]): void {
+const kindMax = 0xff;
+
+/** Throws if a feature comes before one that it needs, or if two declare an operation kind. */
+export function checkFeatures(features: readonly Feature[]): void {
   for (const [at, { name, needs = [] }] of features.entries()) {
     const missing = needs.find((needed) => !features.slice(0, at).includes(needed));
     // Untranslated: an error for developers.
     if (missing) throw new Error(`The feature "${name}" needs "${missing.name}" before it.`);
+  }
+  for (let kind = 1; kind <= kindMax; kind++) {
+    // A projection may repeat the engine's placement of a kind.
+    const unclaimed = [undefined, "parked", placementOf(kind)];
+    const [first, second] = features.filter(
+      (each) => !unclaimed.includes(each.projection?.placementOf(kind)),
+    );
+    // Untranslated: an error for developers.
+    if (first && second)
+      throw new Error(
+        `The features "${first.name}" and "${second.name}" both declare the operation kind ${kind}.`,
+      );
   }
 }

@@ -85,7 +85,13 @@ export class LeaderTab {
     this.tokens = this.register(new SpaceTokens({ device, cores, transport, settings, onChanged }));
     this.relays = this.register(new LeaderRelays(this));
     answerRelayRequests(this);
-    for (const part of parts) Object.assign(this, part.inTab?.(this));
+    try {
+      for (const part of parts) Object.assign(this, part.inTab?.(this));
+    } catch (error) {
+      // The tab tries again, and must not start these services twice.
+      this.close();
+      throw error;
+    }
   }
 
   /** Closes the service when this tab stops leading. */
@@ -94,11 +100,15 @@ export class LeaderTab {
     return service;
   }
 
+  /** Throws if the engine or another feature answers requests of that kind. */
   answer<Fields, Reply>(
     request: LeaderRequest<Fields, Reply>,
     handler: NoInfer<Handler<Fields, Reply>>,
   ): void {
-    this.handlers.set(request.kind, handler);
+    const { kind } = request;
+    // Untranslated: an error for developers.
+    if (this.handlers.has(kind)) throw new Error(`The request kind "${kind}" is declared twice.`);
+    this.handlers.set(kind, handler);
   }
 
   announceDeparture(): void {
