@@ -20,17 +20,17 @@ import { LeaderLink } from "./core/leader-link.ts";
 import { NetworkSettings } from "./core/network-settings.ts";
 import { addWorkSource, type WorkReport, workReportOf } from "./core/pending-work.ts";
 import { StorageWatch } from "./core/storage-state.ts";
-import { Account } from "./devices/account.ts";
-import { checkOrder, type Feature } from "./feature.ts";
+import { Account } from "./tab/account.ts";
+import { checkFeatures, type Feature } from "./feature.ts";
 import { type EngineOptions, type FirstView, openDevice } from "./open-device.ts";
 import { OpenSpaces } from "./open-spaces.ts";
 import { enterToken } from "./relays/enter-token.ts";
 import type { Space } from "./space.ts";
-import { Joining } from "./spaces/joining.ts";
-import type { Admit } from "./spaces/space-entry.ts";
-import { tabWork } from "./spaces/sync-work.ts";
-import { TabLifecycle } from "./spaces/tab-lifecycle.ts";
+import type { Admit } from "./tab/space-entry.ts";
+import { tabWork } from "./tab/sync-work.ts";
+import { TabLifecycle } from "./tab/tab-lifecycle.ts";
 import { TabRole } from "./tab-role.ts";
+import type { FoundInvite } from "./invites/invites.ts";
 
 interface SpaceOptions {
   /** Unless it is false, this user becomes the primary owner. */
@@ -49,7 +49,7 @@ export class Engine {
   readonly attention: AttentionReporter;
   readonly account: Account;
   readonly networkSettings: NetworkSettings;
-  readonly joining: Joining;
+
   readonly lifecycle: TabLifecycle;
   readonly role: TabRole;
 
@@ -79,7 +79,7 @@ export class Engine {
 
   /** Call `begin` next. */
   static async create(options: EngineOptions): Promise<Engine> {
-    checkOrder(options.features);
+    checkFeatures(options.features);
     return new Engine(await openDevice(options), options);
   }
 
@@ -94,12 +94,12 @@ export class Engine {
     const { held, link } = this;
     const tags = (): SpaceTag[] => held.all.get().map(({ tag }) => tag);
     this.attention = new AttentionReporter(link, device.platform.page, tags, device.scheduler);
-    this.account = new Account(device, held, link, this.storageWatch);
+    this.account = new Account(this);
     this.networkSettings = new NetworkSettings(this.settingsRecord, link);
-    this.joining = new Joining(device, held, this.account);
+
     this.lifecycle = this.register(new TabLifecycle(this));
     this.role = new TabRole(this);
-    addWorkSource(device, () => tabWork(device, held, link));
+    addWorkSource(device, () => tabWork(this));
 
     this.me = this.account.me;
     this.settings = nested(held.personal, (personal) => personal?.all);
@@ -184,16 +184,28 @@ export class Engine {
   async createSpace(name: string, { ranked = true, admit }: SpaceOptions = {}): Promise<SpaceTag> {
     assertName(name);
     const admission = { kind: "founder", isRanked: ranked } as const;
-    return (await this.held.found("shared", name, this.account.current, { admission }, admit)).tag;
+    return (await this.held.entry.found("shared", name, this.account.current, { admission }, admit))
+      .tag;
   }
 
   /** Previews an invite without using it. Accepts a link of any host, or a bare `code.secret`. */
-  readInvite(link: string): Promise<InvitePreview | InviteRefusal> {
-    return this.joining.readInvite(link);
+  async readInvite(link: string): Promise<InvitePreview | InviteRefusal> {
+    const found = await this.findInvite(link);
+    return "preview" in found ? found.preview : found;
   }
 
-  join(link: string): Promise<SpaceTag | InviteRefusal> {
-    return this.joining.join(link);
+  async join(link: string): Promise<SpaceTag | InviteRefusal> {
+    // This throws without an identity, so it comes before the invite is used up.
+    const identity = this.account.current;
+    const { acceptInvite } = await import("./invites/invites.ts");
+    const found = await this.findInvite(link);
+    return "preview" in found ? acceptInvite(this.device, this.held, identity, found) : found;
+  }
+
+  async findInvite(link: string): Promise<FoundInvite | InviteRefusal> {
+    const { findInvite } = await import("./invites/invites.ts");
+    const cores = this.held.all.get().map(({ core }) => core);
+    return findInvite(this.device, cores, link);
   }
 
   /**
@@ -204,7 +216,7 @@ export class Engine {
     await this.space(space)?.prepareToLeave();
     for (const feature of this.features)
       if (feature.beforeParting) await feature.beforeParting(this, space, "leaving");
-    return this.held.part(space, "leave");
+    return this.held.exit.part(space, "leave");
   }
 
   // Network

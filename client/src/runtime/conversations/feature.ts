@@ -59,20 +59,12 @@ declare module "../../engine/space.ts" {
 }
 
 async function findIdle(engine: Engine, records: StoredRecords): Promise<void> {
-  const { device, held, link, account, first } = engine;
+  const { held, first } = engine;
   const { IdleConversations: Loaded } = await import("./leader.ts");
   const settings = held.personal.get();
   // Programs open every conversation.
   if (settings === undefined || held.isClosed || first === undefined) return;
-  const idle = new Loaded({
-    device,
-    me: () => account.current,
-    status: link.status,
-    settings,
-    spaces: held.all,
-    isOpen: (tag) => held.isOpen(tag),
-    open: (core, listed) => held.addWoken(core, { listed }),
-  });
+  const idle = new Loaded(engine, settings);
   held.idle = idle;
   held.idleConversations = idle;
   await idle.begin(records);
@@ -82,13 +74,13 @@ export const conversationsFeature: Feature = {
   name: "conversations",
   needs: [commentsFeature],
   tab(engine) {
-    const { held, account } = engine;
+    const { held } = engine;
     held.findIdle = (records) => findIdle(engine, records);
     return {
       conversations: {
         async start(within, conversation) {
           const { startConversation } = await import("./start-conversation.ts");
-          return startConversation(held, account, within, conversation);
+          return startConversation(engine, within, conversation);
         },
         async onlyMe(within) {
           // Untranslated: an error for programs.

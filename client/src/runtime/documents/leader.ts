@@ -10,7 +10,7 @@ import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { usesRecovery } from "../../engine/devices/recovery-use.ts";
 import type { LeaderTab } from "../../engine/leader/leader-tab.ts";
 import type { LedSpace } from "../../engine/leader/led-space.ts";
-import type { SnapshotContent } from "../../engine/spaces/engine-snapshots.ts";
+import type { SnapshotContent } from "../../engine/leader/engine-snapshots.ts";
 import { nested } from "../../platform/observable.ts";
 import type { RetryingTask } from "../../platform/scheduler.ts";
 import { keepLateDocuments } from "../erasure/before-installing.ts";
@@ -59,7 +59,7 @@ export function startSharing(leader: LeaderTab, erase: () => Promise<void>): voi
   const { device, held } = leader.engine;
   let isSharing = false;
   const { request } = device.scheduler.retrying(async () => {
-    if (isSharing || !usesRecovery(held)) return true;
+    if (isSharing || !usesRecovery(held.personal.get())) return true;
     const { shareSpaces } = await import("./documents-services.ts");
     if (!leader.isClosed) leader.register(shareSpaces(leader.engine, erase));
     isSharing = true;

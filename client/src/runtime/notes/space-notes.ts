@@ -4,7 +4,6 @@ import type { Space } from "../../engine/space.ts";
 import { type NoteSort, noteSorts } from "../../model/note/note-sort.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { OpenNote } from "./api.ts";
-import { compactWhileLeading } from "./compaction.ts";
 import { Crossings } from "./crossings.ts";
 import { favouriteKey, favouritesIn, favouriteValue } from "./favourites.ts";
 import { noteTimes } from "./note-times.ts";
@@ -31,19 +30,11 @@ export class SpaceNotes {
    */
   readonly rewinds: Observable<number>;
   readonly #space: Space;
-  #stopCompacting: (() => void) | undefined;
 
   constructor(space: Space) {
-    const { core, tag, link, peers, catalog, engine } = space;
+    const { core, tag, catalog, engine } = space;
     this.#space = space;
-    this.loaded = new OpenNotes({
-      core,
-      link,
-      peers,
-      readMark: (note) => space.reads.mark(note),
-      onSeen: (note, vector) => space.readReporter.read(note, vector),
-      onWanted: (note) => space.want(note),
-    });
+    this.loaded = new OpenNotes(space);
     this.crossings = new Crossings(
       core,
       this.loaded,
@@ -98,25 +89,12 @@ export class SpaceNotes {
     return engine.setSetting(sortKey(tag), sort === "hand" ? "" : `1 ${sort}`);
   }
 
-  /** The leader compacts long update histories, and settles crossed edits. */
+  /** The leader settles crossed edits. */
   lead(isLeading: boolean): void {
-    const { core, catalog, reads, leading } = this.#space;
-    this.#stopCompacting?.();
     this.crossings.lead(isLeading);
-    this.#stopCompacting =
-      leading &&
-      compactWhileLeading({
-        core,
-        catalog,
-        readMark: (note) => reads.mark(note),
-        crossings: this.crossings,
-        onFenced: leading.onFenced,
-        leaderEpoch: leading.epoch,
-      });
   }
 
   close(): void {
-    this.#stopCompacting?.();
     this.crossings.close();
     this.loaded.close();
   }

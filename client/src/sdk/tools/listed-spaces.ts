@@ -3,7 +3,7 @@ import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { tagOfOwnSpace } from "@skein/shared/space/own-space.ts";
 import { nextStep } from "@skein/shared/space/parting-steps.ts";
 import type { PersonalSettings } from "../../engine/core/settings.ts";
-import { opensSpace } from "../../engine/devices/own-spaces.ts";
+import { opensSpace } from "../../engine/devices/listed-keys.ts";
 import { listedIn, recordOf } from "../../engine/devices/space-list.ts";
 import type { Engine } from "../../engine/engine.ts";
 
@@ -28,7 +28,7 @@ export async function openListedSpaces(
       const parent = within && records.get(within);
       const mayEnter = record?.left === undefined && nextStep(undefined, "in", parent) === "enter";
       if (mayEnter && (await opensSpace(device, keys, tag)))
-        await held.enterOwn(tag, recordOf(device, listing));
+        await held.entry.enterOwn(tag, recordOf(device, listing));
       else unopened.push(within ?? tag);
     }
   }
