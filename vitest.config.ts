@@ -125,6 +125,8 @@ function browserProject(
         ui: false,
         screenshotFailures: false,
         traceView: false,
+        // Every file would load them again. Reported errors are mapped without them.
+        dependencySourcemaps: false,
         provider: playwright({ launchOptions }),
         instances: [{ browser: name }],
       },
