@@ -132,3 +132,32 @@ it("publishes a new reader's introduction again when its write key changes", asy
   expect(await openRegister(others, (await sealed(desk)).bytes)).toBeInstanceOf(Uint8Array);
   expect(desk.wakeAtMs()).toBe(Infinity);
 });
+
+it.each([false, true])(
+  "publishes a register again if its key was a combined one (after a restart: %s)",
+  async (restarts) => {
+    const suite = nobleSuite(random);
+    const pair = await suite.newSigningPair();
+    const space = spaceTag(new Uint8Array(16).fill(1));
+    const keyring = new Keyring(suite, space, bytes(1));
+    const sealer = { keyring, space, replica: replicaIdOf(suite, pair.publicKey), ...pair };
+    const combined = keyring.add(bytes(2));
+    const open = () =>
+      new OwnRegisterStore(env, sealer, undefined, undefined, (key) => key === combined);
+    const others = new Keyring(suite, space, bytes(1));
+    others.add(bytes(3));
+
+    let desk = open();
+    keyring.use(combined);
+    desk.setPhoto(bytes(7));
+    const first = await sealed(desk);
+    expect(await openRegister(others, first.bytes)).toBe("unknown epoch");
+    if (restarts) desk = open();
+    await desk.readBack({ kind: "photo" }, first);
+    expect(desk.wakeAtMs()).toBe(Infinity);
+    keyring.use(keyring.add(bytes(3)));
+    expect(await openRegister(others, (await sealed(desk)).bytes)).toEqual(bytes(7));
+    keyring.use(keyring.add(bytes(4)));
+    expect(desk.wakeAtMs()).toBe(Infinity);
+  },
+);

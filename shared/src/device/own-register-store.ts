@@ -24,6 +24,7 @@ import { sealRegister } from "../crypto/seal-register.ts";
 import type { Env } from "../env.ts";
 import type { DocumentId, EpochId, ReplicaId } from "../id/id.ts";
 import type { Plain } from "../log/plain.ts";
+import { parseRegister } from "../log/register.ts";
 import type { StoredRegister } from "../log/store.ts";
 import { type RegisterTopic, topicName, topicOfPart } from "./register-topics.ts";
 import { type RegisterPace, registerPace, renewEveryMs } from "./register-pace.ts";
@@ -74,8 +75,8 @@ interface RegisterState {
   givenAtMs: number;
   /** The next version is broadcast at once, whatever the routes and the pace. */
   isUrgent?: boolean;
-  /** The key that encrypts an introduction written since this store was created. */
-  sealedUnder?: EpochId;
+  /** Its key, if it must be encrypted again when the write key changes. */
+  sealedUnder?: EpochId | undefined;
 }
 
 /** A delivery clock or read mark, as it is now. */
@@ -92,6 +93,7 @@ export class OwnRegisterStore {
   readonly #sealer: EntrySealer;
   readonly #pace: RegisterPace;
   readonly #formerLogs: () => ReadonlyMap<ReplicaId, number>;
+  readonly #isCombined: (key: EpochId) => boolean;
   /** The last result of `#logCount`, with its inputs. Every wake time depends on it. */
   #counted:
     | { readonly clock: VersionVector; readonly former: object; readonly count: number }
@@ -113,12 +115,15 @@ export class OwnRegisterStore {
   /** The entry count of the newest snapshot that this device is known to have offered. */
   #largestOffer = 0;
 
+  /** @param isCombined whether this device derived a key from those of several rotations. */
   constructor(
     env: Env,
     sealer: EntrySealer,
     pace = registerPace,
     formerLogs = (): ReadonlyMap<ReplicaId, number> => nothingRead,
+    isCombined: (key: EpochId) => boolean = () => false,
   ) {
+    this.#isCombined = isCombined;
     this.#formerLogs = formerLogs;
     this.#env = env;
     this.#sealer = sealer;
@@ -136,6 +141,9 @@ export class OwnRegisterStore {
     if (!(plain instanceof Uint8Array)) return;
     const value = decodeValue(topic, plain);
     if (isMalformed(value)) return;
+    const parsed = newer ? parseRegister(register.bytes) : undefined;
+    if (parsed && !isMalformed(parsed) && this.#isCombined(parsed.epoch))
+      state.sealedUnder = parsed.epoch;
     if (!isVector(value) || !isVector(state.value)) {
       if (register.number === state.number) this.#replace(state, value, newer);
       return;
@@ -495,8 +503,8 @@ export class OwnRegisterStore {
   }
 
   /**
-   * A reader's introduction is its only proof of membership, and a key that it combined while
-   * catching up may be one that nobody else can derive. It therefore follows the write key.
+   * A key that this device combined while catching up may be one that nobody else can derive. Such a
+   * register therefore follows the write key, as does a reader's only proof of membership.
    */
   #needsSealing({ topic, dirty, sealedUnder }: RegisterState): boolean {
     const isOutdated = sealedUnder !== undefined && sealedUnder !== this.#sealer.keyring.current;
@@ -515,7 +523,9 @@ export class OwnRegisterStore {
     const plain = encodeValue(value);
     const name = await this.#sealer.keyring.registerName(topicName(state.topic));
     const nonce = this.#env.random.bytes(12);
-    if (state.topic.kind === "introduction") state.sealedUnder = this.#sealer.keyring.current;
+    const { current } = this.#sealer.keyring;
+    const followsKey = state.topic.kind === "introduction" || this.#isCombined(current);
+    state.sealedUnder = followsKey ? current : undefined;
     const register = await sealRegister(this.#sealer, { name, number: state.number, nonce, plain });
     this.#sealed.set(register, { desk: state, value });
     return register;

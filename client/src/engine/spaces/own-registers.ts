@@ -4,7 +4,7 @@
  */
 import { type RegisterTopic, topicName } from "@skein/shared/device/register-topics.ts";
 import { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
-import type { RegisterName, ReplicaId } from "@skein/shared/id/id.ts";
+import type { EpochId, RegisterName, ReplicaId } from "@skein/shared/id/id.ts";
 import type { StoredRegister } from "@skein/shared/log/store.ts";
 import type { Replica, ReplicaBase } from "@skein/shared/replica.ts";
 import { advertiseFeatures } from "../core/features.ts";
@@ -13,6 +13,8 @@ import type { SpaceCore } from "../core/space-core.ts";
 import { isAddressed } from "@skein/shared/log/addressed.ts";
 import { hostsGuests } from "../core/space-kind.ts";
 import { formerLogs } from "../core/former-logs.ts";
+import { epochIdOf } from "@skein/shared/crypto/keyring.ts";
+import { contentKeyFinder } from "@skein/shared/space/rotation.ts";
 import type { Membership } from "@skein/shared/space/membership.ts";
 
 export class OwnRegisters {
@@ -21,13 +23,32 @@ export class OwnRegisters {
   /** The topics of the registers that were written or read back, by their opaque names. */
   readonly #topics = new Map<RegisterName, RegisterTopic>();
   #former: { readonly of: Membership; readonly logs: ReadonlyMap<ReplicaId, number> } | undefined;
+  #certified:
+    | { readonly of: unknown; readonly count: number; readonly ids: ReadonlySet<EpochId> }
+    | undefined;
 
   constructor(core: SpaceCore) {
     const { device, sealer } = core;
     this.#core = core;
-    this.desk = new OwnRegisterStore(device.env, sealer, device.platform.registers, () =>
-      this.#formerLogs(),
+    this.desk = new OwnRegisterStore(
+      device.env,
+      sealer,
+      device.platform.registers,
+      () => this.#formerLogs(),
+      (key) => !this.#keysOfCertificates().has(key),
     );
+  }
+
+  #keysOfCertificates(): ReadonlySet<EpochId> {
+    const { device, record } = this.#core;
+    const { certificates, contentKeys } = record.get();
+    if (this.#certified?.of !== certificates || this.#certified.count !== contentKeys.length) {
+      const keyOf = contentKeyFinder(device.suite, contentKeys);
+      const keys = certificates.flatMap((certificate) => keyOf(certificate) ?? []);
+      const ids = new Set(keys.map((key) => epochIdOf(device.suite, key)));
+      this.#certified = { of: certificates, count: contentKeys.length, ids };
+    }
+    return this.#certified.ids;
   }
 
   #formerLogs(): ReadonlyMap<ReplicaId, number> {
