@@ -193,3 +193,23 @@ it("a private draft stays in its author's trash after it is shared, until the sh
   await idle(ana, ben);
   expect(await recoverableOnDevice(mine.core)).not.toMatch(/Plums|Medlars/u);
 });
+
+it("a private draft is erased with its shared note, also if that has moved on to a later conversation", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const mine = await onlyMe(ben);
+  const shared = await move(ben, await written(ben, mine, "Draft", "Plums"), ben.space);
+  await idle(ana, ben);
+  const direct = await ana.tab.app.conversations.start(ana.space.tag, {
+    kind: "direct",
+    others: [ben.space.core.me],
+  });
+  const committee = spaceOf(ana.tab, direct);
+  await idle(ana, ben);
+  const moved = await move(ana, shared, committee);
+  await idle(ana, ben);
+  expect(titles(mine)).toEqual(["Draft"]);
+  await committee.catalog.trashNote(moved.note, true);
+  await committee.deletion.request([moved.note]);
+  await idle(ana, ben);
+  expect(await recoverableOnDevice(mine.core)).not.toMatch(/Plums/u);
+});

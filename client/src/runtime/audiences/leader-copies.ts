@@ -4,12 +4,12 @@
  * original and has it erased.
  */
 import { guestNoteId } from "../../model/note/derived-ids.ts";
-import { Cell, derived, type Observable } from "../../platform/observable.ts";
+import { Cell, derived, each, type Observable } from "../../platform/observable.ts";
 import { hostsGuests } from "../../engine/core/space-kind.ts";
 import type { LeaderStatus } from "../../engine/core/status.ts";
 import { startCopyJob, hasSentAll } from "./copy-job.ts";
 import { closeLink, dismissGuests, endExposedInvites } from "./guest-links.ts";
-import { findOriginal, type NoteRef, parentOf, siblingsOf } from "./note-ref.ts";
+import { findOriginal, type NoteRef, parentOf } from "./note-ref.ts";
 import type { Space } from "../../engine/space.ts";
 import type { OpenSpaces } from "../../engine/open-spaces.ts";
 import {
@@ -138,7 +138,8 @@ export class LeaderCopies {
   }
 
   #forward(from: NoteRef, target: Space, move: MoveRecord): Stop {
-    const audiences = [target, ...siblingsOf(this.#held, target)];
+    // The note can move on to an audience that does not exist yet.
+    const deletions = each(this.#held.all, ({ core }) => core.rules.deletions.byNote);
     let unsent: Space | undefined;
     return startCopyJob({
       status: this.#status,
@@ -149,7 +150,7 @@ export class LeaderCopies {
         listingOf(from).subscribe(onChange),
         listingOf({ space: target, note: move.note }).subscribe(onChange),
         from.space.core.rules.deletions.moves.subscribe(onChange),
-        ...audiences.map(({ core }) => core.rules.deletions.byNote.subscribe(onChange)),
+        deletions.subscribe(onChange),
         this.#status.subscribe(() => unsent !== undefined && hasSentAll(unsent) && onChange()),
       ],
       run: async () => {
