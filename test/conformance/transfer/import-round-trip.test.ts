@@ -193,7 +193,7 @@ it("a Notion import trims trailing spaces from a property's value", async () => 
     [`Seeds/Kale ${id}.md`]: "# Kale\n\nStock: 03 \nBed: 1",
     [`Seeds ${id}.csv`]: "",
   });
-  expect(first?.text).toContain("---\nStock: 03\nBed: 1\n");
+  expect(first?.text).toContain('---\nStock: "03"\nBed: 1\n');
 });
 
 it("does not mistake a # in links, formulas, HTML or escapes for a tag", async () => {
