@@ -421,10 +421,11 @@ export class OwnRegisterStore {
     const isAddressing = routes?.isAddressing === true && !this.#holdsReads;
     const plan = isAddressing ? await this.#addressed.plan([...this.vectors()], routes) : undefined;
     const broadcast = new Set(
-      due.filter(({ topic, value, isUrgent }) => {
+      due.filter((state) => {
+        const { topic, value, isUrgent } = state;
         if (plan === undefined || !isVector(value) || this.#isPrivate(topic)) return true;
         const document = topic.kind === "read" ? topic.document : undefined;
-        return isUrgent === true || plan.broadcast.has(document);
+        return isUrgent === true || this.#isOutdated(state) || plan.broadcast.has(document);
       }),
     );
     for (const document of plan?.oversized ?? []) {
@@ -506,9 +507,12 @@ export class OwnRegisterStore {
    * A key that this device combined while catching up may be one that nobody else can derive. Such a
    * register therefore follows the write key, as does a reader's only proof of membership.
    */
-  #needsSealing({ topic, dirty, sealedUnder }: RegisterState): boolean {
-    const isOutdated = sealedUnder !== undefined && sealedUnder !== this.#sealer.keyring.current;
-    return (dirty || isOutdated) && !this.#isHeld(topic);
+  #isOutdated({ sealedUnder }: RegisterState): boolean {
+    return sealedUnder !== undefined && sealedUnder !== this.#sealer.keyring.current;
+  }
+
+  #needsSealing(state: RegisterState): boolean {
+    return (state.dirty || this.#isOutdated(state)) && !this.#isHeld(state.topic);
   }
 
   async #seal(state: RegisterState, now: number): Promise<StoredRegister> {
