@@ -1,10 +1,7 @@
 /** Members' photos, the name and picture of a space, the channel order, and presence privacy. */
 import { expect, it } from "vitest";
-import {
-  decodePicture,
-  encodePicture,
-  pictureKey,
-} from "@skein/client/model/files/profile-picture.ts";
+import { decodePicture, encodePicture } from "@skein/client/model/files/profile-picture.ts";
+import { pictureKey } from "@skein/client/runtime/profiles/picture-key.ts";
 import { hideLocationKey } from "@skein/client/engine/api/blocking.ts";
 import { encodeSetting } from "@skein/shared/space/setting.ts";
 import {

@@ -1,8 +1,6 @@
 /** The stored form of a member's photo or a space's picture (docs/protocol/registers.md). */
 import { pictureKind, previewPixelsMax } from "./picture-kind.ts";
 
-/** The key in the personal settings for a member, and in a space's settings for the space. */
-export const pictureKey = "picture";
 /** In base64, this fits in one setting. */
 export const pictureBytesMax = 12_000;
 

@@ -1,12 +1,9 @@
 /** Collects the pictures of the user's spaces and of their members. */
 import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
-import {
-  decodePicture,
-  pictureKey,
-  type ProfilePicture,
-} from "../../model/files/profile-picture.ts";
+import { decodePicture, type ProfilePicture } from "../../model/files/profile-picture.ts";
 import { derived, each, nested, type Observable, sameValue } from "../../platform/observable.ts";
 import type { Profiles } from "./api.ts";
+import { pictureKey } from "./picture-key.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { OpenSpaces } from "../../engine/open-spaces.ts";
 

@@ -1,7 +1,8 @@
 /** Implements `Profiles`. Loaded after the first paint. */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { encodeSetting } from "@skein/shared/space/setting.ts";
-import { decodePicture, encodePicture, pictureKey } from "../../model/files/profile-picture.ts";
+import { decodePicture, encodePicture } from "../../model/files/profile-picture.ts";
+import { pictureKey } from "./picture-key.ts";
 import type { Profiles } from "./api.ts";
 import { assertName } from "../../engine/core/assert-name.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";

@@ -2,11 +2,11 @@
  * Copies the user's photo from their personal settings to this device's register in a workspace.
  * Unlike a file, a register can be written by a reader, and no clean-up of any version deletes it.
  */
-import { pictureKey } from "../../model/files/profile-picture.ts";
 import { derived, nested, type Observable } from "../../platform/observable.ts";
 import type { PersonalSettings } from "../../engine/core/settings.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { kindOf } from "../../engine/core/space-kind.ts";
+import { pictureKey } from "./picture-key.ts";
 
 /** Returns the function that stops it. */
 export function publishPhoto(
