@@ -174,7 +174,7 @@ type View = Pick<AmendedMessage, "isDeleted" | "versions" | "reactions" | "answe
 const isIn = ({ id }: Stamp, past: VersionVector): boolean => seqOf(past, id.replica) >= id.seq;
 
 const isAbout = ({ op }: Done, message: Stamp): boolean =>
-  op.kind !== "answer" && op.kind !== "expire" && keyOfId(op.message.id) === keyOfId(message.id);
+  op.kind !== "answer" && "message" in op && keyOfId(op.message.id) === keyOfId(message.id);
 
 const textOf = ({ op }: Done): string => (op.kind === "edit" ? op.text : "");
 

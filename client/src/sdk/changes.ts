@@ -187,7 +187,7 @@ async function messageChange(
     (await channelsOf(app, space, channel)).find(
       (each) => each.id === channel && each.home.tag === tag,
     ) ?? {};
-  if (home === undefined || op.kind === "expire") return undefined;
+  if (home === undefined || !("message" in op)) return undefined;
   const authors = authorsIn(home.core);
   const by = authors.memberOf(amendment.id.replica);
   if (by === undefined) return undefined;
@@ -200,6 +200,7 @@ async function messageChange(
   if (op.kind === "edit" && home.core.rules.isRefused(channel, amendment)) return undefined;
   const message = await messageById(home, channel, id);
   if (message === undefined) return undefined;
+  if (op.kind === "attest") return { kind: "message-edited", message };
   if (!("emoji" in op)) return isByAuthor ? { kind: "message-edited", message } : undefined;
   if (home.core.rules.isBlocked(by) && !isVote(message.poll, op.emoji)) return undefined;
   const kind = op.kind === "react" ? "reaction-added" : "reaction-removed";

@@ -25,12 +25,18 @@ const kinds = {
   expire: 0x39,
   erase: 0x3a,
   repost: 0x3c,
+  state: 0x3d,
+  attest: 0x3e,
 } as const satisfies Record<Amendment["kind"], number>;
 
 const eraseFileKind = 0x3b;
 
 export const isAmendment = (kind: number): boolean =>
-  (kind >= kinds.edit && kind <= kinds.unpin) || (kind >= kinds.expire && kind <= kinds.repost);
+  (kind >= kinds.edit && kind <= kinds.unpin) || (kind >= kinds.expire && kind <= kinds.attest);
+
+export const factBytesMax = 2_048;
+/** Small, because an attestation outlives the deletion of its message, as a reaction does. */
+export const attestationBytesMax = 64;
 
 /** The most additions of one emoji that a removal can list: one per device, with a margin. */
 export const observedMax = 64;
@@ -50,7 +56,12 @@ export function encodeAmendment(op: Amendment): RawOperation {
     const payload = writer.varint(op.writtenMs).varint(op.days).finish();
     return { kind: kinds.expire, payload };
   }
+  if (op.kind === "state") {
+    const payload = writer.u8(op.back).varint(op.topic).bytes(op.data).finish();
+    return { kind: kinds.state, payload };
+  }
   writeStamp(writer, op.message);
+  if (op.kind === "attest") writer.bytes(op.data);
   if (op.kind === "erase" && op.isFile) return { kind: eraseFileKind, payload: writer.finish() };
   if (op.kind === "edit" || op.kind === "repost") writer.varint(op.timeMs).text(op.text);
   if (op.kind === "react" || op.kind === "unreact") writer.text(op.emoji);
@@ -83,6 +94,16 @@ function readAmendment(kind: number, reader: Reader): Amendment {
     if (days === 0 || days > expiryDaysMax) throw new Malformed(`a message of ${days} days`);
     return { kind: "expire", writtenMs, days };
   }
+  if (kind === kinds.state) {
+    const back = reader.u8();
+    if (back === 0) throw new Malformed("a fact without a post");
+    return {
+      kind: "state",
+      back,
+      topic: reader.varint(),
+      data: reader.bytes(factBytesMax).slice(),
+    };
+  }
   const message = readStamp(reader);
   switch (kind) {
     case kinds.edit:
@@ -111,6 +132,8 @@ function readAmendment(kind: number, reader: Reader): Amendment {
     }
     case kinds.answer:
       return { kind: "answer", message };
+    case kinds.attest:
+      return { kind: "attest", message, data: reader.bytes(attestationBytesMax).slice() };
     case kinds.pin:
       return { kind: "pin", message };
     case kinds.unpin:

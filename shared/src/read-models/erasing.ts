@@ -8,7 +8,7 @@ import { fileKind, fileOf, type PlacedFile } from "../chat/file.ts";
 import { type OrderKey, orderKey, stampOfKey } from "../crdt/order-key.ts";
 import { postKind } from "../chat/post.ts";
 import { compareStamps, type Delivered, keyOfId, type OpId, type Stamp } from "../crdt/crdt.ts";
-import type { Amendment, Authors } from "../crdt/op/amendment.ts";
+import { type Amendment, type Authors, distanceToPost } from "../crdt/op/amendment.ts";
 import {
   type Erasure,
   isEditOf,
@@ -44,6 +44,7 @@ export interface Erased {
   readonly erasure: Erasure;
   readonly stamps: readonly Stamp[];
   readonly edits: readonly Delivered<Amendment>[];
+  readonly facts: readonly Delivered<Amendment>[];
   readonly files: readonly PlacedFile[];
   /** The entries whose bodies are erased. */
   readonly entries: readonly OpenedEntry[];
@@ -165,6 +166,9 @@ async function collect(
     if (stamps.length === 0) return undefined;
     const ids = new Set(stamps.map(({ id }) => keyOfId(id)));
     const edits = beside.amendments.filter((each) => isEditOf(authors, message, each));
+    const facts = beside.amendments.filter(
+      ({ id, op }) => op.kind === "state" && ids.has(keyOfId({ ...id, index: id.index - op.back })),
+    );
     const files = beside.files.filter(({ id, file }) =>
       ids.has(keyOfId({ ...id, index: id.index - (isFile ? 0 : file.back) })),
     );
@@ -186,7 +190,7 @@ async function collect(
       if (error instanceof DamagedEntries) return undefined;
       throw error;
     }
-    found.push({ channel, erasure, stamps, edits, files, entries, reposts });
+    found.push({ channel, erasure, stamps, edits, facts, files, entries, reposts });
   }
   return { channel, erased: found, reposts, needed, applied: vector };
 }
@@ -207,7 +211,7 @@ function holdsOnly({ plain }: OpenedEntry, stamp: Stamp, message: Stamp): boolea
       const isOfPost = plain.operations[stamp.id.index]?.kind === postKind;
       return isOfPost && fileOf(operation)?.back === distance;
     }
-    if (op?.kind === "answer") return isPost && distance === 1;
+    if (distanceToPost(op) !== undefined) return isPost && distanceToPost(op) === distance;
     return operation.kind === clockKind || op?.kind === "expire";
   });
 }
@@ -260,11 +264,11 @@ const lastOfEachLog = (reposts: readonly Repost[]): Iterable<Repost> =>
 async function replaceRows(
   tx: Writing,
   space: SpaceTag,
-  { channel, erasure, stamps, edits, files }: Erased,
+  { channel, erasure, stamps, edits, facts, files }: Erased,
   appliedAtMs: number,
 ): Promise<void> {
   const { message, parent } = erasure.op;
-  for (const edit of edits) removeAmendment(tx, space, channel, edit);
+  for (const each of [...edits, ...facts]) removeAmendment(tx, space, channel, each);
   for (const file of files) tx.delete(stores.files, [space, channel, orderKey(file)]);
   const stored = await messagesAt(tx, space, channel, stamps.map(orderKey));
   for (const placeholder of placeholdersFor(erasure, stamps, stored)) {

@@ -10,7 +10,7 @@ export function withMessagesMoved(
   moves: Rebase["moves"],
 ): RawOperation {
   const old = amendmentOf(operation);
-  if (old === undefined || old.kind === "expire") return operation;
+  if (old === undefined || !("message" in old)) return operation;
   const stamp = (each: Stamp): Stamp => movedStamp(each, replica, moves);
   const id = (each: OpId): OpId =>
     each.replica === replica ? { ...each, seq: moves.get(each.seq)?.seq ?? each.seq } : each;

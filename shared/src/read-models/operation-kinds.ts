@@ -32,6 +32,7 @@ const table: readonly { readonly kinds: readonly number[]; readonly model: Model
   { kinds: [postKind], model: "channel" },
   { kinds: [namedVersionKind, versionNameKind, movedHistoryKind], model: "whole" },
   { kinds: [0x31, 0x32, 0x33, 0x34, 0x35, 0x36, 0x37, 0x39, 0x3a, 0x3b, 0x3c], model: "amendment" },
+  { kinds: [0x3d, 0x3e], model: "amendment" },
   { kinds: [fileKind], model: "file" },
   { kinds: [itemFieldsKind], model: "fields" },
 ];

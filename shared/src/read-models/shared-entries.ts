@@ -9,7 +9,7 @@ import { postKind, postOf } from "../chat/post.ts";
 import { sortBatch } from "../chat/segment.ts";
 import type { VersionVector } from "../clock/version-vector.ts";
 import { keyOfId, type Stamp } from "../crdt/crdt.ts";
-import { type Authors, signedId } from "../crdt/op/amendment.ts";
+import { type Authors, distanceToPost, signedId } from "../crdt/op/amendment.ts";
 import { missingMessages, type Repost, stampsOf } from "../crdt/op/erasure.ts";
 import { orderKey } from "../crdt/order-key.ts";
 import type { OpenedEntry } from "../device/delivery.ts";
@@ -42,7 +42,7 @@ export function neededReposts(
     const post = operation.kind === postKind ? postOf(operation) : undefined;
     if (post === undefined) {
       const file = operation.kind === fileKind ? fileOf(operation) : undefined;
-      const back = amendmentOf(operation)?.kind === "answer" ? 1 : file?.back;
+      const back = distanceToPost(amendmentOf(operation)) ?? file?.back;
       if (back === undefined || !isGone(index - back)) return undefined;
     } else if (!carried.has(keyOfId(idAt(index)))) {
       const message = { id: idAt(index), lamport };

@@ -5,6 +5,7 @@ import { readErasures } from "@skein/shared/read-models/erasing.ts";
 import { DeviceFileStore } from "@skein/shared/device/file-store.ts";
 import { openHeld } from "@skein/shared/device/open-held.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
+import { noMentions } from "@skein/client/model/chat/statements.ts";
 import { stampOfName } from "@skein/client/runtime/chat/api.ts";
 import {
   another,
@@ -275,6 +276,39 @@ it("replaces snapshots that contain a deleted message, and devices that never sa
   expect(await shownBy(fromSnapshot)).toEqual(await shownBy(ana));
   const verdicts = [ben, fromLogs].flatMap((each) => notice(each)?.verdicts ?? []);
   expect(verdicts.filter(({ agrees }) => !agrees)).toEqual([]);
+}, 60_000);
+
+it("a statement reaches newcomers through snapshots with its attestations, and deleting it erases its fact", async () => {
+  const eager = { ...snapshotPolicy, idleAfterMs: 100, spreadMs: 0, againAfterMs: 100 };
+  world.snapshots = { ...eager, publishEntries: 12 };
+  const [ana] = await talking(world, "Ana");
+  world.snapshots = { ...eager, worthEntries: 5 };
+  const ben = await newcomer("Ben", ana);
+  const factOf = (text: string) => ({ topic: 99, data: new TextEncoder().encode(text) });
+  await ana.channel.post("the code?");
+  await ben.channel.post("@Ana", await keyOf(ben, "the code?"), [], factOf("swordfish"));
+  await ben.channel.post(noMentions, undefined, [], factOf("barracuda"));
+  await ana.channel.attest(await keyOf(ana, "Unreadable message"), Uint8Array.of(7));
+  for (let count = 0; count < 12; count++) await ana.channel.post("filler");
+  const { board, me, replica } = ana.space.core;
+  await expect.poll(() => board.snapshots.has(replica), eventually).toBe(true);
+  const sought = ["swordfish", "barracuda"];
+  await recovers([ana, ben], sought, sought);
+  expect(ana.channel.messages.get()[1]).toMatchObject({
+    text: "Unreadable message\n@Ana",
+    mentions: [{ from: 19, to: 23, members: [me] }],
+  });
+
+  await remove(ben, "Unreadable message\n@Ana");
+  await recovers([ana, ben], sought, ["barracuda"]);
+  const cleo = await newcomer("Cleo", ana);
+  const heads = await cleo.space.core.device.store.heads(ana.space.tag);
+  expect(heads.some(({ from }) => from > 1)).toBe(true);
+  await recovers([cleo], sought, ["barracuda"]);
+  await keyOf(cleo, "Unreadable message");
+  expect(cleo.channel.messages.get().flatMap(({ statement }) => statement ?? [])).toEqual([
+    { ...factOf("barracuda"), attestations: [{ member: me, data: Uint8Array.of(7) }] },
+  ]);
 }, 60_000);
 
 it("an owner replaces an absent member's snapshot that contains a deleted message", async () => {

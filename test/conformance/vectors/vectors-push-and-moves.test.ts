@@ -113,6 +113,16 @@ it("a repost encodes to the expected bytes and back", () => {
   expect(amendmentOf(expected)).toEqual(repost);
 });
 
+it("a fact and an attestation encode to the expected bytes and back", () => {
+  const message = { lamport: 4_711, id: { replica, seq: 300, index: 1 } };
+  const fact = { kind: "state", back: 2, topic: 1, data: bytes("abcd") } as const;
+  const stated = { kind: 0x3d, payload: bytes("02", "01", "02abcd") };
+  expect([encodeAmendment(fact), amendmentOf(stated)]).toEqual([stated, fact]);
+  const attestation = { kind: "attest", message, data: bytes("07") } as const;
+  const attested = { kind: 0x3e, payload: bytes("e724", replica, "ac02", "01", "0107") };
+  expect([encodeAmendment(attestation), amendmentOf(attested)]).toEqual([attested, attestation]);
+});
+
 it("the operation that erases a note's file encodes to the expected bytes and back", () => {
   const message = { lamport: 4_711, id: { replica, seq: 300, index: 1 } };
   const erase = { kind: "erase", message, timeMs: 0, parent: undefined, isFile: true } as const;

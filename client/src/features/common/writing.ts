@@ -37,7 +37,7 @@ export const mayChange = ({ isMine, isDeleted, pending }: Message): boolean =>
 
 /** Editing a poll would change what people have voted for. The app edits a call's message itself. */
 export const mayEdit = (message: Message): boolean =>
-  mayChange(message) && !message.poll && !isCallMessage(message.text);
+  mayChange(message) && !message.poll && !message.statement && !isCallMessage(message.text);
 
 export function removeMessage(channel: MessageChannel, message: Message): void {
   const undo = channel.remove(message.key);

@@ -3,6 +3,7 @@
  * to the part that stores its message.
  */
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
+import type { Fact } from "@skein/shared/crdt/op/amendment.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { Draft, Message, MessageInfo, OpenChannel, PostResult, Receipt } from "../chat/api.ts";
@@ -116,14 +117,19 @@ export class MergedChannel implements OpenChannel {
     text: string,
     answered?: string,
     files: readonly AttachedFile[] = [],
+    fact?: Fact,
   ): Promise<PostResult> {
     const part = answered === undefined ? this.#home : this.partOf(answered);
     // The message is sent even if the end of the timeline cannot be read.
     this.toNewest().catch(() => {});
-    if (part === this.#home || files.length === 0) return part.post(text, answered, files);
+    if (part === this.#home || files.length === 0) return part.post(text, answered, files, fact);
     // The files are stored in the home part already, so they follow the reply as a message of their own.
     const reply = text.trim() === "" ? undefined : await part.post(text, answered);
     return reply && reply.kind !== "posted" ? reply : this.#home.post("", undefined, files);
+  }
+
+  attest(message: string, data: Uint8Array): Promise<void> {
+    return this.partOf(message).attest(message, data);
   }
 
   edit(message: string, text: string): Promise<PostResult> {

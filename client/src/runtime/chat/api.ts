@@ -4,7 +4,7 @@
  */
 import type { Poll } from "@skein/shared/chat/poll.ts";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
-import type { Version } from "@skein/shared/crdt/op/amendment.ts";
+import type { Fact, Statement, Version } from "@skein/shared/crdt/op/amendment.ts";
 import type { DocumentId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { ChannelStays } from "@skein/shared/catalog/catalog-view.ts";
 import type { NotifyLevel } from "../../model/settings/notify-settings.ts";
@@ -140,8 +140,16 @@ export interface OpenChannel {
    * composer then keeps it.
    * @param answered the key or name of the parent message.
    * @param files attachments already passed to `SpaceFiles.say`. With files, `text` may be empty.
+   * @param fact makes it a statement (model/chat/statements.ts). `text` then holds only mentions.
    */
-  post(text: string, answered?: string, files?: readonly AttachedFile[]): Promise<PostResult>;
+  post(
+    text: string,
+    answered?: string,
+    files?: readonly AttachedFile[],
+    fact?: Fact,
+  ): Promise<PostResult>;
+  /** Adds the user's own part to a statement, given by key or name. Does nothing if it is missing. */
+  attest(message: string, data: Uint8Array): Promise<void>;
   /**
    * Replaces the text of one of the user's messages, given by key or name. The text may be empty if
    * the message has files. Rejects if the message is missing or deleted.
@@ -222,6 +230,8 @@ export interface Message {
   readonly authorName: string;
   readonly isMine: boolean;
   readonly text: string;
+  /** `text` then words it for the user. */
+  readonly statement?: Statement;
   /** `text` then has its question and options. Votes are among the reactions. */
   readonly poll?: Poll;
   /** The poll closed before a vote or withdrawal by the user, which therefore does not count. */

@@ -10,7 +10,7 @@ import {
 } from "@skein/shared/chat/file.ts";
 import { draftPost, postOf } from "@skein/shared/chat/post.ts";
 import { alternativesTo, countedReactions, withoutPollFooter } from "@skein/shared/chat/poll.ts";
-import { bareEmoji } from "@skein/shared/crdt/op/amendment.ts";
+import { bareEmoji, type Fact } from "@skein/shared/crdt/op/amendment.ts";
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
 import { movedStamp } from "@skein/shared/device/snapshot/unsent.ts";
 import { withMessagesMoved } from "@skein/shared/read-models/moved-messages.ts";
@@ -61,6 +61,7 @@ export class ChannelWriter {
     text: string,
     parentName?: string,
     files: readonly AttachedFile[] = [],
+    fact?: Fact,
   ): Promise<PostResult> {
     const { core, channel } = this.#options;
     const timeMs = core.device.env.clock.now();
@@ -72,6 +73,10 @@ export class ChannelWriter {
     this.#draft.sending();
     const key = `${core.device.tabs.id}:${channel}:${this.#written++}`;
     const operations = [drafted.operation, ...this.#replyTo(parentName ?? "", key)];
+    if (fact !== undefined) {
+      operations.push(encodeAmendment({ kind: "state", back: operations.length, ...fact }));
+      this.#views.stating.set(key, fact);
+    }
     const sending = files.map((file, at) => ({ ...file, back: operations.length + at, standsIn }));
     operations.push(...sending.map(encodeFile));
     const expiry = this.#planExpiry(operations, timeMs);
@@ -83,7 +88,7 @@ export class ChannelWriter {
     queueMicrotask(() => this.#host.onChanged());
     // Jump to the end, where the new message is. It is sent even if that page cannot be read.
     this.#host.showNewest();
-    this.#warnWhileUnsaved(appending, typed, expiry.days() > 0);
+    this.#warnWhileUnsaved(appending, typed, expiry.days() > 0 || fact !== undefined);
     void appending.then(({ head, lamport, index }) => {
       const id = { replica: head.replica, seq: head.to, index };
       this.#committed(operations, id, lamport);
@@ -125,13 +130,13 @@ export class ChannelWriter {
     return { apply: () => (deferred ? { deferred } : addExpiry()), days: () => days };
   }
 
-  #warnWhileUnsaved(appending: Promise<unknown>, text: string, disappears: boolean): void {
+  #warnWhileUnsaved(appending: Promise<unknown>, text: string, hidesText: boolean): void {
     const { core } = this.#options;
     const holder = {};
     core.device.troubles.startSaving(holder, () => text);
     const finish = (): void => core.device.troubles.finishSaving(holder);
     appending.then(finish, finish);
-    const cancelWarning = disappears
+    const cancelWarning = hidesText
       ? warnIfInterrupted(core, unsentWarning)
       : warnIfInterrupted(
           core,
@@ -145,6 +150,7 @@ export class ChannelWriter {
     this.#window.commit(key, message);
     this.#views.answering.delete(key);
     this.#views.sending.delete(key);
+    this.#views.stating.delete(key);
     this.#host.onChanged();
   }
 
@@ -174,9 +180,9 @@ export class ChannelWriter {
     space.engine.attention.setTyping(space.tag, channel, typing);
   }
 
-  async edit(message: string, text: string): Promise<PostResult> {
-    const { core } = this.#options;
-    const stored = await this.#amendments.reads.run(async ({ stands }) => {
+  /** Finds a message by key or name, anywhere in the channel, and loads its amendments. */
+  #find(message: string): Promise<StoredMessage | undefined> {
+    return this.#amendments.reads.run(async ({ stands }) => {
       const found = await this.#host.stored(message);
       if (found === undefined) return undefined;
       // For a message outside the window, the deletion state and lifetime have to be loaded first.
@@ -185,6 +191,18 @@ export class ChannelWriter {
       }
       return stands(found) ? found : undefined;
     });
+  }
+
+  async attest(message: string, data: Uint8Array): Promise<void> {
+    const stored = await this.#find(message);
+    if (stored === undefined || this.#amendments.of(stored).isDeleted) return;
+    const stamp = this.#amendments.stampOf(stored);
+    await this.#append(stored, encodeAmendment({ kind: "attest", message: stamp, data }));
+  }
+
+  async edit(message: string, text: string): Promise<PostResult> {
+    const { core } = this.#options;
+    const stored = await this.#find(message);
     if (stored === undefined || this.#amendments.of(stored).isDeleted) {
       throw new Error("the message is not here any more");
     }

@@ -5,6 +5,7 @@
  */
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import { orderKey } from "@skein/shared/crdt/order-key.ts";
+import type { Fact } from "@skein/shared/crdt/op/amendment.ts";
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
 import { keyOfId } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
@@ -271,8 +272,13 @@ export class LiveChannel implements OpenChannel {
     text: string,
     parentName?: string,
     files: readonly AttachedFile[] = [],
+    fact?: Fact,
   ): Promise<PostResult> {
-    return this.#write(() => this.#writer.post(text, parentName, files));
+    return this.#write(() => this.#writer.post(text, parentName, files, fact));
+  }
+
+  attest(message: string, data: Uint8Array): Promise<void> {
+    return this.#write(() => this.#writer.attest(message, data));
   }
 
   edit(message: string, text: string): Promise<PostResult> {

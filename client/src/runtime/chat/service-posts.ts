@@ -1,4 +1,5 @@
 /** Lets services post in a channel on the user's behalf. */
+import type { Fact } from "@skein/shared/crdt/op/amendment.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { until } from "../../platform/observable.ts";
 import type { OpenChannel } from "./api.ts";
@@ -15,9 +16,10 @@ export async function postSaved(
   channel: OpenChannel,
   text: string,
   parent?: string,
+  fact?: Fact,
 ): Promise<string | undefined> {
   await channel.toNewest();
-  const result = await channel.post(text, parent);
+  const result = await channel.post(text, parent, [], fact);
   if (result.kind !== "posted") return undefined;
   await until(channel.messages, () => channel.nameOf(result.message) !== undefined);
   return channel.nameOf(result.message);

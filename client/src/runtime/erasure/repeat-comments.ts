@@ -14,7 +14,7 @@ export async function repeatOwnComments(
   const repeated = new Map<string, Stamp>();
   const redirect = (operation: RawOperation): RawOperation => {
     const amendment = amendmentOf(operation);
-    if (amendment === undefined || amendment.kind === "expire") return operation;
+    if (amendment === undefined || !("message" in amendment)) return operation;
     const message = repeated.get(keyOfId(amendment.message.id));
     return message === undefined ? operation : encodeAmendment({ ...amendment, message });
   };

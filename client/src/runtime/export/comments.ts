@@ -5,14 +5,14 @@ import type { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { commentsOn } from "@skein/shared/note/comments-channel.ts";
 import type { CommentMark } from "@skein/shared/note/comment-places.ts";
-import { amendedMessages, textOf } from "../messages/amended-messages.ts";
+import { amendedMessages } from "../messages/amended-messages.ts";
 import { nameOfStamp } from "../messages/message-views.ts";
 import { shownMs } from "../../engine/core/shown-ms.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { channelMarkdown } from "../../model/export/message-markdown.ts";
 import { savedName } from "./saved-name.ts";
 import type { SavedComment, SavedMessage } from "../../model/export/space-file.ts";
-import { textToShow } from "../messages/mention-text.ts";
+import { currentText } from "../messages/mention-text.ts";
 
 const pageMessages = 1_000;
 
@@ -65,7 +65,7 @@ export async function readThreads(
     thread.push({
       at: new Date(shownMs(message.timeMs)).toISOString(),
       author: savedName(core, member),
-      text: textToShow(core, textOf(amended)).text,
+      text: currentText(core, amended).text,
     });
     threads.set(root, thread);
   }

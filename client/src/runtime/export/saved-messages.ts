@@ -10,14 +10,14 @@ import { countedReactions } from "@skein/shared/chat/poll.ts";
 import { keyOfId, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import { type AmendedMessage, pinnedIn, signedId } from "@skein/shared/crdt/op/amendment.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { amendedMessages, textOf } from "../messages/amended-messages.ts";
+import { amendedMessages } from "../messages/amended-messages.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import { nameOfStamp } from "../messages/message-views.ts";
 import { shownMs } from "../../engine/core/shown-ms.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { savedName } from "./saved-name.ts";
 import type { SavedFile, SavedMessage } from "../../model/export/space-file.ts";
-import { textToShow } from "../messages/mention-text.ts";
+import { currentText } from "../messages/mention-text.ts";
 
 const pageMessages = 1_000;
 
@@ -40,7 +40,7 @@ export async function savedMessages(
     const files: SavedFile[] = [];
     for (const { file } of attached) files.push(await save(file));
     const edited = versions.length > 1;
-    const { text, poll } = textToShow(core, textOf(amended));
+    const { text, poll } = currentText(core, amended);
     const exportedText = authoredText(
       text,
       versions.length - 1,

@@ -4,12 +4,14 @@
  */
 import { type Poll, pollOf, withoutPollFooter } from "@skein/shared/chat/poll.ts";
 import type { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
+import type { MemberId } from "@skein/shared/id/id.ts";
 import {
   bindMentions,
   editableText,
   type MentionedText,
   resolveMentions,
 } from "../../model/chat/member-mentions.ts";
+import { wordStatement } from "../../model/chat/statements.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { rosterOf } from "./member-roster.ts";
 
@@ -24,6 +26,18 @@ export function textToShow(
   const named = withCurrentNames(core, stored);
   const poll = pollOf(named.text);
   return { ...named, text: withoutPollFooter(named.text), ...(poll && { poll }) };
+}
+
+/** The message's current text, as `reader` sees it. */
+export function currentText(
+  core: SpaceCore,
+  amended: AmendedMessage,
+  reader: MemberId = core.me,
+): ReturnType<typeof textToShow> {
+  const post = textToShow(core, amended.versions.at(-1)?.text ?? "");
+  const { statement, message } = amended;
+  if (statement === undefined) return post;
+  return wordStatement(statement, { author: core.memberOf(message.id.replica), reader }, post);
 }
 
 /**

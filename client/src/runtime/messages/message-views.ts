@@ -6,18 +6,19 @@ import { compareStamps, keyOfId, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import { type FileOperation, authoredText } from "@skein/shared/chat/file.ts";
 import { countedReactions, hasLateVote, isVote, pollIn } from "@skein/shared/chat/poll.ts";
 import type { MemberId } from "@skein/shared/id/id.ts";
-import type { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
+import type { AmendedMessage, Fact } from "@skein/shared/crdt/op/amendment.ts";
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
 import { expiresAtMs, ownExpiresAtMs } from "@skein/shared/crdt/op/expiry.ts";
 import type { MessageRecord } from "@skein/shared/read-models/message-rows.ts";
 import { t } from "../../language/t.ts";
 import { plainName } from "../../model/files/file-label.ts";
+import { wordStatement } from "../../model/chat/statements.ts";
 import type { Message, Quote, Reaction } from "../chat/api.ts";
 import { authorsIn, type ChannelAmendments } from "./channel-amendments.ts";
 import { type Observable, sameValue } from "../../platform/observable.ts";
 import { shownMs } from "../../engine/core/shown-ms.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
-import { mayMentionEveryone, textToShow } from "./mention-text.ts";
+import { currentText, mayMentionEveryone, textToShow } from "./mention-text.ts";
 
 interface View {
   readonly message: Message;
@@ -33,6 +34,8 @@ export class MessageViews {
   readonly answering = new Map<string, Stamp>();
   /** The files of uncommitted own messages, by message key. */
   readonly sending = new Map<string, readonly FileOperation[]>();
+  /** The facts of uncommitted own statements, by message key. */
+  readonly stating = new Map<string, Fact>();
   readonly #core: SpaceCore;
   readonly #amendments: ChannelAmendments;
   /** Names (`nameOf`) of messages that are about to be deleted. */
@@ -109,7 +112,7 @@ export class MessageViews {
       return { message, state: "deleted", authorName, text: "" };
     if (core.rules.isBlocked(author))
       return { message, state: "here", authorName, text: t("Blocked message") };
-    const { text } = textToShow(core, amended.versions.at(-1)?.text ?? "");
+    const { text } = currentText(core, amended);
     const shownText = authoredText(
       text,
       amended.versions.length - 1,
@@ -205,17 +208,23 @@ export class MessageViews {
     const amended = stored && this.#amendments.of(stored);
     const more = this.#amended(key, amended);
     const versions = amended?.versions ?? [{ text }];
+    const post = textToShow(
+      core,
+      more.isDeleted
+        ? ""
+        : authoredText(versions.at(-1)?.text ?? "", versions.length - 1, more.files),
+    );
+    const fact = this.stating.get(key);
+    const stated = fact ? { ...fact, attestations: [] } : amended?.statement;
+    const statement = more.isDeleted ? undefined : stated;
     const message: Message = {
       key,
       author,
       authorName: this.#nameOfAuthor(author),
       isMine: author === core.me,
-      ...textToShow(
-        core,
-        more.isDeleted
-          ? ""
-          : authoredText(versions.at(-1)?.text ?? "", versions.length - 1, more.files),
-      ),
+      ...(statement
+        ? { ...wordStatement(statement, { author, reader: core.me }, post), statement }
+        : post),
       atMs: shownMs(timeMs),
       pending: stored === undefined,
       ...more,

@@ -12,7 +12,7 @@ import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
 import { isCancellableEntry } from "@skein/shared/read-models/erasure.ts";
 import { readUnsentMarker, type UnsentMarker } from "@skein/shared/device/unsent-marker.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
-import type { Amendment } from "@skein/shared/crdt/op/amendment.ts";
+import type { Amendment, Fact } from "@skein/shared/crdt/op/amendment.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { DamagedEntries } from "@skein/shared/log/damage.ts";
 import { clockKind } from "@skein/shared/log/plain.ts";
@@ -26,6 +26,7 @@ import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
 import { availableTo } from "../../engine/core/unsent-entries.ts";
 import { translateMarkers } from "../../model/chat/markers.ts";
+import { noMentions, wordStatement } from "../../model/chat/statements.ts";
 
 /**
  * Only this many of the newest entries are listed, which covers hours of note editing. The
@@ -248,6 +249,7 @@ export class Outbox {
         const op = amendmentOf(operation);
         does ??= op?.kind;
         label ||= labelOf(op);
+        if (op?.kind === "state") label = this.#excerptOfFact(op);
       }
       if (operation.kind === fileKind) {
         const file = fileOf(operation);
@@ -281,6 +283,13 @@ export class Outbox {
     if (names.length > 0) label = names.join(", ").slice(0, labelUnitsMax).toWellFormed();
     const item = { key: `${replica}:${seq}`, document, kind, label, sinceMs, canTakeBack };
     return kind === "amendment" && does !== undefined ? { ...item, does } : item;
+  }
+
+  #excerptOfFact(fact: Fact): string {
+    const { me } = this.#core;
+    const statement = { ...fact, attestations: [] };
+    const sides = { author: me, reader: me };
+    return excerptOf(wordStatement(statement, sides, { text: noMentions }).text);
   }
 }
 

@@ -53,8 +53,9 @@ export async function takeBack(core: SpaceCore, seq: number): Promise<TakenBack>
   const edits = isMessage
     ? undefined
     : namedBy("edit", operations).find((name) => !editedLater.includes(name));
-  const text =
-    isMessage || edits !== undefined ? textToEdit(core, versions.at(-1) ?? "") : undefined;
+  // Nobody typed a statement, so there is no text to give back.
+  const isTyped = isMessage && operations.every((each) => amendmentOf(each)?.kind !== "state");
+  const text = isTyped || edits !== undefined ? textToEdit(core, versions.at(-1) ?? "") : undefined;
   const isReplaced = edits === undefined ? undefined : () => isEditedAfter(core, edits, first);
   return { kind: "taken back", text, edits, isReplaced, answers, files };
 }
@@ -99,7 +100,7 @@ function amendsOnly(core: SpaceCore, message: OpenedEntry, { plain }: OpenedEntr
     if (operation.kind === clockKind) return true;
     const op = amendmentOf(operation);
     if (op === undefined) return false;
-    if (op.kind === "expire") return true;
+    if (!("message" in op)) return true;
     const { id, lamport } = op.message;
     const isSame = id.replica === core.replica && id.seq === message.seq;
     return isSame && lamport === message.plain?.lamport;

@@ -4,7 +4,7 @@
  */
 import type { PushPreview } from "@skein/shared/chat/push-preview.ts";
 import { type AmendedMessage, signedId } from "@skein/shared/crdt/op/amendment.ts";
-import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import { isOthersTask } from "../../model/chat/assignment.ts";
 import { alerted } from "../../model/chat/member-mentions.ts";
 import { pushText } from "../../model/chat/notification-text.ts";
@@ -14,7 +14,7 @@ import { textOf } from "../messages/amended-messages.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import { nameOfStamp } from "../messages/message-views.ts";
 import type { Recipient } from "./recipients.ts";
-import { mayMentionEveryone, textToShow } from "../messages/mention-text.ts";
+import { currentText, mayMentionEveryone, textToShow } from "../messages/mention-text.ts";
 
 export interface PlannedPush {
   readonly recipient: Recipient;
@@ -46,7 +46,8 @@ export function planPushes(
   const parsed = sent.map((each) => ({
     ...each.message,
     // A closed app could not remove the notification when the message disappears.
-    text: each.expiry === undefined ? textToShow(core, textOf(each)).text : "",
+    textFor: (reader: MemberId) =>
+      each.expiry === undefined ? currentText(core, each, reader).text : "",
     alerts: alerted(
       { ...textToShow(core, textOf(each)), mayMentionEveryone: mayMentionEveryone(core, each) },
       names,
@@ -60,6 +61,7 @@ export function planPushes(
       .map((each) => ({
         ...each,
         author,
+        text: each.textFor(member),
         namesMe: each.alerts({ id: member, name: core.nameOf(member) }),
       }))
       .filter((each) => !isOthersTask(each))

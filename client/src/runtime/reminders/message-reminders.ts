@@ -10,9 +10,8 @@ import {
 } from "../../model/reminders/reminder-settings.ts";
 import { stampOfName } from "../chat/api.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
-import { textOf } from "../messages/amended-messages.ts";
 import { ChannelAmendments } from "../messages/channel-amendments.ts";
-import { textToShow } from "../messages/mention-text.ts";
+import { currentText } from "../messages/mention-text.ts";
 import { expiresMs } from "../messages/message-views.ts";
 
 /** How long a missed reminder is still shown. */
@@ -36,7 +35,7 @@ export async function readMessageReminder(
   const disappearsMs = expiresMs(core, message) ?? Infinity;
   if (message.isDeleted || disappearsMs <= dueMs) return undefined;
   const author = core.nameOf(member);
-  const text = lineOf(translateMarkers(textToShow(core, textOf(message)).text));
+  const text = lineOf(translateMarkers(currentText(core, message).text));
   // A closed app could not remove the notification when the message disappears.
   const showsText = text !== "" && disappearsMs === Infinity;
   return {

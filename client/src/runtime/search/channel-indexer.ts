@@ -26,7 +26,7 @@ import { amendedMessages, textOf } from "../messages/amended-messages.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import { shownMs } from "../../engine/core/shown-ms.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
-import { textToShow } from "../messages/mention-text.ts";
+import { currentText } from "../messages/mention-text.ts";
 
 /** The number of messages per batch. After an edit, the next search rebuilds one batch. */
 export const messagesPerBatch = 500;
@@ -229,7 +229,7 @@ export class ChannelIndexer {
         const names = filesByMessage.get(keyOfId(id))?.map(({ file }) => file.name);
         // A mention is found by the name as written, and by the member's name now.
         const written = withoutPollFooter(splitTrailer(textOf(each)).text);
-        const { text: shown } = textToShow(this.#core, textOf(each));
+        const { text: shown } = currentText(this.#core, each);
         const text = shown === written ? written : `${written}\n${shown}`;
         return { id, lamport, atMs: shownMs(timeMs), text, files: names?.join(" ") };
       });

@@ -13,7 +13,7 @@ import { messagePlainText } from "../../model/chat/markdown.ts";
 import { LocalIndex, type RemoteIndex } from "./local-index.ts";
 import { foundMax, type TextQuery } from "../../model/search/text-query.ts";
 import { excerptAround, excerptAt, matchesQuery, titlePattern } from "../../model/text/words.ts";
-import { amendedMessages, textOf } from "../messages/amended-messages.ts";
+import { amendedMessages } from "../messages/amended-messages.ts";
 import type { FoundMentions, NoteMention } from "../notes/api.ts";
 import type { FoundText, FoundTexts } from "./api.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
@@ -24,7 +24,7 @@ import type { NoteWords } from "./note-indexer.ts";
 import { updateKind } from "@skein/shared/device/placement.ts";
 import { shownMs } from "../../engine/core/shown-ms.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
-import { textToShow } from "../messages/mention-text.ts";
+import { currentText } from "../messages/mention-text.ts";
 import { lineageOf } from "../../model/note/derived-ids.ts";
 import { translateMarkers } from "../../model/chat/markers.ts";
 
@@ -291,7 +291,7 @@ export class SpaceSearch {
       authorName: author === undefined ? "" : core.nameOf(author),
       atMs: shownMs(message.timeMs),
       excerpt: excerptAround(
-        messagePlainText(translateMarkers(textToShow(core, textOf(amended)).text)),
+        messagePlainText(translateMarkers(currentText(core, amended).text)),
         words,
       ),
     };

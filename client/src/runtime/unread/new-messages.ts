@@ -17,7 +17,7 @@ import { nameOfStamp } from "../messages/message-views.ts";
 import { farMessages } from "./far-messages.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { type UnreadQuery, unreadMessages } from "./unread-messages.ts";
-import { mayMentionEveryone, textToShow } from "../messages/mention-text.ts";
+import { currentText, mayMentionEveryone, textToShow } from "../messages/mention-text.ts";
 
 export interface NewMessage {
   readonly stored: MessageRecord;
@@ -83,7 +83,7 @@ export async function newsIn(
         stored,
         message: nameOfStamp({ id: signedId(authors, id), lamport }),
         author: core.memberOf(id.replica),
-        text: textToShow(core, text).text,
+        text: currentText(core, each).text,
         namesMe: isNamed,
         namedBy: edit?.id,
       };

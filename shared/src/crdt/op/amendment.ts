@@ -13,11 +13,29 @@
  *    removes it. An owner of the space may also delete a message. Other attempts have no effect.
  * 6. Anyone may pin and unpin. The newest stamp wins.
  * 7. In an announcement channel, edits and pins that the restriction refuses have no effect.
+ * 8. A statement's fact never changes. Anyone may attest to it, and every attestation is kept.
  */
 import type { MemberId, ReplicaId } from "../../id/id.ts";
 import { compareStamps, type Delivered, keyOfId, type OpId, type Stamp } from "../crdt.ts";
 import type { Message } from "./channel.ts";
 import type { Expiry } from "./expiry.ts";
+
+/** What a message states in place of text, for each reader to word. `topic` says how to decode it. */
+export interface Fact {
+  readonly topic: number;
+  readonly data: Uint8Array;
+}
+
+/** A member's own addition to a fact, such as having joined a call. Its topic is the fact's. */
+export interface Attestation {
+  readonly member: MemberId;
+  readonly data: Uint8Array;
+}
+
+export interface Statement extends Fact {
+  /** In the total order. */
+  readonly attestations: readonly Attestation[];
+}
 
 /**
  * `message` names the target by its signing replica. That id is stable, whereas a forked log (two
@@ -61,6 +79,9 @@ export type Amendment =
       readonly timeMs: number;
       readonly text: string;
     }
+  /** Makes a statement of the post that is `back` operations earlier in the same entry. */
+  | ({ readonly kind: "state"; readonly back: number } & Fact)
+  | { readonly kind: "attest"; readonly message: Stamp; readonly data: Uint8Array }
   /** Sets when the whole entry expires. */
   | ({ readonly kind: "expire" } & Expiry);
 
@@ -90,7 +111,13 @@ export interface Reaction {
 
 /** The Lamport time of the amended message, which is the key for looking the amendment up. */
 export const amendedAt = ({ lamport, op }: Delivered<Amendment>): number =>
-  op.kind === "answer" || op.kind === "expire" ? lamport : op.message.lamport;
+  op.kind === "answer" || !("message" in op) ? lamport : op.message.lamport;
+
+/** For an amendment that is part of a post, how many operations earlier that post is. */
+export function distanceToPost(op: Amendment | undefined): number | undefined {
+  if (op?.kind === "state") return op.back;
+  return op?.kind === "answer" ? 1 : undefined;
+}
 
 /** Whether the amendment changes its message's text. */
 export const changesText = (
@@ -122,7 +149,10 @@ export class AmendedMessage {
     const name = keyOfId(signedId(authors, message.id));
     this.amendments = amendments
       .filter(({ id, op }) => {
-        if (op.kind === "answer") return directlyFollows(id, message.id);
+        if (op.kind === "answer" || op.kind === "state")
+          return (
+            isInSameEntry(id, message.id) && id.index - message.id.index === distanceToPost(op)
+          );
         if (op.kind === "expire") return isInSameEntry(id, message.id);
         return op.message.lamport === message.lamport && keyOfId(op.message.id) === name;
       })
@@ -198,6 +228,17 @@ export class AmendedMessage {
     return undefined;
   }
 
+  /** Undefined for a message of text. Rule 8. */
+  get statement(): Statement | undefined {
+    const fact = this.amendments.find(({ op }) => op.kind === "state")?.op;
+    if (fact?.kind !== "state") return undefined;
+    const attestations = this.amendments.flatMap(({ id, op }) => {
+      const member = this.#authors.memberOf(id.replica);
+      return op.kind === "attest" && member !== undefined ? [{ member, data: op.data }] : [];
+    });
+    return { topic: fact.topic, data: fact.data, attestations };
+  }
+
   /** Undefined if the message never expires. */
   get expiry(): Expiry | undefined {
     for (const { op } of this.amendments) if (op.kind === "expire") return op;
@@ -233,9 +274,6 @@ export const bareEmoji = (emoji: string): string => emoji.replaceAll("\uFE0F", "
 
 const isInSameEntry = (id: OpId, other: OpId): boolean =>
   id.replica === other.replica && id.seq === other.seq;
-
-const directlyFollows = (id: OpId, before: OpId): boolean =>
-  isInSameEntry(id, before) && id.index === before.index + 1;
 
 /** The pinned messages, newest pin first. Rule 6. */
 export function pinnedIn(amendments: readonly Delivered<Amendment>[]): readonly Stamp[] {

@@ -10,7 +10,7 @@ import type { ReplicaId } from "../../id/id.ts";
 export const messageKind = 0x30;
 
 /** Whether operations of this kind can add, change or remove a snapshot's messages. */
-export const concernsMessages = (kind: number): boolean => kind >= messageKind && kind <= 0x3c;
+export const concernsMessages = (kind: number): boolean => kind >= messageKind && kind <= 0x3e;
 
 export interface SnapshotMessage extends Stamp {
   readonly timeMs: number;

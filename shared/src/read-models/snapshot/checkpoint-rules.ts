@@ -4,7 +4,7 @@ import { fileKind, fileOf } from "../../chat/file.ts";
 import { sortBatch } from "../../chat/segment.ts";
 import { seqOf, type VersionVector } from "../../clock/version-vector.ts";
 import { compareStamps } from "../../crdt/crdt.ts";
-import { type Authors, signedId } from "../../crdt/op/amendment.ts";
+import { type Authors, distanceToPost, signedId } from "../../crdt/op/amendment.ts";
 import type { Message } from "../../crdt/op/channel.ts";
 import {
   type Erasure,
@@ -64,7 +64,7 @@ export const checkpointRules: CheckpointRules = {
 };
 
 /**
- * Filters the edits, files and reply links of erased messages out of a channel's parked operations.
+ * Filters the edits, files, facts and reply links of erased messages out of a channel's parked operations.
  * It also returns the erasures that are still to be applied to the messages. An applied erasure is
  * marked by removing its time, so those in older versions' checkpoints get applied too.
  */
@@ -94,7 +94,7 @@ function withoutErased(
       return erased.has(orderKey(op.message)) && isEditOf(authors, op.message, { id, lamport, op });
     const file = kind === fileKind ? fileOf(operation) : undefined;
     if (file && erasedFiles.has(orderKey({ id: signedId(authors, id), lamport }))) return true;
-    const back = op?.kind === "answer" ? 1 : file?.back;
+    const back = distanceToPost(op) ?? file?.back;
     if (back === undefined) return false;
     return erased.has(
       orderKey({ id: signedId(authors, { ...id, index: id.index - back }), lamport }),
