@@ -78,7 +78,10 @@ export interface ExchangeHost {
   onVerified(run: VerifiedRun): void;
   /** Called when a run is committed. */
   onHeld(run: VerifiedRun): void;
-  /** Called when a newer register (a signed value that is published outside logs) is committed. */
+  /**
+   * Called when a newer register (a signed value that is published outside logs) is committed, and
+   * for an addressed one that loses to the stored version, whose receipts still have to be merged.
+   */
   onRegister(register: StoredRegister): void;
   /** Replaces `onRegister` if the register was read from the store before its write returned. */
   onRegisterReadEarly?(register: StoredRegister): void;

@@ -13,6 +13,8 @@ import type { Session } from "./session.ts";
 import { isAddressed } from "../log/addressed.ts";
 import type { Exchange, ExchangeOptions } from "./exchange.ts";
 
+type RegisterVersion = Pick<StoredRegister, "replica" | "name" | "number" | "bodyHash">;
+
 export class RegisterIntake {
   readonly #exchange: Exchange;
   readonly #options: ExchangeOptions;
@@ -56,7 +58,7 @@ export class RegisterIntake {
     }
     // A relay accepts only a read-only member's own registers, so it cannot invent replicas.
     if (this.#options.forwards === "verified" && !session.mayBring(parts.replica)) return;
-    if (!this.#isNewRegister(parts, session)) return;
+    if (!this.#isNewRegister(parts, session) && !this.#isRivalReceipt(parts)) return;
     if (!isAddressed(parts) && !this.#exchange.isReplicaKey(parts.replica, publicKey)) {
       return session.connection.end(codes.entryRefused, "register is not of its replica's key");
     }
@@ -66,6 +68,7 @@ export class RegisterIntake {
         if (isAddressed(parts)) return;
         return session.connection.end(codeOfFault(verdict.fault), verdict.words);
       }
+      if (this.#isRivalReceipt(verdict)) return this.#options.host.onRegister(verdict);
       if (!this.#isNewRegister(verdict, session)) return;
       const before = this.#exchange.holdings.register(verdict.replica, verdict.name);
       if (
@@ -79,11 +82,19 @@ export class RegisterIntake {
     });
   }
 
+  /**
+   * Whether a relay's addressed register loses to the stored one. Its receipts can still be later:
+   * if the relay lost the stored version, a restored sender never learns of that version's number.
+   * The relay sends it in every session until the sender's numbers have caught up.
+   */
+  #isRivalReceipt(register: RegisterVersion): boolean {
+    if (!isAddressed(register) || this.#exchange.retirement?.refuses?.(register)) return false;
+    const held = this.#exchange.holdings.register(register.replica, register.name);
+    return held !== undefined && newerRegister(held, register);
+  }
+
   /** Also notifies `source` if it sent the version that is already stored. */
-  #isNewRegister(
-    register: Pick<StoredRegister, "replica" | "name" | "number" | "bodyHash">,
-    source: Session,
-  ): boolean {
+  #isNewRegister(register: RegisterVersion, source: Session): boolean {
     if (this.#exchange.retirement?.refuses?.(register)) return false;
     const held = this.#exchange.holdings.register(register.replica, register.name);
     if (held === undefined || newerRegister(register, held)) return true;
