@@ -122,6 +122,10 @@ export function withShown(record: SpaceRecord, count: number, seeds: AccessSeeds
   };
 }
 
+/** A relay that lost its data accepts old keys, and would get back what was erased after a removal. */
+export const roleAtRelay = (record: SpaceRecord): SpaceRecord["seeds"]["role"] =>
+  record.removed === undefined ? shownKeys(record).seeds.role : "reader";
+
 /** Replaces all certificates after index `at` with the relay's. */
 export const withKeysOfRelay = (
   record: SpaceRecord,

@@ -8,7 +8,7 @@ import { codes } from "@skein/shared/protocol/codes.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import { isDeletedLocally } from "@skein/shared/space/parting.ts";
 import type { Network } from "../api/sync.ts";
-import { hashOf, isTooFarAhead, shownKeys } from "../core/key-record.ts";
+import { hashOf, isTooFarAhead, roleAtRelay, shownKeys } from "../core/key-record.ts";
 import { kindOf } from "../core/space-kind.ts";
 import { hasOutdatedKeys } from "./outdated-keys.ts";
 import { encryptKeyRequest } from "./key-requests.ts";
@@ -108,8 +108,8 @@ export class RelayReentry {
   /** Identifies the keys currently presented to relays. */
   get shown(): string {
     const { core } = this.#options;
-    const { certificates, seeds } = shownKeys(core.record.get());
-    const role = core.record.get().removed === undefined ? seeds.role : "reader";
+    const { certificates } = shownKeys(core.record.get());
+    const role = roleAtRelay(core.record.get());
     return `${hashOf(core.device.suite, certificates.at(-1))} ${role}`;
   }
 

@@ -4,7 +4,7 @@
  */
 import type { SpaceAccess } from "@skein/shared/device/link.ts";
 import type { Mode } from "@skein/shared/protocol/messages.ts";
-import { shownKeys } from "../core/key-record.ts";
+import { roleAtRelay, shownKeys } from "../core/key-record.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
 export async function spaceAccess(
@@ -16,8 +16,7 @@ export async function spaceAccess(
   const { device, tag, sealer, replica } = core;
   const record = core.record.get();
   const { seeds, certificates } = isPeer ? record : shownKeys(record);
-  // A relay that lost its data accepts old keys, and would get back what was erased after a removal.
-  const onlyReads = seeds.role === "reader" || (record.removed !== undefined && !isPeer);
+  const onlyReads = seeds.role === "reader" || (!isPeer && roleAtRelay(record) === "reader");
   const mode: Mode = onlyReads ? "read" : "write";
   const seed = onlyReads ? seeds.read : seeds.write;
   const { secret } = await device.suite.signingPairFromSeed(seed);
