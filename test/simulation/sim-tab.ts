@@ -309,7 +309,10 @@ export class SimTab {
         onSplit(...logs);
       },
       onListing: (session, listed) => this.#retirement?.onListed(session, listed),
-      onHoles: () => this.#ground.fire("damage noticed"),
+      onHoles: () => {
+        this.#ground.fire("damage noticed");
+        this.tab.keeper?.onHoles();
+      },
       onApply: (entries, before) => {
         this.#books.applied(this, entries, before);
         this.device.applied(this);

@@ -17,6 +17,8 @@ const calmMix: Mix = { ...opaqueMix, long: 0, forks: 0, equivocators: 0, twoVers
 /** Directly connected devices heal forks before a relay sees them. */
 const healingMix: Mix = { ...usualMix, lonelyDamage: 0, documents: 0, forks: 1, peers: 1 };
 const agedMix: Mix = { ...usualMix, aged: 1 };
+/** As `npm run simulate` draws its options. */
+const commandMix: Mix = { ...usualMix, inboxes: 0.25, aged: 0.2 };
 
 /**
  * Seeds that found a bug, with its description. They reproduce it only while the simulator makes
@@ -101,6 +103,16 @@ const pinned: readonly (readonly [number, string, Mix])[] = [
   [146_457_669, "refused logs filled the log limit, and kept out a member's first entry", agedMix],
   [484_987_710, "a relay was checked for expired messages before their author was back", agedMix],
   [265_827_898, "a retired register that was stored just after its deletion stayed", agedMix],
+  [
+    94_009_977,
+    "a restored device's receipts lost to a version that the relay had lost",
+    commandMix,
+  ],
+  [
+    94_019_773,
+    "an entry that was corrupted before it was applied, and then pruned, blocked its log",
+    commandMix,
+  ],
 ];
 
 async function expectGreen(seed: number, mix: Mix = usualMix): Promise<void> {

@@ -333,7 +333,9 @@ export class Tab implements ReplicaHost {
   foundation(split: Split): Installation | undefined {
     return this.keeper?.foundation(split);
   }
-  onHoles(): void {}
+  onHoles(): void {
+    this.keeper?.onHoles();
+  }
   onListed(session: Session, listed: Listed): void {
     this.keeper?.onListed(session, listed);
     this.onListing(session, listed);

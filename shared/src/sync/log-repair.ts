@@ -123,13 +123,14 @@ export class LogRepair {
       }
       const candidates = holders.filter((holder) => holder.mayLend(replica, first));
       const next = candidates.find((holder) => !asked.has(holder)) ?? candidates[0];
-      if (next === undefined) {
+      // A peer that sent nothing may have pruned the entries, which only its list of logs shows.
+      if (next === undefined || asked.has(next)) {
         for (const holder of holders) {
           if (!hole.refreshed.has(holder)) holder.refresh?.();
           hole.refreshed.add(holder);
         }
-        continue;
       }
+      if (next === undefined) continue;
       if (asked.has(next)) for (const holder of candidates) asked.delete(holder);
       asked.add(next);
       this.#holes.set(replica, [...holes.filter((other) => other !== hole), hole]);

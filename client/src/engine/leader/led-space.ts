@@ -250,6 +250,7 @@ export class LedSpace implements ReplicaHost, Sleeper {
 
   onHoles(replica: ReplicaId): void {
     this.services.damage.sawHoles(replica);
+    this.services.snapshots.keeper.onHoles();
     for (const feature of this.services.features) feature.onHoles?.(replica);
   }
 

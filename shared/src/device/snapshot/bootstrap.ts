@@ -27,6 +27,7 @@ import type { Branch } from "../../log/branch.ts";
 import type { LogHead, StoredRegister } from "../../log/store.ts";
 import { limits } from "../../protocol/limits.ts";
 import type { Listed } from "../../sync/comparison.ts";
+import type { Hole } from "../../sync/log-repair.ts";
 import type { Session } from "../../sync/session.ts";
 import type { RegisterValues } from "../register-topics.ts";
 import type { Application } from "../store.ts";
@@ -45,6 +46,8 @@ export interface SnapshotBootstrapHost {
   readonly registers?: Iterable<StoredRegister>;
   readonly applied: VersionVector;
   readonly heads: Iterable<LogHead>;
+  /** The corrupted ranges of each log. */
+  readonly holes?: ReadonlyMap<ReplicaId, readonly Hole[]>;
   readonly memberOf: MemberOf;
   /**
    * How far a peer was known to store this device's log before any heads were listed. A later,
@@ -560,8 +563,8 @@ export class SnapshotBootstrap {
   }
 
   /**
-   * Whether a snapshot is required: a peer has pruned entries that this device lacks, or has a
-   * branch whose fork was pruned here.
+   * Whether a snapshot is required: a peer has pruned entries that this device lacks or cannot
+   * read and has not applied, or has a branch whose fork was pruned here.
    */
   #needsSnapshot(): boolean {
     if (this.#options.host.isOwnForkPruned === true) return true;
@@ -570,12 +573,21 @@ export class SnapshotBootstrap {
       for (const [replica, { from, to }] of logs) {
         const own = heads.get(replica)?.to ?? 0;
         if (to > own && from > own + 1) return true;
+        if (this.#firstUnusable(replica) < from) return true;
       }
       for (const [replica, { signer, seq }] of session.branches()) {
         if (!heads.has(replica) && (heads.get(signer)?.from ?? 1) > seq) return true;
       }
     }
     return false;
+  }
+
+  /** The first entry of a log that is corrupted and not applied, or infinity. */
+  #firstUnusable(log: ReplicaId): number {
+    const { holes, applied } = this.#options.host;
+    const next = seqOf(applied, log) + 1;
+    const unapplied = (holes?.get(log) ?? []).filter(({ last }) => last >= next);
+    return Math.min(...unapplied.map(({ first }) => Math.max(first, next)));
   }
 
   #knowsOthers(): boolean {

@@ -222,6 +222,11 @@ export class SnapshotCoordinator implements SnapshotBootstrapHost, SnapshotMaint
     if (this.isOwnForkPruned) this.#bootstrap.onNotice();
   }
 
+  /** Called when corrupted entries were found, which relays may have pruned. */
+  onHoles(): void {
+    this.#bootstrap.onNotice();
+  }
+
   /** A message was erased: the snapshots stored here may contain it. */
   onErased(): void {
     this.#maintenance.checkAgain();
@@ -275,6 +280,10 @@ export class SnapshotCoordinator implements SnapshotBootstrapHost, SnapshotMaint
 
   get heads(): Iterable<LogHead> {
     return this.#options.replica.exchange.holdings.logs.values();
+  }
+
+  get holes(): Exchange["holes"] {
+    return this.#options.replica.exchange.holes;
   }
 
   get registers(): Iterable<StoredRegister> {
