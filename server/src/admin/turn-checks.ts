@@ -2,7 +2,12 @@
 import { createSocket } from "node:dgram";
 import type { SecureContext } from "node:tls";
 import { newTurnOffer } from "../base/turn-credentials.ts";
-import { type TurnAddress, turnAddressOf, type TurnConfig } from "../base/turn-settings.ts";
+import {
+  portProblem,
+  type TurnAddress,
+  turnAddressOf,
+  type TurnConfig,
+} from "../base/turn-settings.ts";
 import { addressOf } from "./stun-message.ts";
 import { type Allocation, TurnClient, TurnRefusal } from "./turn-client.ts";
 
@@ -32,9 +37,6 @@ const failed = (message: string, fix: string): Outcome => ({ status: "failed", m
 /** More than any clock is ahead. */
 const longLifetimeMs = 10 * 365 * 86_400_000;
 
-/** The ports below 1024 that libwebrtc accepts. */
-const lowPortsAllowed: ReadonlySet<number> = new Set([53, 80, 443]);
-
 /** Checks all URLs at once. */
 export const checkTurn = (config: TurnConfig, options: TurnCheckOptions): Promise<TurnFinding[]> =>
   Promise.all(config.urls.map(async (url) => ({ url, ...(await checkUrl(url, config, options)) })));
@@ -46,12 +48,8 @@ async function checkUrl(
 ): Promise<Outcome> {
   const address = turnAddressOf(url);
   if (address === undefined) return failed("This is not a TURN URL.", "Correct SKEIN_TURN.");
-  if (address.port < 1_024 && !lowPortsAllowed.has(address.port)) {
-    return failed(
-      `Chrome and Edge never use a TURN server on port ${address.port}.`,
-      "Use port 443, or one from 1024.",
-    );
-  }
+  const problem = portProblem(address);
+  if (problem !== undefined) return failed(problem.message, problem.fix);
   const clients: TurnClient[] = [];
   const allocate: Allocate = async (settings) => {
     const client = await TurnClient.connect(address, secureContext);

@@ -12,7 +12,7 @@ import { readText, unquote, InvalidSetting } from "./setting-values.ts";
 import { type Setting, settings, type YjsAccess } from "./settings.ts";
 import { checkTls, type Tls } from "./tls-files.ts";
 import { splitRedisUrls } from "./redis-urls.ts";
-import { type TurnConfig, turnConfig } from "./turn-settings.ts";
+import { type TurnConfig, turnConfig, turnWarnings } from "./turn-settings.ts";
 
 export interface Config {
   readonly port: number;
@@ -173,6 +173,7 @@ export function readConfig(environment: Environment): ConfigVerdict {
     ...unusedSettings(environment, config),
     ...(config.push ? unusedProxy(environment) : []),
     ...(tls?.warnings ?? []),
+    ...(config.turn ? turnWarnings(config.turn) : []),
     ...(config.push ? pushContactWarnings(pushContact, origins) : []),
   ];
   if (config.isUnlimited) {

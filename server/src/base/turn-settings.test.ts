@@ -24,6 +24,14 @@ test("reads a list of URLs, the secret and the lifetime", () => {
   });
 });
 
+test("accepts a port that Chromium never uses, with a warning", () => {
+  const urls = ["turn:a.example:993?transport=tcp", "turn:a.example:80", "turn:a.example:1024"];
+  expect(readConfig({ ...complete, SKEIN_TURN: urls.join() })).toMatchObject({
+    config: { turn: { urls } },
+    warnings: [expect.stringMatching(/^SKEIN_TURN contains .*:993.* never use .* Use port 443/)],
+  });
+});
+
 test.each([
   ["turn:a.example", { host: "a.example", port: 3_478, transport: "udp" }],
   ["turn:192.0.2.1:80?transport=tcp", { host: "192.0.2.1", port: 80, transport: "tcp" }],

@@ -33,6 +33,25 @@ export function turnAddressOf(url: string): TurnAddress | undefined {
   return { host: name ?? ipv6, port, transport: isSecure ? "tls" : plain };
 }
 
+/** The ports below 1024 that libwebrtc accepts. */
+const lowPortsAllowed: ReadonlySet<number> = new Set([53, 80, 443]);
+
+export function portProblem({
+  port,
+}: TurnAddress): { readonly message: string; readonly fix: string } | undefined {
+  if (port >= 1_024 || lowPortsAllowed.has(port)) return undefined;
+  const message = `Chrome and Edge never use a TURN server on port ${port}.`;
+  return { message, fix: "Use port 443, or one from 1024." };
+}
+
+/** Other browsers can use these URLs, so they do not stop the relay. */
+export const turnWarnings = ({ urls }: TurnConfig): string[] =>
+  urls.flatMap((url) => {
+    const address = turnAddressOf(url);
+    const problem = address && portProblem(address);
+    return problem ? `SKEIN_TURN contains ${url}. ${problem.message} ${problem.fix}` : [];
+  });
+
 function parseTurnUrls(text: string): readonly string[] | InvalidSetting {
   const urls = [...new Set(text.toLowerCase().match(/[^\s,]+/g))];
   const invalid = urls.find((url) => turnAddressOf(url) === undefined);
