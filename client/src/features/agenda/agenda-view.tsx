@@ -25,7 +25,7 @@ import "./agenda.css";
 
 const AddDialog = later(async () => (await import("./add-dialog.tsx")).AddDialog);
 const ImportDialog = later(async () => (await import("./calendar-dialogs.tsx")).ImportDialog);
-const ExportDialog = later(async () => (await import("./calendar-dialogs.tsx")).ExportDialog);
+const ExportDialog = later(async () => (await import("./export-dialog.tsx")).ExportDialog);
 
 /** Kept here, so that Back from an event returns to the same day and filter. */
 const position = new Cell<{ readonly day?: string; readonly space?: SpaceTag | undefined }>({});

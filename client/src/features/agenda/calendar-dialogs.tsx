@@ -12,18 +12,15 @@ import { encodingRemark, fileRemark } from "../../model/import/file-remarks.ts";
 import { shownTitle } from "../../model/note/note-labels.ts";
 import { clock } from "../../platform/clock.ts";
 import type { CalendarImport } from "../../runtime/events/api.ts";
-import { spaceOfNotes } from "../../runtime/api/note-links.ts";
 import { Button } from "../../ui/button.tsx";
-import { ConfirmDialog } from "../../ui/confirm-dialog.tsx";
 import { DoneAction } from "../../ui/dialog-actions.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Choice, Switch } from "../../ui/field.tsx";
 import { FormError } from "../../ui/form.tsx";
 import { pickFiles } from "../../ui/pick-files.ts";
 import { useApp, useSpace } from "../common/app-context.ts";
-import { notExported, notSaved, saveCalendar } from "../events/event-actions.ts";
+import { notSaved } from "../events/event-actions.ts";
 import { Readers, spaceOf } from "../events/event-target.tsx";
-import type { AgendaSource } from "./agenda-rows.ts";
 import { audienceTargets } from "./targets.ts";
 
 interface DialogProps {
@@ -168,53 +165,5 @@ function Report({
       )}
       <DoneAction onPress={onClose} />
     </div>
-  );
-}
-
-interface ExportDialogProps extends DialogProps {
-  readonly sources: readonly AgendaSource[];
-}
-
-/** A file has the events of one audience, so that passing it on reveals no private ones. */
-export function ExportDialog({ sources, onClose }: ExportDialogProps): ReactNode {
-  const app = useApp();
-  const [chosen, setChosen] = useState(useSpace().tag);
-  const options = sources
-    .filter(({ eventsByNote }) => eventsByNote.size)
-    .map(({ audience: { kind, name, space }, state }) => ({
-      space,
-      state,
-      value: space.tag,
-      label: kind === "space" ? name : `${spaceOfNotes(app, space).name.get()} · ${name}`,
-    }));
-  const option = options.find(({ value }) => value === chosen) ?? options[0];
-  const save = async (): Promise<void> => {
-    if (option === undefined) return;
-    const { eventsByNote, state } = await (await option.space.events()).read();
-    if (state === "failed") throw new Error(notExported);
-    await saveCalendar(option.space, eventsByNote, option.label);
-  };
-  return (
-    <ConfirmDialog
-      title={t("Export calendar")}
-      action={t("Export")}
-      look="primary"
-      isDisabled={option === undefined}
-      failureText={notExported}
-      onConfirm={save}
-      onClose={onClose}
-    >
-      {option ? (
-        <>
-          <Choice label={t("Events")} value={option.value} options={options} onChange={setChosen} />
-          <p>{t("The file is not encrypted, and does not follow later changes.")}</p>
-          {option.state === "syncing" && (
-            <p>{t("Some notes are still syncing, so events may be missing.")}</p>
-          )}
-        </>
-      ) : (
-        <p>{t("There are no events to export.")}</p>
-      )}
-    </ConfirmDialog>
   );
 }

@@ -2,9 +2,6 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import type { CalendarEvent, EventChange } from "../../model/events/event.ts";
-import { plainName } from "../../model/files/file-label.ts";
-import { shownTitle } from "../../model/note/note-labels.ts";
-import { clock } from "../../platform/clock.ts";
 import { Cell } from "../../platform/observable.ts";
 import type { Space } from "../../engine/space.ts";
 import { showNotice } from "../../ui/notices.tsx";
@@ -49,16 +46,6 @@ export async function saveCalendar(
   events: Iterable<readonly [DocumentId, CalendarEvent]>,
   name: string,
 ): Promise<void> {
-  const [{ writeCalendar }, { saveBlob }, source] = await Promise.all([
-    import("../../model/events/ics/write-calendar.ts"),
-    import("../files/save-file.ts"),
-    space.events(),
-  ]);
-  const entries = [];
-  for (const [note, event] of events) {
-    const title = shownTitle(space.catalog.tree.get().get(note)?.title);
-    entries.push({ note, title, event, description: await source.description(note) });
-  }
-  const file = new Blob([writeCalendar(entries, clock.now())], { type: "text/calendar" });
-  saveBlob(file, `${plainName(name)}.ics`);
+  const { entriesOf, saveEntries } = await import("./calendar-export.ts");
+  await saveEntries(await entriesOf(space, events), name);
 }

@@ -55,7 +55,7 @@ export interface SpaceEvents {
   readAll(): Promise<ReadonlyMap<DocumentId, CalendarEvent>>;
   /** One note's event. It does not wait for the other notes to be indexed. */
   watch(note: DocumentId): Observable<CalendarEvent | "reading" | "none">;
-  /** The note's text without its properties and formatting. */
+  /** The note's text without its properties and formatting, but with its links' addresses. */
   description(note: DocumentId): Promise<string>;
   /** Resolves once `read` includes it. Rejects if the user cannot write. */
   create(event: NewEvent): Promise<DocumentId>;

@@ -4,6 +4,7 @@ import { Element, plainText } from "../../model/content/content.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
 import { isProperties } from "../../model/content/merge-properties.ts";
 import { changeEvent } from "../../model/events/change-event.ts";
+import { descriptionText } from "../../model/events/description-text.ts";
 import type { CalendarEvent, EventChange } from "../../model/events/event.ts";
 import { eventContent, plainLine } from "../../model/events/event-content.ts";
 import {
@@ -49,10 +50,10 @@ export async function createEvent(
 export async function readDescription(space: Space, note: DocumentId): Promise<string> {
   const { doc, fragment, close } = await space.notes.loaded.carry(note);
   const live = new LiveContent(doc.getXmlFragment(fragment));
-  const text = plainText(live.content.filter((block) => !isProperties(block)));
+  const text = descriptionText(live.content);
   live.close();
   await close();
-  return text.trim();
+  return text;
 }
 
 type Refusal = Exclude<EventResult, "saved" | "unannounced">;

@@ -67,6 +67,14 @@ test("gives a later export a higher SEQUENCE", () => {
   expect(second).toBeGreaterThan(first);
 });
 
+test("exports the cancellation of a stretch that had its own UID", () => {
+  const event = readEvent(`${weekly}\nfrom 2027-03-16: cancelled, 2027-03-17/P1D, FREQ=DAILY`)!;
+  const text = writeCalendar([{ note, title: "Choir", event }], 0);
+  expect([...readCalendar(text, "UTC", 0).events].slice(1)).toMatchObject([
+    { event: { uid: "0123456789ab@skein#2027-03-16", isCancelled: true } },
+  ]);
+});
+
 test("gives the duplicate of an imported note its own UID", () => {
   const entry = { note, title: "Choir", event: readEvent(`${weekly}\nuid: choir`)! };
   const text = writeCalendar([entry, { ...entry, note: "f".repeat(16) as DocumentId }], 0);

@@ -21,6 +21,7 @@ export interface CalendarEntry {
   readonly title: string;
   readonly event: CalendarEvent;
   readonly description?: string | undefined;
+  readonly isPrivate?: boolean;
 }
 
 /** One `VEVENT`. */
@@ -31,11 +32,16 @@ interface Item extends Pick<Occurrence, "time" | "place"> {
   readonly recurrence?: readonly string[];
 }
 
-export function writeCalendar(entries: readonly CalendarEntry[], nowMs: number): string {
+/** @param name given only to a whole calendar, because an import cancels what that has dropped. */
+export function writeCalendar(
+  entries: readonly CalendarEntry[],
+  nowMs: number,
+  name?: string,
+): string {
   const taken = new Set<string>();
   const zones = new Set<string>();
   const now = { start: wallTimeOf(nowMs, "UTC"), zone: "UTC" };
-  const events = entries.flatMap(({ note, title, event, description }) => {
+  const events = entries.flatMap(({ note, title, event, description, isPrivate }) => {
     const uid = uidsOf(note, event).find((each) => !taken.has(each));
     if (uid === undefined) return [];
     taken.add(uid);
@@ -57,12 +63,19 @@ export function writeCalendar(entries: readonly CalendarEntry[], nowMs: number):
         ...textLine("LOCATION", item.place),
         ...textLine("DESCRIPTION", description),
         ...(event.isCancelled || item.isCancelled ? ["STATUS:CANCELLED"] : []),
+        ...(isPrivate ? ["CLASS:PRIVATE"] : []),
         "END:VEVENT",
       ];
     });
   });
   const head = ["BEGIN:VCALENDAR", "VERSION:2.0", "PRODID:-//Skein//Events//EN"];
-  return [...head, ...[...zones].flatMap(zoneLines), ...events, "END:VCALENDAR"]
+  return [
+    ...head,
+    ...textLine("X-WR-CALNAME", name),
+    ...[...zones].flatMap(zoneLines),
+    ...events,
+    "END:VCALENDAR",
+  ]
     .map(folded)
     .join("");
 }
@@ -86,7 +99,8 @@ function itemsOf(event: CalendarEvent, uid: string): Item[] {
     .flatMap((key) => occurrenceOf(event, key, "UTC") ?? []);
   return days.flatMap((from, at) => {
     const part = { ...partAt(parts, from), from, before: days[at + 1] };
-    if (part.isCancelled) return [];
+    // An earlier export may have had this stretch as an event of its own.
+    if (part.isCancelled && event.cancelledSchedules?.[from] === undefined) return [];
     const { scheduled = [], added = [] } = Object.groupBy(
       changed.filter(({ key }) => key >= from && key < (part.before ?? lastDay)),
       ({ key }) => (daysOf(part, dayOf(key), dayOf(key)).includes(key) ? "scheduled" : "added"),
@@ -94,7 +108,7 @@ function itemsOf(event: CalendarEvent, uid: string): Item[] {
     return [
       ...stretchItems(event, part, scheduled, stretchUid(uid, from)),
       ...added.map((each) => ({ ...each, uid: addedUid(uid, each.key) })),
-    ];
+    ].map((item) => (part.isCancelled ? { ...item, isCancelled: true } : item));
   });
 }
 

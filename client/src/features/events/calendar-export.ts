@@ -1,0 +1,46 @@
+/** Collects events with their titles and descriptions, and saves them as an ICS file. */
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { Space } from "../../engine/space.ts";
+import type { CalendarEvent } from "../../model/events/event.ts";
+import { type CalendarEntry, writeCalendar } from "../../model/events/ics/write-calendar.ts";
+import { plainName } from "../../model/files/file-label.ts";
+import { shownTitle } from "../../model/note/note-labels.ts";
+import { clock } from "../../platform/clock.ts";
+import type { NoteAudience } from "../../runtime/audiences/api.ts";
+
+export async function entriesOf(
+  space: Space,
+  events: Iterable<readonly [DocumentId, CalendarEvent]>,
+): Promise<CalendarEntry[]> {
+  const source = await space.events();
+  const entries = [];
+  for (const [note, event] of events) {
+    const title = shownTitle(space.catalog.tree.get().get(note)?.title);
+    entries.push({ note, title, event, description: await source.description(note) });
+  }
+  return entries;
+}
+
+/** All events of these audiences. Those that are not shared with a whole space are marked private. */
+export async function agendaEntries(audiences: readonly NoteAudience[]): Promise<CalendarEntry[]> {
+  const all: CalendarEntry[] = [];
+  for (const { kind, space } of audiences) {
+    const { eventsByNote, state } = await (await space.events()).read();
+    // Untranslated: an error for developers.
+    if (state === "failed") throw new Error("The notes could not be read.");
+    for (const entry of await entriesOf(space, eventsByNote))
+      all.push({ ...entry, isPrivate: kind !== "space" });
+  }
+  return all;
+}
+
+/** @param calendar the name of the whole calendar, unless the entries are only a part of one. */
+export async function saveEntries(
+  entries: readonly CalendarEntry[],
+  fileName: string,
+  calendar?: string,
+): Promise<void> {
+  const { saveBlob } = await import("../files/save-file.ts");
+  const file = new Blob([writeCalendar(entries, clock.now(), calendar)], { type: "text/calendar" });
+  saveBlob(file, `${plainName(fileName)}.ics`);
+}
