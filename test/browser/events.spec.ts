@@ -118,6 +118,7 @@ test("members in Berlin and New York share a weekly event, and a closed app is r
     for (const key of ["x", "Control+a", "Backspace", "Backspace", "Backspace"])
       await ana.keyboard.press(key);
     await ana.keyboard.type("Bring scores");
+    await ana.keyboard.type(" to [this room](https://a.example/r)");
     await expect(pair.ben.tab.editor.getByText("Bring scores", { exact: false })).toBeVisible();
     await expect(ben.getByRole("region", { name: "Event" })).toContainText("Quince Hall");
     expect(await faultsOf(ana)).toEqual([]);
@@ -148,13 +149,15 @@ test("members in Berlin and New York share a weekly event, and a closed app is r
       press(ana, "Add to my calendar"),
     ]);
     const buffer = await readFile(await download.path());
-    expect(buffer.toString()).toContain("DESCRIPTION:Bring scores");
+    expect(buffer.toString()).toContain(
+      "DESCRIPTION:Bring scores to this room (https://a.example/r)",
+    );
     await openAgenda(ana);
     const other = Buffer.from(buffer.toString().replaceAll(/^(UID|X-SKEIN-NOTE):/gmu, "$&other"));
-    for (const [file, count] of [
-      [buffer, 0],
-      [other, 1],
-      [other, 0],
+    for (const [file, preview, count] of [
+      [buffer, "Already here, and left unchanged: 1", 0],
+      [other, "Will be added: 1", 1],
+      [other, "Already here, and left unchanged: 1", 0],
     ] as const) {
       await press(ana, "Import or export");
       await ana.getByRole("menuitem", { name: "Import calendar" }).click();
@@ -163,10 +166,19 @@ test("members in Berlin and New York share a weekly event, and a closed app is r
         press(dialog, "Choose file"),
       ]);
       await picker.setFiles({ name: "choir.ics", mimeType: "text/calendar", buffer: file });
+      await expect(dialog).toContainText(preview);
+      if (count > 0) expect(await faultsOf(ana, { isUnderDialog: true })).toEqual([]);
+      await press(dialog, "Import");
       await expect(dialog).toContainText(`Events added: ${count}`);
       await press(dialog, "Done");
     }
     await expect(ana.getByRole("link", { name: /Choir practice.*Only me/ }).first()).toBeVisible();
+    await press(ana, "Import or export");
+    await ana.getByRole("menuitem", { name: "Export calendar" }).click();
+    await expect(dialog).toContainText("Events left out: 1");
+    await dialog.getByText("Only me").click();
+    const [whole] = await Promise.all([ana.waitForEvent("download"), press(dialog, "Export")]);
+    expect(new Set((await readFile(await whole.path(), "utf8")).match(/^UID:.*/gmu)).size).toBe(2);
     await press(ana, "Month");
     await expect(ana.getByRole("columnheader").first()).toHaveText("Mon");
   });

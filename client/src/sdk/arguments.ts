@@ -60,6 +60,12 @@ const calendarOptions: Rules = {
   channel: text,
   zone: rule("a time zone such as Europe/Berlin", (value) => isString(value) && isZone(value)),
 };
+const calendarImport = {
+  text,
+  options: optional(
+    fields({}, { from: date, includePrivate: flag, cancelMissing: flag, ...calendarOptions }),
+  ),
+};
 const eventOptions: Rules = {
   start: rule(
     "a Date in the years 1001 to 9998",
@@ -124,9 +130,7 @@ export const spaceSignatures: Signatures<FullSpace> = {
   trashNote: { note: text },
   restoreNote: { note: text },
   createEvent: { event: fields({ title: label }, eventOptions) },
-  importCalendar: {
-    text,
-    options: optional(fields({}, { from: date, includePrivate: flag, ...calendarOptions })),
-  },
+  importCalendar: calendarImport,
+  previewCalendar: calendarImport,
   events: { range: fields({ from: date, to: date }, { ...calendarOptions, signal }) },
 };

@@ -10,6 +10,8 @@ export interface SpaceCalendar {
    * Rejects with `invalid-input` if the text is no calendar or is too large.
    */
   importCalendar(text: string, options?: ImportCalendarOptions): Promise<ImportedCalendar>;
+  /** Lists the events that `importCalendar` would count, and changes nothing. */
+  previewCalendar(text: string, options?: ImportCalendarOptions): Promise<CalendarPreview>;
   /**
    * The uncancelled occurrences that overlap the range, by start and then by title.
    * Rejects with `invalid-input` above 1,000 years or 100,000 occurrences.
@@ -66,6 +68,11 @@ export interface ImportCalendarOptions extends CalendarOptions {
   readonly from?: Date | undefined;
   /** Also shares the events that the file marks as private or confidential. */
   readonly includePrivate?: boolean | undefined;
+  /**
+   * Cancels the upcoming events that the file omits and that came from a calendar of the same name.
+   * By default, only if the file is later, and repeats at least as many events as it omits.
+   */
+  readonly cancelMissing?: boolean | undefined;
 }
 
 export interface ImportedCalendar {
@@ -78,8 +85,18 @@ export interface ImportedCalendar {
   readonly past: number;
   /** Events that were left out because the file marks them as private. */
   readonly private: number;
+  /** Upcoming events of the same calendar that the file omits, and that were kept. */
+  readonly missing: number;
   readonly failed: readonly { readonly title: string; readonly reason: string }[];
 }
+
+export interface CalendarPreview
+  extends
+    Readonly<Record<Exclude<keyof ImportedCalendar, "failed">, readonly PreviewedEvent[]>>,
+    Pick<ImportedCalendar, "failed"> {}
+
+/** An event with the time of its first occurrence. An updated one has its new values. */
+export type PreviewedEvent = EventFacts & { readonly cancelled: boolean };
 
 /** `zone` places all-day events, and times that have no zone. */
 export interface EventRange extends CalendarOptions, WaitOptions {
@@ -88,9 +105,12 @@ export interface EventRange extends CalendarOptions, WaitOptions {
   readonly to: Date;
 }
 
-export type EventOccurrence = {
+export type EventOccurrence = EventFacts & {
   /** The id of the event's note, which all occurrences of a series share. */
   readonly note: string;
+};
+
+export type EventFacts = {
   readonly title: string;
   readonly place?: string;
   /** Absent for an all-day event, and for a time that is the same on every clock. */

@@ -8,14 +8,31 @@ import {
 } from "../model/events/event.ts";
 import { dayMs, ownZone } from "../model/events/event-time.ts";
 import { CalendarError } from "../model/events/ics/calendar-file.ts";
-import { firstKey, nextOccurrence, occurrencesIn } from "../model/events/occurrences.ts";
+import {
+  firstKey,
+  firstOccurrence,
+  nextOccurrence,
+  occurrencesIn,
+} from "../model/events/occurrences.ts";
 import type { Engine } from "../engine/engine.ts";
 import type { Space } from "../engine/space.ts";
 import { steadyRead } from "../engine/core/steady-reads.ts";
+import type {
+  CalendarImportOptions,
+  CalendarPreview as EventsPreview,
+  SpaceEvents,
+} from "../runtime/events/api.ts";
 import { checkMayPost, findChannel } from "./channels.ts";
 import { SkeinError } from "./errors.ts";
 import { scheduleOf } from "./event-schedule.ts";
-import type { EventOccurrence, SpaceCalendar } from "./event-types.ts";
+import type {
+  CalendarPreview,
+  EventFacts,
+  EventOccurrence,
+  ImportCalendarOptions,
+  PreviewedEvent,
+  SpaceCalendar,
+} from "./event-types.ts";
 import type { Lifetime } from "./lifetime.ts";
 import { noteOf } from "./note-tree.ts";
 import { change } from "./turns.ts";
@@ -30,6 +47,30 @@ const expansionMs = 50 * yearMs;
 export function eventsFacade(app: Engine, space: Space, life: Lifetime): SpaceCalendar {
   const homeOf = async (channel: string | undefined): Promise<Space> =>
     channel === undefined ? space : (await findChannel(app, space, channel)).home;
+  const withCalendar = async <T>(
+    {
+      from = new Date(),
+      zone = ownZone(),
+      channel,
+      includePrivate,
+      cancelMissing,
+    }: ImportCalendarOptions,
+    work: (events: SpaceEvents, options: CalendarImportOptions) => Promise<T>,
+  ): Promise<T> => {
+    const home = await homeOf(channel);
+    const options = {
+      fromMs: from.getTime(),
+      zone,
+      includesPrivate: includePrivate,
+      cancelsMissing: cancelMissing,
+    };
+    return change(home, life, async () => work(await home.events(), options)).catch(
+      (cause: unknown) => {
+        if (!(cause instanceof CalendarError)) throw cause;
+        throw new SkeinError("invalid-input", cause.message, { cause });
+      },
+    );
+  };
   return {
     createEvent(event) {
       const { title, place, description, channel, zone = ownZone() } = event;
@@ -46,20 +87,14 @@ export function eventsFacade(app: Engine, space: Space, life: Lifetime): SpaceCa
         });
       });
     },
-    importCalendar: (text, { from = new Date(), zone = ownZone(), channel, includePrivate } = {}) =>
-      life.write(async () => {
-        const home = await homeOf(channel);
-        return change(home, life, async () =>
-          (await home.events()).importCalendar(text, {
-            fromMs: from.getTime(),
-            zone,
-            includesPrivate: includePrivate,
-          }),
-        ).catch((cause: unknown) => {
-          if (!(cause instanceof CalendarError)) throw cause;
-          throw new SkeinError("invalid-input", cause.message, { cause });
-        });
-      }),
+    importCalendar: (text, options = {}) =>
+      life.write(() => withCalendar(options, (events, own) => events.importCalendar(text, own))),
+    previewCalendar: (text, options = {}) =>
+      life.run(() =>
+        withCalendar(options, async (events, own) =>
+          publicPreview(await events.previewCalendar(text, own), own.zone),
+        ),
+      ),
     events({ from, to, zone = ownZone(), channel, signal }) {
       const range = { fromMs: from.getTime(), toMs: to.getTime(), zone };
       if (to < from || range.toMs - range.fromMs > rangeYearsMax * yearMs) {
@@ -112,7 +147,7 @@ async function listEvents(home: Space, range: TimeRange): Promise<EventOccurrenc
         a.title.localeCompare(b.title) ||
         a.note.localeCompare(b.note),
     )
-    .map(({ note, title, occurrence }) => publicOccurrence(note, title, occurrence));
+    .map(({ note, title, occurrence }) => ({ note, ...factsOf(title, occurrence) }));
 }
 
 function* expand(event: CalendarEvent, range: TimeRange): Generator<Occurrence> {
@@ -123,9 +158,26 @@ function* expand(event: CalendarEvent, range: TimeRange): Generator<Occurrence> 
   }
 }
 
-function publicOccurrence(note: string, title: string, occurrence: Occurrence): EventOccurrence {
+function publicPreview(preview: EventsPreview, zone: string): CalendarPreview {
+  const list = (events: EventsPreview["added"]): PreviewedEvent[] =>
+    events.map(({ title, event }) => ({
+      ...factsOf(title, firstOccurrence(event, zone)),
+      cancelled: event.isCancelled === true,
+    }));
+  return {
+    added: list(preview.added),
+    updated: list(preview.updated),
+    known: list(preview.known),
+    past: list(preview.past),
+    private: list(preview.private),
+    missing: list(preview.missing),
+    failed: preview.failed,
+  };
+}
+
+function factsOf(title: string, occurrence: Occurrence): EventFacts {
   const { time, startMs, endMs, place } = occurrence;
-  const common = { note, title, ...(place && { place }) };
+  const common = { title, ...(place && { place }) };
   if (isAllDay(time)) return { ...common, day: time.start, days: time.days };
   const { zone } = time;
   return { ...common, start: new Date(startMs), end: new Date(endMs), ...(zone && { zone }) };

@@ -13,13 +13,16 @@ export {
 export type {
   AllDaySpan,
   CalendarOptions,
+  CalendarPreview,
   CreatedEvent,
   EventDetails,
+  EventFacts,
   EventOccurrence,
   EventRange,
   ImportCalendarOptions,
   ImportedCalendar,
   NewEvent,
+  PreviewedEvent,
   TimedSpan,
 } from "./event-types.ts";
 /** @public */

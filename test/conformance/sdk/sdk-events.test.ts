@@ -87,10 +87,24 @@ it("imports each event once, names bad ones, and stores pending writes when it c
     ["UID:old", "SEQUENCE:1", "DTSTART:20200101T100000Z", "STATUS:CANCELLED"],
     ["UID:doctor", "SUMMARY:Doctor", "CLASS:PRIVATE", "DTSTART:20271201T100000Z"],
   );
+  expect(await again.previewCalendar(revised, { from })).toMatchObject({
+    added: [],
+    updated: [
+      { title: "Fair", day: "2027-03-13", cancelled: false },
+      { title: "Old", cancelled: true },
+    ],
+    private: [{ title: "Doctor", start: new Date("2027-12-01T10:00Z") }],
+  });
   expect(await again.importCalendar(revised, { from })).toMatchObject({ updated: 2, private: 1 });
   expect(await again.events({ ...year, from })).toMatchObject([{ day: "2027-03-13" }, choir]);
   const shared = await again.importCalendar(revised, { from, includePrivate: true });
   expect(shared).toMatchObject({ added: 1, known: 2 });
+
+  const named = (text: string): string => text.replace("VERSION:2.0", "NAME:Club");
+  await again.importCalendar(named(calendarOf(["UID:gym", "DTSTART:20900101"])), { from });
+  const empty = named(calendarOf());
+  expect(await again.importCalendar(empty)).toMatchObject({ updated: 0, missing: 1 });
+  expect(await again.importCalendar(empty, { cancelMissing: true })).toMatchObject({ updated: 1 });
 });
 
 it("rejects bad arguments and members who may not write, and changes nothing", async () => {
@@ -139,6 +153,7 @@ it("rejects bad arguments and members who may not write, and changes nothing", a
   await ana.setRole("Bot", "reader");
   await vi.waitUntil(() => !member.core.mayWrite, patience);
   await expect(bot.createEvent(choir)).rejects.toMatchObject(readOnly);
+  await expect(bot.previewCalendar(calendarOf(fair))).rejects.toMatchObject(readOnly);
   await expect(bot.importCalendar(calendarOf(fair))).rejects.toMatchObject(readOnly);
   expect([await ana.notes(), await bot.notes()]).toEqual([notes, notes]);
 });

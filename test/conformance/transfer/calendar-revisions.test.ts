@@ -1,6 +1,7 @@
 /** Importing a calendar again makes the agenda match the newest file. */
 import fc from "fast-check";
 import { afterEach, beforeEach, expect, it } from "vitest";
+import { agendaEntries } from "@skein/client/features/events/calendar-export.ts";
 import { writeCalendar } from "@skein/client/model/events/ics/write-calendar.ts";
 import { occurrencesIn } from "@skein/client/model/events/occurrences.ts";
 import type { CalendarImportOptions } from "@skein/client/runtime/events/api.ts";
@@ -30,8 +31,17 @@ const range = { fromMs: Date.parse("2090"), toMs: Date.parse("2090-04-01"), zone
 const file = (head: string, ...events: string[]): string =>
   calendarOf(...events.map((each) => each.split("|"))).replace("VERSION:2.0", head);
 
-const load = async (space: Space, text: string, more?: Partial<CalendarImportOptions>) =>
-  (await space.events()).importCalendar(text, { fromMs: 0, zone: "UTC", ...more });
+/** Also checks that the preview writes nothing, and says what the import then does. */
+async function load(space: Space, text: string, more?: Partial<CalendarImportOptions>) {
+  const [events, options] = [await space.events(), { fromMs: 0, zone: "UTC", ...more }];
+  const before = await events.readAll();
+  const { failed, omitsEvents: _, ...lists } = await events.previewCalendar(text, options);
+  expect(await events.readAll()).toEqual(before);
+  const report = await events.importCalendar(text, options);
+  const counts = Object.entries(lists).map(([name, { length }]) => [name, length] as const);
+  expect(report).toEqual({ ...Object.fromEntries(counts), failed });
+  return report;
+}
 
 async function agenda(space: Space): Promise<string[]> {
   const { eventsByNote } = await (await space.events()).read();
@@ -114,6 +124,24 @@ it.each([
     ["02-01 Algebra", "02-02 Art", "03-01 Biology", "03-03 Law"],
   ],
   [
+    "adds another event under a known row number, even with a higher SEQUENCE",
+    [file("", row("1", "Art", "0202")), file("", `${row("1", "Law", "0303")}|SEQUENCE:1`)],
+    ["02-02 Art", "03-03 Law"],
+  ],
+  [
+    "cancels one of several lone occurrences when a later export omits it",
+    [
+      file("NAME:Club", fair, override, override.replaceAll("0313", "0327")),
+      file("NAME:Club", fair, override),
+    ],
+    ["03-13T10:00 Choir", "03-20 Fair"],
+  ],
+  [
+    "replaces a series with the one occurrence that a later export has",
+    [weekly, override, override].map((event) => file("NAME:Club", fair, event)),
+    ["03-13T10:00 Choir", "03-20 Fair"],
+  ],
+  [
     "cancels the only upcoming event when a later export omits it",
     [
       file("NAME:Club", "UID:a|DTSTART:20000101", fair),
@@ -135,6 +163,78 @@ it.each([
   const [{ space }] = await together(world, "Ana");
   for (const text of files) await load(space, text);
   expect(await agenda(space)).toEqual(expected);
+});
+
+it("lists what a file will add, change and leave out", async () => {
+  const [{ space }] = await together(world, "Ana");
+  const [art, law] = [row("art", "Art", "0202"), row("law", "Law", "0203")];
+  await load(space, file("NAME:Club", choir, fair, art, law));
+  const text = file(
+    "NAME:Club",
+    moved,
+    `${art}|SEQUENCE:1`,
+    `${law}|DESCRIPTION:Room 2`,
+    row("gym", "Gym", "0204"),
+    `${row("doctor", "Doctor", "0205")}|CLASS:PRIVATE`,
+    row("old", "Old", "0101"),
+    row("bad", "Bad", "soon"),
+  );
+  const options = { fromMs: Date.parse("2090-02"), zone: "UTC" };
+  const events = await space.events();
+  const on = (start: string) => ({ when: { start } });
+  expect(await events.previewCalendar(text, options)).toMatchObject({
+    added: [{ title: "Gym", isPrivate: false }],
+    updated: [
+      { title: "Choir", before: on("2090-03-06T09:00"), event: on("2090-03-13T09:00") },
+      { title: "Law" },
+      { title: "Fair", event: { isCancelled: true } },
+    ],
+    known: [{ title: "Art" }],
+    past: [{ title: "Old" }],
+    private: [{ title: "Doctor" }],
+    missing: [],
+    failed: [{ title: "Bad" }],
+    omitsEvents: true,
+  });
+  const others = { ...options, includesPrivate: true, cancelsMissing: false };
+  expect(await events.previewCalendar(text, others)).toMatchObject({
+    added: [{ title: "Gym" }, { title: "Doctor", isPrivate: true }],
+    missing: [{ title: "Fair" }],
+  });
+});
+
+it.each(["NAME:Club", ""])(
+  "reports the events that a file with %j may have dropped, and cancels them on request",
+  async (head) => {
+    const [{ space }] = await together(world, "Ana");
+    await load(space, file("", row("gym", "Gym", "0204")));
+    await load(space, file(head, choir, fair, row("1", "Art", "0202")), { name: "Term" });
+    const [text, cancel] = [file(head, fair), { name: "Term", cancelsMissing: true }];
+    expect(await load(space, text, { name: "Term" })).toMatchObject({ updated: 0, missing: 2 });
+    const invitation = file(`${head}\nMETHOD:REQUEST`, fair);
+    expect(await load(space, invitation, cancel)).toMatchObject({ updated: 0, missing: 0 });
+    expect(await load(space, text, cancel)).toMatchObject({ updated: 2, missing: 0 });
+    await load(space, file("", fair), { cancelsMissing: true });
+    expect(await agenda(space)).toEqual(["02-04 Gym", "03-20 Fair"]);
+  },
+);
+
+it("recognises the export of the whole agenda, and does not share its private events", async () => {
+  const [{ space, tab }] = await together(world, "Ana");
+  const other = spaceOf(tab, await tab.app.createSpace("Other"));
+  const own = spaceOf(tab, await tab.app.conversations.onlyMe(space.tag));
+  const when = { start: "2090-03-01", days: 1 };
+  for (const [title, home] of Object.entries({ Trip: space, Match: other, Doctor: own }))
+    await (await home.events()).create({ title, when });
+  const spaces = [space, other];
+  const entries = await agendaEntries(spaces.flatMap(({ audiences }) => audiences.get()));
+  const text = writeCalendar(entries, 0, "Agenda");
+  expect(await load(own, text, { agenda: spaces })).toMatchObject({ added: 0, known: 3 });
+  expect(await load(space, text)).toMatchObject({ added: 1, known: 1, private: 1 });
+
+  const later = entries.filter(({ title }) => title !== "Match");
+  await load(space, writeCalendar(later, 1_000, "Agenda"), { cancelsMissing: true });
+  expect(await agenda(space)).toEqual(["03-01 Trip"]);
 });
 
 it("keeps a member's changes, offers the file's rival value, and tells the chat", async () => {
@@ -176,7 +276,7 @@ it("shares private events only on request, and adds nothing that the agenda show
     event,
   }));
   const own = spaceOf(tab, await tab.app.conversations.onlyMe(space.tag));
-  const privately = (source: string) => load(own, source, { agenda: space });
+  const privately = (source: string) => load(own, source, { agenda: [space] });
   expect(await privately(writeCalendar(entries, 0))).toMatchObject({ added: 0, known: 2 });
   expect(await privately(text)).toMatchObject({ added: 1, known: 1, private: 0 });
   expect(await privately(file("", moved))).toMatchObject({ failed: [{ title: "Choir" }] });
@@ -215,12 +315,15 @@ const version = fc.record({
     "STATUS:CANCELLED",
     "EXDATE:20900313",
   ),
-  range: fc.constantFrom(undefined, "", ";RANGE=THISANDFUTURE"),
+  range: fc.constantFrom(undefined, "", ";RANGE=THISANDFUTURE", "alone"),
 });
-/** Three events, of which the last can be missing. */
-const revision = fc.tuple(version, version, fc.option(version, { nil: undefined, freq: 3 }));
+/** Three events, of which any can be missing. */
+const revisions = fc.array(fc.option(version, { nil: undefined, freq: 4 }), {
+  minLength: 3,
+  maxLength: 3,
+});
 /** In each round, both devices import one of the files so far while they are apart. */
-const rounds = fc.array(fc.record({ revision, isAna: fc.boolean(), other: fc.nat() }), {
+const rounds = fc.array(fc.record({ revision: revisions, isAna: fc.boolean(), other: fc.nat() }), {
   minLength: 2,
   maxLength: 3,
 });
@@ -230,23 +333,31 @@ it("ends with the agenda of a fresh import after any revisions on two devices", 
   const [ana, ben] = people;
   const fresh = spaceOf(ana.tab, await ana.tab.app.createSpace("Fresh"));
   let run = 0;
-  const property = fc.asyncProperty(rounds, async (all) => {
+  const property = fc.asyncProperty(rounds, fc.boolean(), async (all, isNumbered) => {
     const name = `run${++run}x`;
     const files = all.map((round, at) => {
       const events = round.revision.flatMap((each, index) => {
         if (each === undefined) return [];
         const { day, rule, line, range: reach } = each;
-        const head = `UID:${name}${index}|SUMMARY:${name}${index}|SEQUENCE:${at}|DTSTAMP:2027010${at + 1}T000000Z`;
+        const uid = isNumbered
+          ? round.revision.slice(0, index).filter(Boolean).length
+          : name + index;
+        const head = `UID:${uid}|SUMMARY:${name}${index}|SEQUENCE:${at}|DTSTAMP:2027010${at + 1}T000000Z`;
         const main = `${head}|DTSTART:209003${day}|RRULE:${rule}|${line}`;
         if (reach === undefined || !rule.includes("WEEKLY")) return main;
-        return [main, `${head}|RECURRENCE-ID${reach}:209003${Number(day) + 7}|DTSTART:20900315`];
+        const single = `209003${Number(day) + 7}|DTSTART:20900315`;
+        if (reach === "alone") return `${head}|RECURRENCE-ID:${single}`;
+        return [main, `${head}|RECURRENCE-ID${reach}:${single}`];
       });
-      return file(`NAME:${name}`, ...events);
+      return file(`X-WR-CALNAME:${name}`, ...events);
     });
-    for (const [at, { isAna, other }] of all.entries()) {
+    for (const [at, { revision, isAna, other }] of all.entries()) {
       const [first, second] = isAna ? [ana, ben] : [ben, ana];
       await apart(people, async () => {
-        await load(first.space, files[at]!);
+        // The preview asks if the file could be an excerpt or another calendar.
+        const { missing } = await (await first.space.events()).previewCalendar(files[at]!, range);
+        const isAsked = missing.length > 0 || revision.filter(Boolean).length < 2;
+        await load(first.space, files[at]!, { cancelsMissing: isAsked || undefined });
         await load(second.space, files[other % (at + 1)]!);
       });
     }
@@ -254,5 +365,5 @@ it("ends with the agenda of a fresh import after any revisions on two devices", 
     const own = async (space: Space) => (await agenda(space)).filter((line) => line.includes(name));
     for (const { space } of people) expect(await own(space)).toEqual(await own(fresh));
   });
-  await fc.assert(property, { numRuns: 6, endOnFailure: true });
+  await fc.assert(property, { numRuns: 8, endOnFailure: true });
 });

@@ -24,7 +24,7 @@ import "../tasks/tasks-view.css";
 import "./agenda.css";
 
 const AddDialog = later(async () => (await import("./add-dialog.tsx")).AddDialog);
-const ImportDialog = later(async () => (await import("./calendar-dialogs.tsx")).ImportDialog);
+const ImportDialog = later(async () => (await import("./import-dialog.tsx")).ImportDialog);
 const ExportDialog = later(async () => (await import("./export-dialog.tsx")).ExportDialog);
 
 /** Kept here, so that Back from an event returns to the same day and filter. */

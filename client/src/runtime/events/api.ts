@@ -29,8 +29,29 @@ export interface CalendarImport {
   readonly past: number;
   /** Events that the file marks as private, which were left out. */
   readonly private: number;
+  /** Upcoming events of the same calendar that the file omits, which were kept. */
+  readonly missing: number;
   /** Each event that could not be read, with a sentence that says why. */
   readonly failed: readonly { readonly title: string; readonly reason: string }[];
+}
+
+export interface PreviewedEvent {
+  readonly title: string;
+  /** For an updated event, the result, which includes members' changes. */
+  readonly event: CalendarEvent;
+  /** Set if an existing event is updated. */
+  readonly before?: CalendarEvent;
+  /** The file marks it as private. */
+  readonly isPrivate: boolean;
+}
+
+/** The events behind each count of an import. */
+export interface CalendarPreview
+  extends
+    Record<Exclude<keyof CalendarImport, "failed">, readonly PreviewedEvent[]>,
+    Pick<CalendarImport, "failed"> {
+  /** Whether `cancelsMissing` makes a difference. */
+  readonly omitsEvents: boolean;
 }
 
 export interface CalendarImportOptions {
@@ -41,8 +62,13 @@ export interface CalendarImportOptions {
   readonly name?: string | undefined;
   /** Shares the events that the file marks as private. Private notes always get them. */
   readonly includesPrivate?: boolean | undefined;
-  /** An import into private notes skips the events that this space's agenda already shows. */
-  readonly agenda?: Space | undefined;
+  /** An import into private notes skips the events that the agenda of these spaces shows. */
+  readonly agenda?: readonly Space[] | undefined;
+  /**
+   * Cancels the upcoming events of the same calendar that the file omits. By default, only if the
+   * file is clearly a later export of it.
+   */
+  readonly cancelsMissing?: boolean | undefined;
   readonly onProgress?: (done: number, total: number) => void;
 }
 
@@ -65,6 +91,8 @@ export interface SpaceEvents {
   change(note: DocumentId, change: EventChange): Promise<EventResult>;
   /** Tells the chat what an edit of a note's properties did to its event. False if that was refused. */
   announceProperties(note: DocumentId, before: string, after: string): Promise<boolean>;
+  /** What `importCalendar` would do now. It writes nothing, and rejects as the import would. */
+  previewCalendar(text: string, options: CalendarImportOptions): Promise<CalendarPreview>;
   /** Replies to the cards of changed events. Rejects with a `CalendarError` if the text is refused. */
   importCalendar(text: string, options: CalendarImportOptions): Promise<CalendarImport>;
 }

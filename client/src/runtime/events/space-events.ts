@@ -18,6 +18,12 @@ export function spaceEvents(space: Space, index: TaskIndex): SpaceEvents {
       index.write(async () => (await edits()).applyChange(space, note, change)),
     announceProperties: async (note, ...yaml) =>
       (await import("./announce-edits.ts")).announceProperties(space, note, yaml),
+    // It waits for earlier writes, as the import will.
+    previewCalendar: (text, options) =>
+      index.write(async () => {
+        const { previewCalendar } = await import("./import-calendar.ts");
+        return previewCalendar(space, await index.readEvents(), text, options);
+      }),
     importCalendar: (text, options) =>
       index.write(async () => {
         const { importCalendar } = await import("./import-calendar.ts");

@@ -92,8 +92,10 @@ async function importCalendar(turn: Turn): Promise<void> {
     `RRULE:${weekly}`,
   ]);
   const [events, isAllowed] = [await eventsOf(turn, audience), turn.is("editor", audience)];
-  const run = () =>
-    turn.attempt(events.importCalendar(text, { fromMs: 0, zone: "UTC" }), isAllowed);
+  const options = { fromMs: 0, zone: "UTC" };
+  const run = () => turn.attempt(events.importCalendar(text, options), isAllowed);
+  const { added } = await turn.attempt(events.previewCalendar(text, options), isAllowed);
+  if (added[0]?.title !== title) turn.sim.fail("a preview omits an event", title);
   await run();
   const row = turn
     .space(audience)

@@ -1,7 +1,7 @@
 /** Merges what a file says about an event into its note, and keeps what members changed there. */
 import { clipped } from "@skein/shared/catalog/catalog-view.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { type Content, Element, plainText } from "../../content/content.ts";
+import { type Content, Element, isEqual, isSame, plainText } from "../../content/content.ts";
 import { isProperties } from "../../content/merge-properties.ts";
 import { lineageOf } from "../../note/derived-ids.ts";
 import type { CalendarEvent } from "../event.ts";
@@ -59,6 +59,8 @@ export interface Revised {
   readonly content: Content;
   readonly title: string;
   readonly events: readonly [before: CalendarEvent, after: CalendarEvent];
+  /** False if only the record of the import, or the id in the file, has changed. */
+  readonly isChanged: boolean;
 }
 
 /** Undefined if the note has no event, or could not hold the result. */
@@ -79,14 +81,21 @@ export function applyRevision(
   if (after === undefined) return undefined;
   const { text } = revision;
   const body = content.slice(at + 1);
+  const newBody = text
+    ? withDescription(body, descriptionLinesOf(text.description), records)
+    : body;
+  const newTitle = text && isImportedValue(records, "title", title) ? clipped(text.title) : title;
+  const hidden = { imported: [], uid: "" };
+  const isSameEvent = isEqual({ ...before, ...hidden }, { ...after, ...hidden });
   return {
     content: [
       ...content.slice(0, at),
       new Element(block.name, block.attributes, plainLine(yaml)),
-      ...(text ? withDescription(body, descriptionLinesOf(text.description), records) : body),
+      ...newBody,
     ],
-    title: text && isImportedValue(records, "title", title) ? clipped(text.title) : title,
+    title: newTitle,
     events: [before, after],
+    isChanged: !isSameEvent || newTitle !== title || !isSame(body, newBody),
   };
 }
 

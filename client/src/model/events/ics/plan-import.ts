@@ -22,6 +22,17 @@ export interface HeldEvent {
   readonly event: CalendarEvent;
   /** It is in another audience of the user's agenda, which the import must not change. */
   readonly isElsewhere?: boolean;
+  /** It is in the folder that has the name of the file's calendar. */
+  readonly isInFolder?: boolean;
+}
+
+/** An event of the file, or one that the file omits. */
+export type PlannedEvent = Pick<HeldEvent, "title" | "event"> & Partial<Pick<FileEvent, "source">>;
+
+interface PlannedRevision {
+  readonly read: PlannedEvent;
+  /** Devices that import while they are apart each add a note. */
+  readonly notes: readonly (readonly [DocumentId, FileRevision])[];
 }
 
 export interface PlanOptions {
@@ -29,6 +40,8 @@ export interface PlanOptions {
   readonly fromMs: number;
   readonly zone: string;
   readonly includesPrivate: boolean;
+  /** By default, only if the file is clearly a later export of the same calendar. */
+  readonly cancelsMissing?: boolean | undefined;
 }
 
 interface Held extends HeldEvent {
@@ -48,10 +61,16 @@ const stampOf = ({ records }: Held): number => records[0]?.stampMs ?? 0;
 /** Call `take` for each event of the file, and then `finish`. */
 export class ImportPlan {
   readonly added: { readonly read: FileEvent; readonly revision: FileRevision }[] = [];
-  /** Each entry is one event of the file, with the notes that have it. */
-  readonly revised: (readonly (readonly [DocumentId, FileRevision])[])[] = [];
+  readonly revised: PlannedRevision[] = [];
   readonly failed: FailedEvent[] = [];
-  readonly skipped = { known: 0, past: 0, private: 0 };
+  readonly skipped: Record<"known" | "past" | "private" | "missing", PlannedEvent[]> = {
+    known: [],
+    past: [],
+    private: [],
+    missing: [],
+  };
+  /** Whether the file omits upcoming events of its calendar, which are then cancelled or skipped. */
+  omitsEvents = false;
   readonly #file: ReadCalendar;
   readonly #options: PlanOptions;
   readonly #held: readonly Held[];
@@ -60,8 +79,8 @@ export class ImportPlan {
   /** The ids and lineages under which the agenda's own events are exported. */
   readonly #exported: ReadonlySet<string>;
   readonly #matched = new Set<Held>();
-  /** The upcoming events of earlier exports, if the file is the same calendar as a whole. */
-  readonly #listed: readonly Held[];
+  /** The events of earlier exports that the file replaces. It cancels upcoming ones by omission. */
+  readonly #listed: ReadonlySet<Held>;
   readonly #isOutdated: boolean;
   /** By `UID`, the file's series. */
   readonly #series = new Map<string, FileEvent>();
@@ -91,8 +110,11 @@ export class ImportPlan {
     const missing = upcoming.filter(({ uid }) => !this.#isInFile(uid)).length;
     // Unrelated calendars, and exports of a part, can have the same name.
     const isSameCalendar = shared > 0 && shared >= missing;
-    this.#listed = isSameCalendar ? upcoming : [];
     this.#isOutdated = isSameCalendar && earlier.some((each) => stampOf(each) > file.stampMs);
+    const { cancelsMissing } = options;
+    const isLater = cancelsMissing ?? (isSameCalendar && !this.#isOutdated);
+    const all = cancelsMissing ? this.#held.filter((each) => this.#isOfCalendar(each)) : earlier;
+    this.#listed = new Set(isLater ? all : []);
   }
 
   take(read: FileEvent | FailedEvent): void {
@@ -103,39 +125,43 @@ export class ImportPlan {
     const here = all.filter(({ isElsewhere }) => !isElsewhere);
     const isOwn = this.#exported.has(source.lineage ?? (all.length === 0 ? event.uid : ""));
     for (const each of all) this.#matched.add(each);
-    if (isOwn) return void this.skipped.known++;
+    if (isOwn) return void this.skipped.known.push(read);
     // A cancellation reveals nothing.
     const isHarmless = event.isCancelled === true && here.length > 0;
     if (source.isPrivate && !this.#options.includesPrivate && !isHarmless)
-      return void this.skipped.private++;
+      return void this.skipped.private.push(read);
     if (!source.startIn) this.#series.set(source.uid, read);
     if (all.length === 0) return this.#add(read);
     const revisions = (here.length > 0 ? here : all).flatMap((held) => {
       const revision = series ? this.#forOccurrence(read, held) : this.#forEvent(read, held);
       return revision && isNews(held, revision) ? [[held.note, revision] as const] : [];
     });
-    if (revisions.length === 0) this.skipped.known++;
-    else if (here.length > 0) this.revised.push(revisions);
+    if (revisions.length === 0) this.skipped.known.push(read);
+    else if (here.length > 0) this.revised.push({ read, notes: revisions });
     else {
-      const reason = t("This event is already shared. Import the file there to update it.");
+      const reason = t(
+        "This event is elsewhere in your agenda. Import the file there to update it.",
+      );
       this.failed.push({ title: read.title, reason });
     }
   }
 
   /** Cancels the events that the file has dropped. */
   finish(): void {
-    const listed = new Set(this.#isOutdated ? [] : this.#listed);
-    const dropped = this.#held.filter((held) => {
-      if (this.#matched.has(held) || held.isElsewhere || held.event.isCancelled) return false;
-      return this.#isReplaced(held) || (listed.has(held) && !this.#isUnread(held.uid));
-    });
-    for (const twins of Map.groupBy(dropped, ({ uid }) => uid).values()) {
-      const revisions = twins
-        .map((held) => [held, this.#cancellation(held, this.#file.ended.get(held.uid))] as const)
-        // A member has restored it since.
-        .filter(([held, revision]) => isNews(held, revision))
+    const dropped = this.#held
+      .filter((held) => !this.#matched.has(held) && !held.isElsewhere && !held.event.isCancelled)
+      .filter((held) => this.#isReplaced(held) || this.#isMissing(held))
+      .map((held) => [held, this.#cancellation(held, this.#file.ended.get(held.uid))] as const)
+      // A member has restored it since.
+      .filter(([held, revision]) => isNews(held, revision));
+    this.omitsEvents = dropped.some(([held]) => !this.#isReplaced(held));
+    for (const twins of Map.groupBy(dropped, ([{ uid }]) => uid).values()) {
+      const [read] = twins[0]!;
+      const notes = twins
+        .filter(([held]) => this.#isReplaced(held) || this.#listed.has(held))
         .map(([{ note }, revision]) => [note, revision] as const);
-      if (revisions.length > 0) this.revised.push(revisions);
+      if (notes.length > 0) this.revised.push({ read, notes });
+      else this.skipped.missing.push(read);
     }
   }
 
@@ -145,9 +171,9 @@ export class ImportPlan {
     const isPast =
       spanOf(event.when, zone).startMs < fromMs &&
       comingOccurrences(event, fromMs, zone, 1).length === 0;
-    if (isPast) this.skipped.past++;
+    if (isPast) this.skipped.past.push(read);
     // A later export no longer has it.
-    else if (this.#isOutdated && this.#isUpcoming(event)) this.skipped.known++;
+    else if (this.#isOutdated && this.#isUpcoming(event)) this.skipped.known.push(read);
     else this.added.push({ read, revision: this.#whole(read) });
   }
 
@@ -164,22 +190,28 @@ export class ImportPlan {
     );
     const found = others.find((held) => {
       if (!source.isAmbiguous && others.every(({ uid }) => uid === held.uid)) return true;
-      if (source.sequence > sequenceOf(held)) return true;
       const had = (name: string, value: string, current: string): boolean =>
         value === current || isImportedValue(held.records, name, value);
       const isSameTime = had("when", timeText(event.when), timeText(held.event.when));
-      return had("title", title, held.title) && (isSameTime || source.sequence < sequenceOf(held));
+      const isSameTitle = had("title", title, held.title);
+      if (source.sequence > sequenceOf(held)) return isSameTitle || isSameTime;
+      return isSameTitle && (isSameTime || source.sequence < sequenceOf(held));
     });
     return others.filter(({ uid }) => uid === found?.uid);
   }
 
-  /** The notes of the series that a lone occurrence belongs to. */
+  /** The notes of the series that a lone occurrence belongs to, unless the file has dropped it. */
   #seriesOf({ source }: FileEvent): readonly Held[] | undefined {
     const stretches = (this.#byBase.get(source.uid) ?? []).filter(({ event }) => event.repeat);
     const own = stretches.filter(({ event }) =>
       occurrenceOf(event, dayOf(source.startIn!(event.when)), "UTC"),
     );
-    return own.length > 0 ? own : this.#byKey.get(source.uid);
+    const all = own.length > 0 ? own : this.#byKey.get(source.uid);
+    const isDropped = (held: Held): boolean =>
+      held.event.isCancelled
+        ? this.#isOfCalendar(held) && this.#file.stampMs >= stampOf(held)
+        : this.#listed.has(held) && this.#isUpcoming(held.event);
+    return all?.every(isDropped) ? undefined : all;
   }
 
   #whole({ title, description, event, source }: FileEvent): FileRevision {
@@ -255,9 +287,19 @@ export class ImportPlan {
       : fingerprints.has(keyOf(uid));
   }
 
-  /** The file may still have it, in an event that failed or was left out. */
-  #isUnread(uid: string): boolean {
-    return this.#isInFile(uid) && !this.#series.has(baseOf(uid));
+  #isOfCalendar({ records, isInFolder, isElsewhere }: Held): boolean {
+    const { id, isComplete } = this.#file;
+    const isListed = id !== undefined && records[0]?.calendar === id;
+    return isComplete && !isElsewhere && (isListed || isInFolder === true);
+  }
+
+  /** For an event that nothing in the file has matched. */
+  #isMissing(held: Held): boolean {
+    const { uid, event } = held;
+    // The file may still have it, in an event that could not be read.
+    const isUnread =
+      this.failed.length > 0 && this.#isInFile(uid) && !this.#series.has(baseOf(uid));
+    return this.#isOfCalendar(held) && !isUnread && this.#isUpcoming(event);
   }
 
   #isUpcoming(event: CalendarEvent): boolean {

@@ -37,8 +37,10 @@ export interface FileEvent extends ReadEvent {
 export interface ReadCalendar {
   /** Empty if it has none. */
   readonly name: string;
-  /** Set if the file is a whole named calendar, and no invitation or excerpt. */
+  /** Set if the file is complete, and has a name and several events. */
   readonly id: string | undefined;
+  /** False for an invitation, an excerpt and a damaged file, which can omit any event. */
+  readonly isComplete: boolean;
   /** The latest time at which one of its events was stamped or modified, or 0. */
   readonly stampMs: number;
   /** Of all events, including those that cannot be read. */
@@ -76,12 +78,14 @@ export function readCalendar(text: string, zone: string, nowMs: number): ReadCal
     );
   const { entries, broken } = entriesIn(calendars, zone, nowMs);
   const ended = new Map<string, number>();
-  const isWhole = calendars.length === 1 && broken.length === 0;
+  const name = nameOf(first);
+  const isComplete = calendars.length === 1 && broken.length === 0 && !isExcerpt(first);
   const byUid = [...Map.groupBy(entries, ({ uid }) => uid).values()];
   const all = byUid.flatMap(seriesOf);
   return {
-    name: nameOf(first),
-    id: isWhole && byUid.length > 1 ? calendarIdOf(first) : undefined,
+    name,
+    id: isComplete && name !== "" && byUid.length > 1 ? digestOf("calendar", name) : undefined,
+    isComplete,
     stampMs: entries.reduce((latest, { main }) => Math.max(latest, stampOf(main)), 0),
     uids: new Set(entries.map(({ uid }) => uid)),
     fingerprints: new Set(
@@ -98,12 +102,9 @@ const nameOf = (calendar: Component): string =>
 const methodOf = (calendar: Component): string =>
   lineOf(calendar, "METHOD").toUpperCase() || "PUBLISH";
 
-function calendarIdOf(calendar: Component): string | undefined {
-  // Outlook marks the export of a period.
-  const isExcerpt = calendar.properties.has("X-CLIPSTART") || methodOf(calendar) !== "PUBLISH";
-  const name = nameOf(calendar);
-  return name === "" || isExcerpt ? undefined : digestOf("calendar", name);
-}
+/** Outlook marks the export of a period. */
+const isExcerpt = (calendar: Component): boolean =>
+  calendar.properties.has("X-CLIPSTART") || methodOf(calendar) !== "PUBLISH";
 
 function stampOf(source: Component): number {
   const times = ["DTSTAMP", "LAST-MODIFIED"]
