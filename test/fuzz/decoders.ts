@@ -3,6 +3,8 @@
  * decoder and, if the encoding is canonical, an encoder. Add a row for each new decoder.
  */
 import fc from "fast-check";
+import { decodeNotice } from "@skein/client/model/chat/event-notice.ts";
+import { encodeNotice } from "@skein/client/model/events/encode-notice.ts";
 import { Cursors } from "@skein/client/runtime/notes/cursors.ts";
 import { fromBase64Url, toBase64Url } from "@skein/shared/bytes/base64url.ts";
 import { concatBytes, equalBytes, fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
@@ -538,6 +540,19 @@ export const decoders: readonly TargetEntry[] = [
     seeds: () => vectorsOf("signals.json"),
     decode: decodeSignal,
     encode: encodeSignal,
+  }),
+  target({
+    name: "event-notice",
+    about: "the fact in a notice about an event",
+    seeds: () => [
+      written((to) => {
+        to.u8(0).zeros(8).text("Choir");
+        to.u8(1).text("2027-03-03T19:00Z").text("").text("2027-03-02").u8(1);
+        to.u8(1).text("Hall").u8(1).zeros(8).text("1@ab:1:0");
+      }),
+    ],
+    decode: (bytes) => orMalformed(decodeNotice(bytes) ?? "not a notice"),
+    encode: encodeNotice,
   }),
   target({
     name: "call-signal",

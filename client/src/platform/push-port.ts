@@ -11,12 +11,26 @@ export interface PushKeys {
   readonly seed: Uint8Array;
 }
 
+/** The parts of a notice about an event. Some have `{placeholders}`. */
+export interface NoticePhrases extends Readonly<
+  Record<"moved" | "changed" | "cancelled" | "restored" | "confirmed", string>
+> {
+  /** The locale of dates. */
+  readonly locale: string;
+  readonly untitled: string;
+  readonly ongoing: string;
+  readonly former: string;
+  readonly place: string;
+  readonly noPlace: string;
+}
+
 /** The service worker's text in the user's language. */
 export interface PushTexts {
   readonly locale: string;
   readonly newMessage: string;
   readonly nothingNew: string;
   readonly reminder?: string;
+  readonly events?: NoticePhrases;
   /** Whole messages that are stored in English, such as a call's. */
   readonly bodies?: readonly { readonly english: string; readonly translated: string }[];
   /** Templates with `{placeholders}`, the most specific first. */
@@ -33,7 +47,7 @@ export interface PushDevice {
   /** The page's address without a fragment. */
   readonly page: string;
   readonly shows: PushDetail;
-  /** Absent for English. */
+  /** Releases up to 0.5.0 stored none for English. */
   readonly texts?: PushTexts;
   /** For hiding pushes: the block filters' secret, and blocked members' and replicas' ids. */
   readonly blocking?: { readonly secret: string; readonly ids: readonly string[] };

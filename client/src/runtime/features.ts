@@ -12,7 +12,7 @@ import { conversationsFeature } from "./conversations/feature.ts";
 import { departureFeature } from "./departure/feature.ts";
 import { devicesFeature } from "./devices/feature.ts";
 import { erasureFeature } from "./erasure/feature.ts";
-import { eventsFeature } from "./events/feature.ts";
+import { eventCorrectionsFeature, eventsFeature } from "./events/feature.ts";
 import { exportingFeature } from "./export/feature.ts";
 import { filesFeature } from "./files/feature.ts";
 import { historyFeature } from "./history/feature.ts";
@@ -69,6 +69,7 @@ export const programFeatures: readonly Feature[] = [
 export const appFeatures: readonly Feature[] = [
   ...programFeatures,
   notificationsFeature,
+  eventCorrectionsFeature,
   remindersFeature,
   callsFeature,
 ];

@@ -2,6 +2,8 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import { toBase64Url } from "@skein/shared/bytes/base64url.ts";
 import { sealPreview } from "@skein/shared/chat/push-preview.ts";
 import { documentId, idBytes, spaceTag } from "@skein/shared/id/id.ts";
+import { noticePhrases } from "../model/chat/notice-phrases.ts";
+import { encodeNotice } from "../model/events/encode-notice.ts";
 import { setBadge } from "../platform/app-badge.ts";
 import { withPushDatabase } from "../platform/push-database.ts";
 import type { PushDevice } from "../platform/push-port.ts";
@@ -86,3 +88,52 @@ it.each([
     expect(bodies).toEqual([shown]);
   },
 );
+
+it("words a pushed notice about an event in the device's language and zone", async () => {
+  const bodies: unknown[] = [];
+  vi.stubGlobal("clients", { matchAll: async () => [] });
+  vi.stubGlobal("registration", {
+    showNotification: (_: string, { body }: NotificationOptions) => void bodies.push(body),
+    getNotifications: async () => [],
+  });
+  const [space, seed] = [spaceTag(new Uint8Array(idBytes.space)), new Uint8Array(32).fill(1)];
+  const events = { ...noticePhrases(), locale: "de", moved: "Termin verschoben" };
+  const texts = { locale: "de", newMessage: "", nothingNew: "", titles: [], events };
+  await store({
+    name: "test",
+    page: "/",
+    shows: "text",
+    spaces: { [space]: { secret: "", seed } },
+    texts,
+  });
+  const [suite, note] = [await webSuite(), documentId(new Uint8Array(idBytes.document))];
+  const start = `${new Date(2027, 2, 3, 10, 30).toISOString().slice(0, 16)}Z`;
+  const dates = [{ start, end: undefined, former: undefined, isOngoing: false }];
+  const notice = encodeNotice({
+    news: "moved",
+    note,
+    title: "Chor",
+    dates,
+    place: undefined,
+    card: undefined,
+  });
+  const preview = {
+    space,
+    channel: note,
+    note: undefined,
+    message: "2",
+    title: "Ana",
+    body: "",
+    notice,
+  };
+  const sealed = await sealPreview(
+    suite,
+    (await suite.agreementPairFromSeed(seed)).publicKey,
+    preview,
+  );
+
+  await push(space + toBase64Url(sealed!));
+  expect(bodies).toEqual([
+    expect.stringMatching(/^Termin verschoben · Chor · Mi.*3. März 2027.*10:30/u),
+  ]);
+});

@@ -14,6 +14,7 @@ import {
 } from "../platform/show-notification.ts";
 import { webSuite } from "../engine/crypto/web-suite.ts";
 import { isBlockedPush } from "../model/settings/block-filter.ts";
+import { decodeNotice, wordNotice } from "../model/chat/event-notice.ts";
 import { translateTitle } from "../model/chat/push-titles.ts";
 import type { PushTexts } from "../platform/push-port.ts";
 import { withOrderedDigits } from "../model/text/digit-groups.ts";
@@ -121,7 +122,11 @@ async function contentOf(payload: string): Promise<PushContent> {
         ? { kind: "channel", space, channel, message }
         : { kind: "note", space, note, message },
     );
-    const translated = texts?.bodies?.find(({ english }) => english === body)?.translated;
+    const notice = preview.notice && decodeNotice(preview.notice);
+    const translated =
+      notice && texts?.events
+        ? wordNotice(notice, texts.events, false)
+        : texts?.bodies?.find(({ english }) => english === body)?.translated;
     // Apply this device's privacy setting again, because the sender may not know yet that it
     // changed.
     return {

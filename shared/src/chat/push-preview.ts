@@ -16,6 +16,7 @@ import {
 
 const format = 1;
 const previewBytes = 1_152;
+const noticeBytesMax = 500;
 const ephemeralBytes = 32;
 export const blockFilterBytes = 64;
 const label = new TextEncoder().encode("skein/push-preview/1");
@@ -30,6 +31,8 @@ export interface PushPreview {
   readonly message: string;
   readonly title: string;
   readonly body: string;
+  /** The fact of a notice about an event, which the recipient words. It takes the body's place. */
+  readonly notice?: Uint8Array;
   /** The author's id and the recipient's filter of blocked members, in hex. */
   readonly sender?: { readonly member: string; readonly filter: string };
 }
@@ -38,7 +41,7 @@ export interface PushPreview {
 export async function sealPreview(
   suite: Suite,
   publicKey: Uint8Array,
-  { space, channel, note, message, title, body, sender }: PushPreview,
+  { space, channel, note, message, title, body, sender, notice }: PushPreview,
 ): Promise<Uint8Array | undefined> {
   // At most three bytes for each UTF-16 unit, so both fit.
   const clip = (text: string, units = 165): string => text.slice(0, units).toWellFormed();
@@ -47,8 +50,9 @@ export async function sealPreview(
   writer
     .text(message)
     .text(clip(title, sender && 135))
-    .text(clip(body));
-  if (sender) writer.u8(1).raw(fromHex(sender.member + sender.filter));
+    .text(notice ? "" : clip(body));
+  writer.u8(sender ? 1 : 0).raw(fromHex(sender ? sender.member + sender.filter : ""));
+  if (notice && notice.length <= noticeBytesMax) writer.bytes(notice);
   const box = await sealToKey(
     suite,
     publicKey,
@@ -86,8 +90,14 @@ export async function openPreview(
       member: toHex(reader.raw(idBytes.member)),
       filter: toHex(reader.raw(blockFilterBytes)),
     };
+    // A body of the greatest length leaves no padding to read.
+    const notice = body === "" ? reader.bytes(noticeBytesMax) : [];
     reader.rest();
-    return { space, channel, note, message, title, body, ...(sender && { sender }) };
+    const optional = {
+      ...(sender && { sender }),
+      ...(notice.length > 0 && { notice: Uint8Array.from(notice) }),
+    };
+    return { space, channel, note, message, title, body, ...optional };
   });
   return isMalformed(preview) ? undefined : preview;
 }

@@ -19,6 +19,7 @@ import { hasUnsentPushes } from "@skein/client/runtime/push/sender.ts";
 import { fromBase64Url } from "@skein/shared/bytes/base64url.ts";
 import { announceTask } from "@skein/client/runtime/api/announce-task.ts";
 import { assignmentText } from "@skein/client/model/chat/assignment.ts";
+import { decodeNotice, wordNotice } from "@skein/client/model/chat/event-notice.ts";
 import { openPreview } from "@skein/shared/chat/push-preview.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
@@ -79,7 +80,9 @@ beforeEach(async () => {
       const preview = await openPreview(ana.space.core.device.suite, seed, fromBase64Url(data));
       const { secret = "", ids = [] } = phone?.blocking ?? {};
       if (preview && isBlockedPush(secret + space, ids, preview)) continue;
-      pushed.push(`${preview?.title}|${preview?.body}`);
+      const notice = preview?.notice && decodeNotice(preview.notice);
+      const body = notice ? wordNotice(notice, phone.texts.events, false) : preview?.body;
+      pushed.push(`${preview?.title}|${body}`);
     }
     return new Response("");
   };
@@ -126,6 +129,21 @@ it("sends push notifications for new messages, but not for notes, edits or react
   await ana.space.catalog.createNote("Menu");
   await say("語".repeat(500));
   expect(pushed).toEqual(["Ana in #general|Lunch?", `Ana in #general|${"語".repeat(160)}…`]);
+});
+
+it("leaves the wording of a notice about an event to the recipient's device", async () => {
+  const events = await ana.space.events();
+  const note = await events.create({ title: "Choir", when: { start: "2127-03-04", days: 1 } });
+  await events.invite(note, "2127-03-04", ana.channel.id);
+  await untilIdle(ana.browser, ben.browser);
+  await ben.channel.react(ben.channel.messages.get()[0].key, "1️⃣", true);
+  await untilIdle(ana.browser, ben.browser);
+  await closePhone();
+  phone = { ...phone, texts: { ...phone.texts, events: { ...phone.texts.events, locale: "de" } } };
+  await events.change(note, { kind: "cancel", scope: "all", key: "2127-03-04" });
+  await expect
+    .poll(() => pushed.at(-1), eventually)
+    .toBe("Ana mentioned you in #general|Event cancelled · Choir · Di., 4. März 2127");
 });
 
 it("pushes respect settings changed on another device while the phone's app is closed", async () => {

@@ -5,9 +5,12 @@ import { audienceTargets, chatTargets } from "@skein/client/features/agenda/targ
 import { eventNotesIn, lookOf } from "@skein/client/features/find/found-notes.ts";
 import { taskTargets } from "@skein/client/features/tasks/message-task.ts";
 import { translateMarkers } from "@skein/client/model/chat/markers.ts";
+import { noticeIn } from "@skein/client/model/chat/statements.ts";
+import { Element, plainText } from "@skein/client/model/content/content.ts";
 import type { EventChange } from "@skein/client/model/events/event.ts";
 import { plainLine } from "@skein/client/model/events/event-content.ts";
-import { eventYaml } from "@skein/client/model/events/event-properties.ts";
+import { announceEdit } from "@skein/client/runtime/events/announce-edits.ts";
+import { changeNote } from "@skein/client/runtime/notes/change-note.ts";
 import { loadTasks } from "@skein/client/runtime/tasks/stored-tasks.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import {
@@ -47,6 +50,24 @@ const eventOf = async ({ space }: Talker, note: DocumentId) =>
 const answer = ({ channel }: Talker, emoji: string) =>
   channel.react(channel.messages.get()[0].key, emoji, true);
 
+/** Each notice's fact with its times in UTC, then its mentions. */
+const noticesIn = ({ channel }: Talker): string[] =>
+  channel.messages.get().flatMap(({ statement, text }) => {
+    const notice = noticeIn(statement);
+    if (notice === undefined) return [];
+    const dates = notice.dates.map(
+      ({ start, former, isOngoing }) =>
+        `${start}${isOngoing ? " on" : ""}${former ? ` was ${former}` : ""}`,
+    );
+    const parts = [
+      notice.news,
+      ...dates,
+      notice.place,
+      text.split("\n")[1]?.split(", ").sort().join(", "),
+    ];
+    return parts.filter(Boolean).join(" ").replaceAll("2025-", "");
+  });
+
 async function invited(names: string[], event = choir) {
   const people = await talking(world, ...names);
   const events = await people[0].space.events();
@@ -72,12 +93,14 @@ it("mentions those who are going when their date moves or is cancelled", async (
   await change(ana, note, { kind: "cancel", scope: "following", key: "2025-07-16" });
   await change(ana, note, { kind: "cancel", scope: "one", key: "2025-07-02" });
   await synced();
-  expect(textsIn(ben.channel)).toEqual([
+  expect(textsIn(ben.channel)[0]).toBe(
     `📊 ${link} · 2025-07-01 19:00 UTC+02:00\n1️⃣ Going\n2️⃣ Maybe\n3️⃣ Not going`,
-    `*Event moved:* ${link} · 2025-07-02 20:00 UTC+02:00 and later dates (was 2025-07-01 19:00 UTC+02:00)\n@Ben`,
-    `*Event cancelled:* ${link} · 2025-07-09 20:00 UTC+02:00`,
-    `*Event cancelled:* ${link} · 2025-07-16 20:00 UTC+02:00 and later dates`,
-    `*Event cancelled:* ${link} · 2025-07-02 20:00 UTC+02:00\n@Ben`,
+  );
+  expect(noticesIn(ben)).toEqual([
+    "moved 07-02T18:00Z on was 07-01T17:00Z @Ben",
+    "cancelled 07-09T18:00Z",
+    "cancelled 07-16T18:00Z on",
+    "cancelled 07-02T18:00Z @Ben",
   ]);
   expect(translateMarkers(textsIn(ben.channel)[0])).toBe(`Event · ${link}`);
   expect([ben, cleo].map(({ space }: Talker) => space.chat.news.get()[0].mentions.length)).toEqual([
@@ -90,19 +113,136 @@ it("announces a change to dates without a card outside the thread of another dat
     people: [ana],
     note,
     synced,
-    link,
   } = await invited(["Ana"]);
   await change(ana, note, moveAll({ scope: "one", when: at("07-03T19:00") }));
   await change(ana, note, moveAll({ when: at("07-01T20:00") }));
   await synced();
   const [, ...notices] = ana.channel.messages.get();
-  expect(notices.map(({ text, answers }) => [text, answers !== undefined])).toEqual([
-    [`*Event moved:* ${link} · 2025-07-03 19:00 UTC+02:00 (was 2025-07-01 19:00 UTC+02:00)`, true],
-    [
-      `*Event moved:* ${link} · 2025-07-08 20:00 UTC+02:00 and later dates (was 2025-07-08 19:00 UTC+02:00)`,
-      false,
-    ],
+  expect(notices.map(({ answers }) => answers !== undefined)).toEqual([true, false]);
+  expect(noticesIn(ana)).toEqual([
+    "moved 07-03T17:00Z was 07-01T17:00Z",
+    "moved 07-08T18:00Z on was 07-08T17:00Z",
   ]);
+});
+
+/** Ben and Cleo are going to the first date. */
+async function going() {
+  const { people, ...rest } = await invited(["Ana", "Ben", "Cleo"]);
+  const [ana, ben, cleo] = people;
+  await Promise.all([answer(ben, "1️⃣"), answer(cleo, "1️⃣")]);
+  await rest.synced();
+  return { ana, ben, cleo, ...rest };
+}
+
+const corrected = { timeout: 60_000 };
+
+it("names the first date that changes, also if only a later one has a card", async () => {
+  const { ana, ben, note, synced } = await going();
+  await (await ana.space.events()).invite(note, "2025-07-29", ana.channel.id);
+  await synced();
+  await ben.channel.react(ben.channel.messages.get()[1].key, "1️⃣", true);
+  await synced();
+  await change(ana, note, { kind: "cancel", scope: "following", key: "2025-07-15" });
+  await change(ana, note, { kind: "restore", key: "2025-07-22" });
+  await change(
+    ana,
+    note,
+    moveAll({ scope: "following", key: "2025-07-15", when: at("07-17T19:00") }),
+  );
+  await synced();
+  expect(noticesIn(ben)).toEqual([
+    "cancelled 07-15T17:00Z on 07-29T17:00Z @Ben",
+    "restored 07-15T17:00Z on 07-29T17:00Z @Ben",
+    "moved 07-17T17:00Z on was 07-15T17:00Z 07-31T17:00Z was 07-29T17:00Z @Ben",
+  ]);
+});
+
+it("names the title, the reader's time and a new place in the chat and in Unread", async () => {
+  const { ana, ben, note, link, synced } = await going();
+  await change(ana, note, moveAll({ scope: "one", place: "Barn" }));
+  await synced();
+  const clock = new Date("2025-07-01T17:00Z").toLocaleTimeString([], { timeStyle: "short" });
+  const rest = new RegExp(`^ · Tue.* 2025.*${clock.replace(/\s/u, ".")} · New place: Barn$`, "iu");
+  const [line] = textsIn(ben.channel)[1].split("\n");
+  expect(line.replace(`Event changed · ${link}`, "")).toMatch(rest);
+  const [{ excerpt }] = ben.space.chat.news.get()[0].mentions;
+  expect(excerpt).toBe(line.replace(link, "Choir"));
+});
+
+it("words a notice that 0.5.0 stored for the reader, also in Unread", async () => {
+  const { ana, ben, link, synced } = await going();
+  await ana.channel.post(`*Event moved:* ${link} · 2025-07-02 (was 2025-07-01)\n@Ben`);
+  await synced();
+  const [{ excerpt }] = ben.space.chat.news.get()[0].mentions;
+  expect(excerpt).toMatch(/^Event moved · Choir · .*Jul.* \(was .*Jul.*\)$/u);
+});
+
+it.each([0, 1])(
+  "ends with the time that holds after rival moves, and after choice %i",
+  async (choice) => {
+    const { ana, ben, cleo, note, synced } = await going();
+    await ben.tab.app.setOffline(true);
+    await change(ana, note, moveAll({ when: at("07-01T09:00") }));
+    await change(ben, note, moveAll({ when: at("07-01T10:00") }));
+    await ben.tab.app.setOffline(false);
+    const utc = (value: string) => (value.includes("T09") ? "07-01T07:00Z" : "07-01T08:00Z");
+    await expect.poll(() => noticesIn(cleo), corrected).toHaveLength(3);
+    await synced();
+    const values = (await eventOf(ana, note)).conflicts.when;
+    expect(noticesIn(cleo).slice(2)).toEqual([
+      expect.stringMatching(`^moved ${utc(values[0])} .*was ${utc(values[1])} .*@Cleo`),
+    ]);
+    await change(ana, note, { kind: "choose", property: "when", value: values[choice] });
+    await synced();
+    expect(noticesIn(cleo).slice(3)).toEqual([
+      expect.stringMatching(
+        `^${choice ? "moved" : "confirmed"} ${utc(values[choice])} on.* @Ben, @Cleo$`,
+      ),
+    ]);
+  },
+);
+
+it.each(["cancels", "trashes"])(
+  "ends with the cancellation when one member %s and another moves",
+  async (how) => {
+    const { ana, ben, cleo, note, synced } = await going();
+    await ben.tab.app.setOffline(true);
+    if (how === "trashes") await ana.space.trashAndAnnounce(note, true);
+    else await change(ana, note, { kind: "cancel", scope: "all", key });
+    for (const clock of ["09:00", "10:00"])
+      await change(ben, note, moveAll({ when: at(`07-01T${clock}`) }));
+    await ben.tab.app.setOffline(false);
+    await expect.poll(() => noticesIn(cleo), corrected).toHaveLength(4);
+    await synced();
+    expect(noticesIn(cleo).slice(3)).toEqual(["cancelled 07-01T08:00Z on @Ben, @Cleo"]);
+  },
+);
+
+it("tells those who answered a card that a concurrent move did not know", async () => {
+  const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
+  const note = await (await ana.space.events()).create(choir);
+  await untilIdle(ana.browser, ben.browser, cleo.browser);
+  await ben.tab.app.setOffline(true);
+  await change(ben, note, moveAll({ when: at("07-01T10:00") }));
+  await (await ana.space.events()).invite(note, key, ana.channel.id);
+  await untilIdle(ana.browser, cleo.browser);
+  await answer(cleo, "1️⃣");
+  await ben.tab.app.setOffline(false);
+  await expect
+    .poll(() => noticesIn(cleo), corrected)
+    .toEqual(["moved 07-01T08:00Z was 07-01T17:00Z @Cleo"]);
+});
+
+it("alerts a member whose answer the author of a notice had not received", async () => {
+  const { people, note, synced } = await invited(["Ana", "Ben"]);
+  const [ana, ben] = people;
+  await ben.tab.app.setOffline(true);
+  await answer(ben, "2️⃣");
+  await change(ana, note, { kind: "cancel", scope: "one", key });
+  await ben.tab.app.setOffline(false);
+  await expect.poll(() => noticesIn(ben), eventually).toEqual(["cancelled 07-01T17:00Z"]);
+  await synced();
+  expect(ben.space.chat.news.get()[0].mentions).toHaveLength(1);
 });
 
 const foldersOf = ({ space }: Talker): string[][] => {
@@ -185,6 +325,7 @@ it("keeps concurrent changes, and offers two times until a member chooses", asyn
   expect(await eventOf(ana, note)).toEqual({
     ...merged,
     when: at("07-01T18:00"),
+    invitations: [{ ...merged.invitations[0], told: [`${times[0]}, Barn`] }],
     conflicts: undefined,
   });
 });
@@ -284,9 +425,9 @@ it.each(["note", "folder"])(
     for (const isTrashed of [true, true, false, false])
       expect(await ana.space.trashAndAnnounce(id, isTrashed)).toBe(true);
     await synced();
-    expect(textsIn(ben.channel).slice(1)).toEqual([
-      expect.stringMatching(/^\*Event cancelled.*\n@Ben$/),
-      expect.stringMatching(/^\*Event restored.*\n@Ben$/),
+    expect(noticesIn(ben)).toEqual([
+      "cancelled 07-01T17:00Z on @Ben",
+      "restored 07-01T17:00Z on @Ben",
     ]);
   },
 );
@@ -299,18 +440,29 @@ it("tells those who are going when edited properties move, break or restore the 
   } = await invited(["Ana", "Ben"]);
   await answer(ben, "1️⃣");
   await synced();
-  const events = await ana.space.events();
-  const first = eventYaml((await eventOf(ana, note))!);
-  const moved = first.replace("T19:00", "T20:00");
-  const steps = [first, `${first}\nroom: 2`, moved, moved.replace("T20:00", "T2"), moved];
-  for (const [at, after] of steps.slice(1).entries())
-    expect(await events.announceProperties(note, steps[at], after)).toBe(true);
+  const edit = async (from: string, to: string): Promise<void> => {
+    const target = { core: ana.space.core, notes: ana.space.notes.loaded, note };
+    const edited = await changeNote(target, "test", ([block, ...rest]) => [
+      new Element(
+        "codeBlock",
+        (block as Element).attributes,
+        plainLine(plainText([block]).replace(from, to)),
+      ),
+      ...rest,
+    ]);
+    await announceEdit(ana.space, note, [edited.before, edited.after]);
+  };
+  await edit("place:", "room: 2\nplace:");
+  await edit("when: 2025-07-01T19:00", "when: 2025-07-02T20:00");
+  await edit("T20:00", "T2");
+  await edit("T2/", "T20:00/");
   await synced();
-  expect(textsIn(ben.channel).slice(1)).toEqual(
-    ["moved", "cancelled", "restored"].map((news): unknown =>
-      expect.stringMatching(`^\\*Event ${news}.*07-01 20:00.*\n@Ben$`),
-    ),
-  );
+  expect(noticesIn(ben)).toEqual([
+    "moved 07-02T18:00Z on was 07-01T17:00Z @Ben",
+    "cancelled 07-02T18:00Z on @Ben",
+    "restored 07-02T18:00Z on @Ben",
+  ]);
+  expect((await eventOf(ben, note)).invitations).toMatchObject([{ keys: ["2025-07-02"] }]);
 });
 
 it("restores a version's text without moving the event", async () => {

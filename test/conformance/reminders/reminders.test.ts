@@ -97,6 +97,7 @@ it("follows an event that is declined, moved, cancelled, given another audience 
   const { events, note } = await goingTo({ when: evening, repeat: "FREQ=WEEKLY;COUNT=3" });
   await expectTimes().toEqual(dates("2025-06-10T16:00Z", "2025-06-17T16:00Z", "2025-06-24T16:00Z"));
   await expectBodies().toContainEqual(expect.stringMatching(/^Choir · .*2025.* · Hall$/u));
+  await ben.tab.app.setSetting(eventReminderKey(ben.space, note), "1 60");
   await remindAfterAnswer(ben.tab.app, ben.space, note, "2025-06-10", "not going");
   await events.change(note, { kind: "cancel", key: "2025-06-17", scope: "one" });
   const when = { ...evening, start: "2025-06-25T20:00" };
@@ -110,6 +111,40 @@ it("follows an event that is declined, moved, cancelled, given another audience 
   await board.catalog.trashNote(moved, true);
   await expectBodies().toEqual([]);
 });
+
+it.each([undefined, "FREQ=WEEKLY;COUNT=2"])(
+  "keeps an answer's effect when its date moves to another day (rule: %s)",
+  async (repeat) => {
+    const events = await ana.space.events();
+    const note = await events.create({ title: "Choir", when: evening, repeat });
+    await events.invite(note, "2025-06-10", ana.channel.id);
+    const { message } = (await events.readAll()).get(note).invitations[0];
+    const answer = (given: "going" | "not going", isWithdrawn = false) =>
+      remindAfterAnswer(ben.tab.app, ben.space, note, message, given, { isWithdrawn });
+    const later = (text: string) => (repeat ? [text] : []);
+    await answer("going");
+    await expectTimes().toEqual(dates("2025-06-10T16:00Z", ...later("2025-06-17T16:00Z")));
+    await answer("going", true);
+    await expectTimes().toEqual([]);
+    await ben.tab.app.setSetting(eventReminderKey(ben.space, note), "1 0");
+    await answer("going");
+    await expectTimes().toEqual(dates("2025-06-10T17:00Z", ...later("2025-06-17T17:00Z")));
+    await answer("not going");
+    const when = { ...evening, start: "2025-06-12T19:00" };
+    await events.change(note, {
+      kind: "move",
+      key: "2025-06-10",
+      scope: "all",
+      when,
+      repeat,
+      place: "",
+    });
+    await settle();
+    await expectTimes().toEqual(dates(...later("2025-06-19T17:00Z")));
+    await answer("not going", true);
+    await expectTimes().toEqual(dates("2025-06-12T17:00Z", ...later("2025-06-19T17:00Z")));
+  },
+);
 
 it("reminds of all-day events in the morning, 60 days ahead, and keeps the user's choice", async () => {
   const { note } = await goingTo({

@@ -3,6 +3,8 @@ import { hash } from "node:crypto";
 import { expect, it } from "vitest";
 import type { SpaceCore } from "@skein/client/engine/core/space-core.ts";
 import { readMoveNotice, writeMoveNotice } from "@skein/client/engine/relays/move-notice.ts";
+import { decodeNotice } from "@skein/client/model/chat/event-notice.ts";
+import { encodeNotice } from "@skein/client/model/events/encode-notice.ts";
 import type { RelayOrigin } from "@skein/client/transport/address.ts";
 import { relaySuite } from "@skein/server/base/suite.ts";
 import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
@@ -10,7 +12,7 @@ import { amendmentOf, encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import { openPreview, sealPreview } from "@skein/shared/chat/push-preview.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
 import { nobleSuite } from "@skein/shared/crypto/noble-suite.contract.ts";
-import { documentId, replicaId, spaceTag } from "@skein/shared/id/id.ts";
+import { documentId, idBytes, replicaId, spaceTag } from "@skein/shared/id/id.ts";
 import {
   formatMemberProof,
   memberProofLabel,
@@ -104,6 +106,54 @@ it.each([
     expect(amendmentOf(expected)).toEqual(erase);
   },
 );
+
+const notice = {
+  news: "moved",
+  note: documentId(ascending(0x40, 8)),
+  title: "Choir",
+  dates: [{ start: "2027-03-03T19:00Z", end: undefined, former: "2027-03-02", isOngoing: true }],
+  place: "Café",
+  card: { channel: documentId(ascending(0x30, 8)), message: `4711@${replica}:300:1` },
+} as const;
+
+it("an event's notice encodes to the expected bytes and back", () => {
+  const date = [text("2027-03-03T19:00Z"), "00", text("2027-03-02"), "01"];
+  const card = [notice.card.channel, text(notice.card.message)];
+  const expected = bytes(
+    "00",
+    notice.note,
+    text("Choir"),
+    "01",
+    ...date,
+    "01",
+    text("Café"),
+    "01",
+    ...card,
+  );
+  expect(encodeNotice(notice)).toEqual(expected);
+  expect(decodeNotice(expected)).toEqual(notice);
+  expect(decodeNotice(expected.with(0, 5))).toBeUndefined();
+});
+
+it("the longest notice fits in the longest push preview", async () => {
+  const [long, time] = ["語".repeat(200), "2027-03-03T19:00Z"];
+  const date = { start: time, end: time, former: time, isOngoing: true };
+  const card = { ...notice.card, message: `${2 ** 40}@${replica}:${2 ** 32}:255` };
+  const data = encodeNotice({ ...notice, title: long, place: long, dates: [date, date], card });
+  const sender = { member: toHex(ascending(0, idBytes.member)), filter: toHex(ascending(0, 64)) };
+  const preview = {
+    space,
+    ...card,
+    note: notice.note,
+    title: long,
+    body: long,
+    sender,
+    notice: data,
+  };
+  const sealed = await sealPreview(suite, x25519PublicKey(seed), preview);
+  expect((await openPreview(suite, seed, sealed))?.notice).toEqual(data);
+  expect(decodeNotice(data)?.place).toMatch(/^語+…$/u);
+});
 
 it("a repost encodes to the expected bytes and back", () => {
   const message = { lamport: 4_711, id: { replica, seq: 300, index: 1 } };

@@ -3,6 +3,7 @@ import { memo, useContext, useEffect, useId, useMemo, useRef, useState } from "r
 import { t } from "../../language/t.ts";
 import { isCallMessage } from "../../model/chat/call-messages.ts";
 import { reactionsBesideVotes } from "../../model/chat/reactions.ts";
+import { noticeIn } from "../../model/chat/statements.ts";
 import type { Message, MessageChannel } from "../../runtime/chat/api.ts";
 import { useAppNavigation } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
@@ -28,6 +29,7 @@ import "./message-row.css";
 
 const MessageActions = later(async () => (await import("./message-actions.tsx")).MessageActions);
 const MessagePoll = later(async () => (await import("./message-poll.tsx")).MessagePoll);
+const NoticeUpdate = later(async () => (await import("../events/notice-update.tsx")).NoticeUpdate);
 const MessageFiles = later(async () => (await import("../files/message-files.tsx")).MessageFiles);
 
 export interface MessageRowProps {
@@ -97,6 +99,7 @@ export const MessageRow = memo(function MessageRow({
   const { namesakes } = useContext(MentionContext);
   const textId = useId();
   const { poll } = message;
+  const notice = noticeIn(message.statement);
   const reactions = reactionsBesideVotes(message);
   // A call's outcome is stored as an edit, which the user did not make.
   const isEdited = message.earlier.some(
@@ -213,6 +216,13 @@ export const MessageRow = memo(function MessageRow({
                   mayMentionEveryone={message.mayMentionEveryone}
                 />
               )
+            )}
+            {notice && (
+              <Failure title={t("This event could not be read on this device.")}>
+                <Meanwhile fallback={null}>
+                  <NoticeUpdate notice={notice} />
+                </Meanwhile>
+              </Failure>
             )}
           </div>
         )}

@@ -1,8 +1,10 @@
 /** A link to a note from a message, labelled with the note's current title. */
-import { FileText } from "lucide-react";
+import { CalendarDays, FileText } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { pathOf } from "../../model/places/place.ts";
+import { useApp } from "../common/app-context.ts";
+import { useEvent } from "../common/use-event.ts";
 import { useLinkTarget } from "../common/use-link-target.ts";
 import { shownTitle } from "../../model/note/note-labels.ts";
 
@@ -18,6 +20,9 @@ export interface NoteLinkProps {
 
 export function NoteLink({ note, text, label, anchor, onFollow }: NoteLinkProps) {
   const target = useLinkTarget(note);
+  const app = useApp();
+  const event = useEvent(target && app.space(target.space), target?.row.id ?? note);
+  const Icon = typeof event === "object" ? CalendarDays : FileText;
   if (target === undefined)
     return <bdi>{label || (text === "Private note" ? t("Private note") : text)}</bdi>;
   const { space, row } = target;
@@ -27,7 +32,7 @@ export function NoteLink({ note, text, label, anchor, onFollow }: NoteLinkProps)
       onClick={onFollow}
       href={`#${pathOf({ kind: "note", space, note: row.id })}`}
     >
-      <FileText aria-hidden />
+      <Icon aria-hidden />
       <bdi>{label || shownTitle(row.title)}</bdi>
       {!label && anchor && ` › ${anchor}`}
       {row.trashed && ` ${t("(in the trash)")}`}

@@ -1,11 +1,10 @@
 /** An event in a chat: its current time from the note, and the answers from the message's poll. */
-import { type ReactNode, useCallback, useState } from "react";
+import { type ReactNode, useState } from "react";
 import { CalendarDays, Check } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { type EventMessage, startText } from "../../model/chat/event-messages.ts";
 import { pollResults } from "../../model/chat/poll-results.ts";
-import type { CalendarEvent } from "../../model/events/event.ts";
 import { ownZone } from "../../model/events/event-time.ts";
 import { answerLabels, answers } from "../../model/events/answers.ts";
 import {
@@ -15,19 +14,17 @@ import {
 } from "../../model/events/occurrences.ts";
 import { hasConflictAt } from "../../model/events/series-facts.ts";
 import { shownTitle } from "../../model/note/note-labels.ts";
+import { suggestedLeadTime } from "../../model/reminders/lead-times.ts";
 import { pathOf } from "../../model/places/place.ts";
 import { formatNames } from "../../language/formatting.ts";
 import type { Message, MessageChannel } from "../../runtime/chat/api.ts";
-import type { Space } from "../../engine/space.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { showNotice } from "../../ui/notices.tsx";
-import { useMaybeObservable, useNow } from "../../ui/observable.ts";
-import { useOpen } from "../../ui/use-open.ts";
+import { useNow } from "../../ui/observable.ts";
 import { useAppNavigation, useSpace } from "../common/app-context.ts";
 import { useMayWrite } from "../common/may-write.ts";
 import { useMayPost } from "../common/moderating.tsx";
-import { useLinkTarget } from "../common/use-link-target.ts";
 import { remindAfterAnswer } from "../reminders/event-answer.ts";
 import {
   notExported,
@@ -37,6 +34,7 @@ import {
   wantedOccurrence,
 } from "./event-actions.ts";
 import { EventFacts } from "./event-facts.tsx";
+import { useLinkedEvent } from "./use-linked-event.ts";
 
 interface EventCardProps {
   readonly id: string;
@@ -47,22 +45,10 @@ interface EventCardProps {
 }
 
 const namesMax = 8;
-const leaveOpen = (): void => {};
-
-function useEvent(space: Space | undefined, note: DocumentId): CalendarEvent | "reading" | "none" {
-  const watch = useCallback(async () => space && (await space.events()).watch(note), [space, note]);
-  const opening = useOpen(watch, leaveOpen);
-  const event = useMaybeObservable(opening.kind === "open" ? opening.value : undefined);
-  if (opening.kind === "failed") throw opening.error;
-  return space === undefined ? "none" : (event ?? "reading");
-}
 
 export function EventCard({ id, channel, message, card, isStop }: EventCardProps): ReactNode {
   const [here, { app, setSide }] = [useSpace(), useAppNavigation()];
-  const target = useLinkTarget(card.note as DocumentId);
-  const note = target?.row.id ?? (card.note as DocumentId);
-  const space = target?.row.trashed === false ? app.space(target.space) : undefined;
-  const found = useEvent(space, note);
+  const { target, note, space, found } = useLinkedEvent(card.note as DocumentId);
   const [zone] = useState(ownZone);
   const nowMs = useNow(60_000);
   const [isAsking, setAsking] = useState(false);
@@ -80,8 +66,11 @@ export function EventCard({ id, channel, message, card, isStop }: EventCardProps
 
   const answer = async (at: number, emoji: string, isGiven: boolean): Promise<void> => {
     await channel.react(message.key, emoji, isGiven);
-    if (space && occurrence)
-      await remindAfterAnswer(app, space, note, occurrence.key, isGiven ? answers[at] : undefined);
+    if (!space || !occurrence) return;
+    await remindAfterAnswer(app, space, note, invitation?.message ?? occurrence.key, answers[at]!, {
+      isWithdrawn: !isGiven,
+      leadTime: suggestedLeadTime(occurrence.time, nowMs, zone),
+    });
   };
   const ask = async (key: string): Promise<void> => {
     setAsking(true);
@@ -119,7 +108,9 @@ export function EventCard({ id, channel, message, card, isStop }: EventCardProps
             <strong>{t("This event was deleted, or is not available to you.")}</strong>
           )}
           {event && <strong className="event-warning">{t("Event cancelled")}</strong>}
-          {found === "reading" ? <p>…</p> : <s>{startText(card)}</s>}
+          {found === "reading" && <p>{t("This event is still loading.")}</p>}
+          {found === "failed" && <p>{t("This event could not be read on this device.")}</p>}
+          {(event ?? found === "none") && <s>{startText(card)}</s>}
         </div>
       )}
       {event && hasConflictAt(event, occurrence?.key ?? card.day) && (
@@ -133,7 +124,9 @@ export function EventCard({ id, channel, message, card, isStop }: EventCardProps
             key={emoji}
             className="event-answer message-stop"
             aria-pressed={isMine}
-            isDisabled={!mayWrite || !isOn || message.pending || message.poll?.isClosed === true}
+            isDisabled={
+              !mayWrite || !space || !isOn || message.pending || message.poll?.isClosed === true
+            }
             excludeFromTabOrder={!isStop}
             onPress={() => attempt(answer(at, emoji, !isMine), notSaved)}
           >

@@ -34,6 +34,8 @@ interface EventFormProps {
   readonly onSave: (values: EventValues) => Promise<string | undefined>;
   readonly onClose: () => void;
   readonly children?: ReactNode;
+  /** More fields, which depend on the schedule. They are hidden while it is invalid. */
+  readonly footer?: (schedule: Schedule) => ReactNode;
 }
 
 export function EventForm(props: EventFormProps): ReactNode {
@@ -47,10 +49,10 @@ export function EventForm(props: EventFormProps): ReactNode {
   const { values, change } = draft;
   const [problem, setProblem] = useState<string>();
   const [isBusy, setBusy] = useState(false);
+  const schedule = scheduleOf(values, initial, ownZone());
   const submit = async (): Promise<void> => {
     const [title, place] = [values.title.trim().toWellFormed(), values.place.trim()];
     if (hasTitle && title === "") return setProblem(t("Enter a title."));
-    const schedule = scheduleOf(values, initial, ownZone());
     if (typeof schedule === "string") return setProblem(schedule);
     setBusy(true);
     const refusal = await onSave({ ...schedule, title, place }).catch(() => notSaved);
@@ -99,6 +101,7 @@ export function EventForm(props: EventFormProps): ReactNode {
         onChange={(place) => change({ place })}
         maxLength={500}
       />
+      {typeof schedule !== "string" && props.footer?.(schedule)}
       <FormError>{problem}</FormError>
       <SubmitAction isBusy={isBusy}>{isBusy ? t("Saving") : props.action}</SubmitAction>
     </Form>

@@ -2,12 +2,7 @@
 import { type ReactNode, useMemo, useState } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
-import {
-  type CalendarEvent,
-  isAllDay,
-  type Occurrence,
-  type Scope,
-} from "../../model/events/event.ts";
+import { type CalendarEvent, type Occurrence, type Scope } from "../../model/events/event.ts";
 import { readEvent } from "../../model/events/event-properties.ts";
 import { ownZone } from "../../model/events/event-time.ts";
 import {
@@ -83,7 +78,7 @@ function Details({
           />
         )}
         {coming.some(({ isCancelled }) => !isCancelled) && (
-          <EventReminder space={space} note={note} isAllDay={isAllDay(occurrence.time)} />
+          <EventReminder space={space} note={note} event={event} occurrence={occurrence} />
         )}
       </div>
       <Actions note={note} event={event} occurrence={occurrence} readOnly={readOnly} />

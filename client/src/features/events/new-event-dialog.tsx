@@ -2,14 +2,21 @@
 import { type ReactNode, useState } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
+import type { Schedule } from "../../model/events/event.ts";
 import { dayOf, minuteMs, ownZone, wallTimeOf } from "../../model/events/event-time.ts";
+import { newLeadTime } from "../../model/reminders/lead-times.ts";
+import {
+  eventReminderKey,
+  type LeadTime,
+  leadTimeValue,
+} from "../../model/reminders/reminder-settings.ts";
 import { clock } from "../../platform/clock.ts";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Choice } from "../../ui/field.tsx";
 import { useFormDraft } from "../../ui/form-draft.ts";
 import { showNotice } from "../../ui/notices.tsx";
 import { useAppNavigation, useSpace } from "../common/app-context.ts";
-import { remindAfterAnswer } from "../reminders/event-answer.ts";
+import { ReminderChoice } from "../reminders/event-reminder.tsx";
 import { notPosted } from "./event-actions.ts";
 import { EventForm, type EventValues } from "./event-form.tsx";
 import { type EventTarget, Readers, spaceOf } from "./event-target.tsx";
@@ -47,6 +54,9 @@ export function NewEventDialog({
   // A restored draft must keep its readers.
   const choice = useFormDraft(`${draftKey}/target`, { value: targets[0].value });
   const target = targets.find(({ value }) => value === choice.values.value) ?? targets[0];
+  const [chosen, setChosen] = useState<LeadTime>();
+  const leadTimeFor = (schedule: Schedule): LeadTime =>
+    newLeadTime(schedule, chosen, clock.now(), ownZone());
   const create = async (values: EventValues): Promise<undefined> => {
     const space = await spaceOf(app, target);
     const events = await space.events();
@@ -56,7 +66,7 @@ export function NewEventDialog({
     const key = dayOf(values.when.start);
     const [posting] = await Promise.allSettled([
       target.channel === undefined || events.invite(note, key, target.channel),
-      remindAfterAnswer(app, space, note, key, "going"),
+      app.setSetting(eventReminderKey(space, note), leadTimeValue(leadTimeFor(values))),
     ]);
     const view = { label: t("View"), run: () => go({ kind: "note", space: space.tag, note }) };
     if (posting.status === "rejected" || !posting.value) showNotice(notPosted, view);
@@ -72,6 +82,14 @@ export function NewEventDialog({
         hasRepeat
         action={t("Create event")}
         onSave={create}
+        footer={(schedule) => (
+          <ReminderChoice
+            time={schedule.when}
+            isRepeated={schedule.repeat !== undefined}
+            value={leadTimeFor(schedule)}
+            onChange={setChosen}
+          />
+        )}
         onClose={onClose}
       >
         {targets.length > 1 && (

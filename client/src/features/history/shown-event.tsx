@@ -13,7 +13,7 @@ function linesOf(parts: readonly Shown<unknown>[], without: Change): string[] {
   const event = readEvent(texts.join(""));
   if (event === undefined) return [];
   return [...propertiesOf(event)]
-    .filter(([name]) => !/^(?:poll|uid|imported|was)/u.test(name))
+    .filter(([name]) => !/^(?:poll|told|uid|imported|was)/u.test(name))
     .map(([name, value]) =>
       [propertyDay(name), propertyText(event, name, value)].filter(Boolean).join(": "),
     );

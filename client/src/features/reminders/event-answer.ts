@@ -1,26 +1,26 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import {
-  eventReminderKey,
+  answerKey,
+  type LeadTime,
   leadTimeValue,
-  silencedKey,
+  silenced,
 } from "../../model/reminders/reminder-settings.ts";
 import type { Engine } from "../../engine/engine.ts";
 import type { Space } from "../../engine/space.ts";
 
 /**
- * Going or Maybe turns on the series' reminder, unless the user has made a choice. Not going
- * silences the occurrence `key` until that answer is changed or withdrawn.
+ * Going or Maybe turns on a reminder. Withdrawing them, or Not going, silences the occurrence.
+ * @param card the card's name, which follows its occurrence to other days, or else that one's key.
  */
-export async function remindAfterAnswer(
+export function remindAfterAnswer(
   app: Engine,
   space: Space,
   note: DocumentId,
-  key: string,
-  answer: "going" | "maybe" | "not going" | undefined,
+  card: string,
+  answer: "going" | "maybe" | "not going",
+  { isWithdrawn = false, leadTime = "60" }: { isWithdrawn?: boolean; leadTime?: LeadTime } = {},
 ): Promise<void> {
-  const [series, silenced] = [eventReminderKey(space, note), silencedKey(space, note, key)];
-  if (answer === "not going") return app.setSetting(silenced, "1");
-  if (app.setting(silenced).get()) await app.setSetting(silenced, "");
-  if (answer !== undefined && !app.setting(series).get())
-    await app.setSetting(series, leadTimeValue("60"));
+  const key = answerKey(space, note, card);
+  if (answer === "not going") return app.setSetting(key, isWithdrawn ? "" : silenced);
+  return app.setSetting(key, isWithdrawn ? silenced : leadTimeValue(leadTime));
 }

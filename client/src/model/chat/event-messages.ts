@@ -1,12 +1,12 @@
 /**
- * Recognises the chat messages about an event. They are stored in English, with a time that every
- * version can show, and are displayed in the reader's language and zone.
+ * Recognises an event's card, and the notices that releases up to 0.5.0 stored as English text. They
+ * are displayed in the reader's language and zone.
  */
 import { dateLocale } from "../../language/date-locale.ts";
 import { t } from "../../language/t.ts";
 import { readableDay } from "../text/date-text.ts";
-
-export type EventNews = "moved" | "changed" | "cancelled" | "restored";
+import type { EventNews } from "./event-notice.ts";
+import { noticePhrases } from "./notice-phrases.ts";
 
 export interface EventMessage {
   /** Undefined for a card. */
@@ -62,13 +62,7 @@ export function translateEventMessage(stored: string): string {
   const date = startText(message);
   const dates = isOngoing ? t("{date} and later dates", { date }) : date;
   const event = `[${title}](note:${note})`;
-  const heading = {
-    card: t("Event"),
-    moved: t("Event moved"),
-    changed: t("Event changed"),
-    cancelled: t("Event cancelled"),
-    restored: t("Event restored"),
-  }[news ?? "card"];
+  const heading = news ? noticePhrases()[news] : t("Event");
   // A card's own time would be out of date after a move.
   return `${heading} · ${event}${news ? ` · ${withFormerStart(dates, rest)}` : rest}`;
 }

@@ -4,6 +4,7 @@ import { locale, t } from "../../language/t.ts";
 import type { PushTexts } from "../../platform/push-port.ts";
 import { assignmentText } from "./assignment.ts";
 import { translateCallMessage } from "./call-messages.ts";
+import { noticePhrases } from "./notice-phrases.ts";
 import { notificationText, type Notified, pushText } from "./notification-text.ts";
 import { taskNoteTitle } from "../note/note-labels.ts";
 
@@ -64,6 +65,7 @@ export function pushTexts(): PushTexts {
     locale,
     newMessage: t("New message"),
     reminder: t("Reminder"),
+    events: noticePhrases(),
     nothingNew: t("Checked for new messages."),
     bodies: calls.map((english) => ({ english, translated: translateCallMessage(english) })),
     titles: [...titles.values()].sort((a, b) => fixedLength(b.english) - fixedLength(a.english)),

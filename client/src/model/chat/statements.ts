@@ -2,10 +2,12 @@
  * Words a statement: a message that stores a typed fact instead of a sentence. Each device words it
  * when it is shown, from its user's side and in their language and time zone.
  */
-import type { Statement } from "@skein/shared/crdt/op/amendment.ts";
+import type { Fact, Statement } from "@skein/shared/crdt/op/amendment.ts";
 import type { MemberId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
+import { decodeNotice, type EventNotice, wordNotice } from "./event-notice.ts";
 import type { MentionedText } from "./member-mentions.ts";
+import { noticePhrases } from "./notice-phrases.ts";
 
 export const topics = { event: 1, call: 2 } as const;
 
@@ -20,7 +22,15 @@ export interface Sides {
 /** Returns Markdown that mentions nobody, or undefined if the fact is malformed. */
 type Wording = (statement: Statement, sides: Sides) => string | undefined;
 
-const wordings: Readonly<Partial<Record<number, Wording>>> = {};
+export const noticeIn = (fact: Fact | undefined): EventNotice | undefined =>
+  fact?.topic === topics.event ? decodeNotice(fact.data) : undefined;
+
+const wordings: Readonly<Partial<Record<number, Wording>>> = {
+  [topics.event](statement) {
+    const notice = noticeIn(statement);
+    return notice && wordNotice(notice, noticePhrases(), true);
+  },
+};
 
 /** The sentence, followed by a line with the mentions in the post's text. */
 export function wordStatement(

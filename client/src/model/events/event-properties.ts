@@ -131,7 +131,9 @@ function eventOf(when: EventTime, written: Values): CalendarEvent {
     );
   const invitations = values.flatMap(([name, keys]): Invitation[] => {
     const [kind, channel, message = ""] = name.split(/[ /]/u);
-    return kind === "poll" ? [{ channel: channel as DocumentId, message, keys }] : [];
+    if (kind !== "poll") return [];
+    const told = written.get(`told ${channel}/${message}`);
+    return [{ channel: channel as DocumentId, message, keys, ...(told && { told }) }];
   });
   const optional: Omit<CalendarEvent, "when"> = {
     repeat: written.get("repeat")?.[0],
@@ -150,7 +152,7 @@ function eventOf(when: EventTime, written: Values): CalendarEvent {
     invitations: invitations.length > 0 ? invitations : undefined,
     conflicts: recordOf(
       values.filter(
-        ([name, all]) => all.length > 1 && !/^(?:poll|uid|imported|cancelled|was)/u.test(name),
+        ([name, all]) => all.length > 1 && !/^(?:poll|told|uid|imported|cancelled|was)/u.test(name),
       ),
     ),
   };
@@ -195,9 +197,10 @@ export function propertiesOf(event: CalendarEvent): Map<string, string> {
     ...byKey("except", event.exceptions, timeText, event.cancelledTimes),
     ...byKey("place", event.places, (place) => place || noPlace),
     ...byKey("title", event.titles, String),
-    ...(event.invitations ?? []).map(
-      ({ channel, message, keys }) => [`poll ${channel}/${message}`, keys[0]] as const,
-    ),
+    ...(event.invitations ?? []).flatMap(({ channel, message, keys, told }) => [
+      [`poll ${channel}/${message}`, keys[0]] as const,
+      [`told ${channel}/${message}`, told?.[0]] as const,
+    ]),
   ];
   return new Map(all.flatMap(([name, value]) => (value ? [[name, value]] : [])));
 }

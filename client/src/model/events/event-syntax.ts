@@ -1,7 +1,7 @@
 /** Recognises an event's properties by their text, so that the editor needs no parser for that. */
 
 const namePattern =
-  /^(?:when|repeat|place|uid|imported(?=: +1 [\da-f]{12} )|cancelled|poll [\da-f]{16}\/[\da-f@:]+|(?:was|from|place from) [\d-]{10}|(?:except|place|title) [\d-]{10}(?:T[\d:]{5,8})?)(?=: )/u;
+  /^(?:when|repeat|place|uid|imported(?=: +1 [\da-f]{12} )|cancelled|(?:poll|told) [\da-f]{16}\/[\da-f@:]+|(?:was|from|place from) [\d-]{10}|(?:except|place|title) [\d-]{10}(?:T[\d:]{5,8})?)(?=: )/u;
 
 /** Undefined for a property that does not belong to the event. */
 export const eventPropertyOf = (entry: string): string | undefined => namePattern.exec(entry)?.[0];

@@ -32,6 +32,8 @@ export interface Invitation {
   readonly message: string;
   /** The occurrence's key. Concurrent moves can leave several, of which one is current. */
   readonly keys: readonly string[];
+  /** What the card or its last notice said (told.ts). Concurrent notices leave several values. */
+  readonly told?: readonly string[] | undefined;
 }
 
 /**

@@ -2,19 +2,19 @@
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import { dateLocale } from "../../language/date-locale.ts";
 import { type CalendarEvent, isAllDay, type Occurrence } from "../events/event.ts";
-import { addDays, instantOf } from "../events/event-time.ts";
+import { minuteMs } from "../events/event-time.ts";
 import { occurrencesIn } from "../events/occurrences.ts";
 import { lineageOf } from "../note/derived-ids.ts";
 import { readableDay } from "../text/date-text.ts";
-import { morningOf, type Reminder } from "./reminder.ts";
-import { aheadDays } from "./reminder-settings.ts";
+import { dueMsFor, leadTimeAt } from "./lead-times.ts";
+import type { Reminder } from "./reminder.ts";
+import { aheadDays, type EventChoices } from "./reminder-settings.ts";
 
 interface RemindedEvent {
   readonly event: CalendarEvent;
   readonly title: string;
   readonly place: Extract<Reminder["place"], { kind: "note" }>;
-  readonly leadMs: number;
-  readonly isSilenced: (key: string) => boolean;
+  readonly choices: EventChoices;
 }
 
 /** A late reminder is useful until the event ends, and for this long after a short one starts. */
@@ -23,22 +23,24 @@ const lateMs = 15 * 60_000;
 const titleUnitsMax = 100;
 
 export function eventReminders(
-  { event, title, place, leadMs, isSilenced }: RemindedEvent,
+  { event, title, place, choices }: RemindedEvent,
   nowMs: number,
   zone: string,
 ): Reminder[] {
-  const range = { fromMs: nowMs - lateMs, toMs: nowMs + aheadDays * dayMs + leadMs, zone };
+  const range = { fromMs: nowMs - lateMs, toMs: nowMs + (aheadDays + 1) * dayMs, zone };
   return occurrencesIn(event, range)
-    .filter(({ key, isCancelled }) => !isCancelled && !isSilenced(key))
-    .map((occurrence) => {
+    .filter(({ isCancelled }) => !isCancelled)
+    .flatMap((occurrence) => {
       const { key, time, startMs, endMs } = occurrence;
+      const leadTime = leadTimeAt(event, choices, key);
+      if (leadTime === "none") return [];
+      const leadMs = Number(leadTime) * minuteMs;
+      if (startMs - leadMs >= nowMs + aheadDays * dayMs) return [];
       const name = (occurrence.title ?? title).slice(0, titleUnitsMax).toWellFormed();
       return {
         subject: `event ${lineageOf(place.note)} ${key}`,
         place,
-        dueMs: isAllDay(time)
-          ? instantOf(morningOf(addDays(time.start, leadMs < dayMs ? 0 : -1)), zone)
-          : startMs - leadMs,
+        dueMs: dueMsFor(time, leadMs, zone),
         expiresMs: Math.min(Math.max(endMs, startMs + lateMs), startMs + dayMs),
         text: [name, startText(occurrence, zone), occurrence.place].filter(Boolean).join(" · "),
       };

@@ -1,12 +1,12 @@
 import { expect, it } from "vitest";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
-import { leadTimeOf, messageRemindersIn, silencedKey } from "./reminder-settings.ts";
+import { answerKey, leadTimeOf, messageRemindersIn } from "./reminder-settings.ts";
 
 const [space, inner] = ["ab".repeat(16) as SpaceTag, "cd".repeat(16) as SpaceTag];
 const id = "0123456789abcdef" as DocumentId;
 
 it("reads the settings' first version, and skips past, malformed and newer values", () => {
-  expect(silencedKey({ tag: inner, within: space }, id, "2027-03-02")).toBe(
+  expect(answerKey({ tag: inner, within: space }, id, "2027-03-02")).toBe(
     `remind/event/${space}/0123456789ab/2027-03-02`,
   );
   expect(["1 10", "1 7", "2 10"].map(leadTimeOf)).toEqual(["10", "none", "none"]);

@@ -20,9 +20,25 @@ interface NoteHome {
 export const eventReminderKey = ({ tag, within }: NoteHome, note: DocumentId): string =>
   `${reminderPrefix}event/${within ?? tag}/${lineageOf(note)}`;
 
-/** Set to `1`, this silences one occurrence. */
-export const silencedKey = (space: NoteHome, note: DocumentId, occurrence: string): string =>
-  `${eventReminderKey(space, note)}/${occurrence}`;
+/** Holds `silenced` or a lead time. @param name a card's name, or an occurrence's key. */
+export const answerKey = (space: NoteHome, note: DocumentId, name: string): string =>
+  `${eventReminderKey(space, note)}/${name}`;
+
+export const silenced = "1";
+
+/** One event's settings, by the name in `answerKey`. The series' own has an empty name. */
+export type EventChoices = ReadonlyMap<string, string>;
+
+/** By `eventReminderKey`. */
+export function eventChoicesIn(settings: ReadonlyMap<string, string>): Map<string, EventChoices> {
+  const events = new Map<string, Map<string, string>>();
+  for (const [key, value] of settings) {
+    const [, event, name = ""] = /^(remind\/event\/\w+\/\w+)(?:\/(.+))?$/u.exec(key) ?? [];
+    if (event && value)
+      events.set(event, (events.get(event) ?? new Map<string, string>()).set(name, value));
+  }
+  return events;
+}
 
 export const leadTimeValue = (leadTime: LeadTime): string => `1 ${leadTime}`;
 

@@ -6,23 +6,17 @@ import type { CalendarEvent } from "../../model/events/event.ts";
 import { readEvent } from "../../model/events/event-properties.ts";
 import { dayOf } from "../../model/events/event-time.ts";
 import { successorOf } from "../../model/events/moved-keys.ts";
-import { firstKey } from "../../model/events/occurrences.ts";
 import type { Space } from "../../engine/space.ts";
 import { readTasks } from "../tasks/read-tasks.ts";
 import { announceChange } from "./announce.ts";
 
 const cancelled = (event: CalendarEvent): CalendarEvent => ({ ...event, isCancelled: true });
 
-const announce = (
-  space: Space,
-  note: DocumentId,
-  before: CalendarEvent,
-  after: CalendarEvent,
-): Promise<boolean> =>
-  announceChange(space, note, { kind: "cancel", scope: "all", key: firstKey(before) }, [
-    before,
-    after,
-  ]);
+/** Unreadable properties could not record the cancellation that was announced for them. */
+const untold = (event: CalendarEvent): CalendarEvent => ({
+  ...event,
+  invitations: event.invitations?.map((card) => ({ ...card, told: undefined })),
+});
 
 /** Call once the notes have entered or left the trash. Returns false if a reply was refused. */
 export async function announceTrash(
@@ -35,7 +29,7 @@ export async function announceTrash(
     const event = (await readTasks(space.core, note))?.[3];
     if (event?.invitations === undefined) continue;
     const [before, after] = isTrashed ? [event, cancelled(event)] : [cancelled(event), event];
-    isTold = (await announce(space, note, before, after)) && isTold;
+    isTold = (await announceChange(space, note, { before, after })) && isTold;
   }
   return isTold;
 }
@@ -49,7 +43,7 @@ export async function announceProperties(
   if (oldYaml === newYaml) return true;
   const [was, is] = [readEvent(oldYaml), readEvent(newYaml)];
   // Missing or unreadable properties take an event off the agenda, until they are corrected.
-  const before = was ?? (is && cancelled(is));
+  const before = was ?? (is && untold(cancelled(is)));
   if (before?.invitations === undefined) return true;
   const after = is ?? cancelled(before);
   // Unlike the form, such an edit does not move the cards along with a series.
@@ -57,7 +51,7 @@ export async function announceProperties(
     ...card,
     keys: card.keys.map((key) => successorOf(after, key, before, dayOf(after.when.start))),
   }));
-  return announce(space, note, before, { ...after, invitations });
+  return announceChange(space, note, { before, after: { ...after, invitations } });
 }
 
 const propertiesIn = (content: Content): string =>

@@ -1,42 +1,27 @@
-/** Posts an event's card in a chat, and replies to it when the event changes. */
+/** Posts an event's card in a chat, and replies to it when the event changes. Loads Yjs. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { eventMessageOf } from "../../model/chat/event-messages.ts";
 import { pollResults } from "../../model/chat/poll-results.ts";
-import type {
-  CalendarEvent,
-  EventChange,
-  Invitation,
-  Occurrence,
-} from "../../model/events/event.ts";
-import { dayOf, ownZone } from "../../model/events/event-time.ts";
+import { noMentions, topics } from "../../model/chat/statements.ts";
+import type { Occurrence } from "../../model/events/event.ts";
+import { withValues } from "../../model/events/event-properties.ts";
+import { ownZone } from "../../model/events/event-time.ts";
 import { answers } from "../../model/events/answers.ts";
-import { type Announcement, cardText, newsOf, newsText } from "../../model/events/invitation.ts";
-import {
-  comingOccurrences,
-  invitedOccurrence,
-  isSeries,
-  nextOccurrence,
-  ownTime,
-} from "../../model/events/occurrences.ts";
+import { encodeNotice } from "../../model/events/encode-notice.ts";
+import { cardText } from "../../model/events/invitation.ts";
+import { noticesOf, type PlannedNotice, type Revision } from "../../model/events/notices.ts";
 import { lineageOf } from "../../model/note/derived-ids.ts";
-import type { Message } from "../chat/api.ts";
+import type { Message, OpenChannel } from "../chat/api.ts";
 import { rosterOf } from "../api/roster.ts";
 import type { Space } from "../../engine/space.ts";
 import { mayPost, postSaved } from "../chat/service-posts.ts";
+import { rewriteEvent } from "./rewrite-event.ts";
 
 /** Keeps a reply within the size of a message. */
 const mentionsPerReply = 40;
 
-interface Notice extends Announcement {
-  readonly invitation: Invitation;
-  /** Whether the card is for this occurrence, so that its answers apply. */
-  readonly isAnswered: boolean;
-}
-
-const subjectOf = (space: Space, id: DocumentId): { id: DocumentId; title: string } => ({
-  id,
-  title: space.catalog.tree.get().get(id)?.title ?? "",
-});
+const titleOf = (space: Space, note: DocumentId): string =>
+  space.catalog.tree.get().get(note)?.title ?? "";
 
 export async function postCard(
   space: Space,
@@ -46,95 +31,103 @@ export async function postCard(
 ): Promise<string | undefined> {
   if (!mayPost(space, channel)) return undefined;
   const open = await space.chat.open(channel);
-  return postSaved(open, cardText(subjectOf(space, note), occurrence)).finally(() => open.close());
+  const text = cardText({ id: note, title: titleOf(space, note) }, occurrence);
+  return postSaved(open, text).finally(() => open.close());
 }
+
+export const plannedNotices = ({ core }: Space, revision: Revision): PlannedNotice[] =>
+  noticesOf(revision, { nowMs: core.device.env.clock.now(), zone: ownZone() });
 
 /** Returns false if a reply was refused. */
-export async function announceChange(
+export const announceChange = (
   space: Space,
   note: DocumentId,
-  change: EventChange,
-  [before, after]: readonly [CalendarEvent, CalendarEvent],
+  revision: Revision,
+): Promise<boolean> => postNotices(space, note, plannedNotices(space, revision));
+
+/** Returns false if a reply was refused. */
+export async function postNotices(
+  space: Space,
+  note: DocumentId,
+  notices: readonly PlannedNotice[],
 ): Promise<boolean> {
-  const nowMs = space.core.device.env.clock.now();
-  let isTold = true;
-  for (const notice of noticesOf(change, before, after, nowMs))
-    isTold = (await reply(space, note, notice)) && isTold;
-  return isTold;
+  const results: Posting[] = [];
+  for (const notice of notices) results.push(await post(space, note, notice));
+  await recordTold(
+    space,
+    note,
+    notices.filter(({ told }, at) => told && results[at] === "posted"),
+  );
+  return !results.includes("refused");
 }
 
-function noticesOf(
-  change: EventChange,
-  before: CalendarEvent,
-  after: CalendarEvent,
-  nowMs: number,
-): Notice[] {
-  const zone = ownZone();
-  const isOngoing = "scope" in change && change.scope !== "one" && isSeries(after);
-  const notice = (invitation: Invitation, was?: Occurrence, is?: Occurrence): Notice[] => {
-    // Both rival values were announced, so the choice is news even if it already applied.
-    const isChosen =
-      change.kind === "choose" &&
-      (change.property.match(/\d[\dT:-]+/u)?.[0] ?? is?.key) === is?.key;
-    const news =
-      newsOf(was, is) ?? (isChosen ? (is?.isCancelled ? "cancelled" : "changed") : undefined);
-    const occurrence = is ?? was;
-    const isOver = [was, is].every((each) => (each?.endMs ?? 0) < nowMs);
-    return news && occurrence && !isOver
-      ? [{ invitation, news, occurrence, former: was, isOngoing, isAnswered: true }]
-      : [];
-  };
-  const answered = (after.invitations ?? []).flatMap((now) => {
-    const old = before.invitations?.find(({ message }) => message === now.message) ?? now;
-    return notice(now, invitedOccurrence(before, old, zone), invitedOccurrence(after, now, zone));
+async function recordTold(
+  space: Space,
+  note: DocumentId,
+  posted: readonly PlannedNotice[],
+): Promise<void> {
+  if (posted.length === 0) return;
+  await rewriteEvent(space, note, (event, yaml) => {
+    const values = new Map<string, readonly string[]>();
+    for (const { invitation, told } of posted) {
+      const card = event.invitations?.find(({ message }) => message === invitation.message);
+      if (card === undefined || told === undefined) continue;
+      const name = `${card.channel}/${card.message}`;
+      // A value that has arrived meanwhile belongs to a notice that may be the last in the chat.
+      const rivals = (card.told ?? []).filter((value) => !told.before.includes(value));
+      values.set(`told ${name}`, [...new Set([told.after, ...rivals])]);
+      if (card.keys.join() !== invitation.keys.join()) values.set(`poll ${name}`, invitation.keys);
+    }
+    return { yaml: withValues(yaml, event, values) };
   });
-  const latest = after.invitations?.at(-1);
-  if (answered.length > 0 || latest === undefined || change.kind === "choose") return answered;
-  // Nobody was asked about this occurrence yet, but the chat should know.
-  const isAll = change.kind !== "restore" && change.scope === "all";
-  const find = (event: CalendarEvent, key: string): Occurrence | undefined => {
-    if (!isAll) return invitedOccurrence(event, { keys: [key] }, zone);
-    // A date that was moved separately does not move with its series.
-    const isRegular = (each: Occurrence): boolean => !each.isCancelled && !ownTime(event, each.key);
-    const [regular] =
-      change.kind === "move" ? comingOccurrences(event, nowMs, zone, 1, isRegular) : [];
-    return regular ?? nextOccurrence(event, nowMs, zone);
-  };
-  const isRekeyed = change.kind === "move" && change.scope === "following";
-  const newKey = isRekeyed ? dayOf(change.when.start) : change.key;
-  return notice(latest, find(before, change.key), find(after, newKey)).map((each) => ({
-    ...each,
-    isAnswered: false,
-  }));
 }
 
-async function reply(space: Space, note: DocumentId, notice: Notice): Promise<boolean> {
+/** Undefined if it has disappeared, or is not on this device. */
+export async function findCard(open: OpenChannel, name: string): Promise<Message | undefined> {
+  const key = await open.reach(name);
+  return open.messages.get().find((each) => each.key === key);
+}
+
+/** False if the card was deleted, or this note is a duplicate of the one that it is about. */
+export const isCardOf = (card: Message, note: DocumentId): boolean =>
+  lineageOf(eventMessageOf(card.text)?.note ?? "") === lineageOf(note);
+
+type Posting = "posted" | "needless" | "refused";
+
+async function post(space: Space, note: DocumentId, notice: PlannedNotice): Promise<Posting> {
   const { channel, message } = notice.invitation;
+  const isReply = notice.told !== undefined;
   // A guest's copy, or a note that has moved to other readers, has no access to the chat.
-  if (!space.chat.channels.get().some(({ id }) => id === channel)) return !notice.isAnswered;
+  if (!space.chat.channels.get().some(({ id }) => id === channel))
+    return isReply ? "refused" : "needless";
   const open = await space.chat.open(channel);
   try {
-    const key = await open.reach(message);
-    const card = open.messages.get().find((each) => each.key === key);
-    const linked = card && eventMessageOf(card.text)?.note;
-    // The card was deleted, or this note is a duplicate of the one that it is about.
-    if (card && lineageOf(linked ?? "") !== lineageOf(note)) return true;
-    const labels = card && notice.isAnswered ? attendeeLabels(space, card) : [];
+    const card = await findCard(open, message);
+    if (card && !isCardOf(card, note)) return "needless";
+    const labels = card && isReply ? attendeeLabels(space, card) : [];
     // Where only owners can post, a comment on the note carries the mentions.
     const comments = mayPost(space, channel) ? undefined : await space.comments.open(note);
     // A reply to another date's card would read as if that date had changed.
-    const parent = card && notice.isAnswered ? message : undefined;
+    const parent = card && isReply && !comments ? message : undefined;
+    const data = encodeNotice({
+      ...notice,
+      note,
+      title: titleOf(space, note),
+      card: isReply ? { channel, message } : undefined,
+    });
     let isPosted = true;
     do {
-      const some = labels.splice(0, mentionsPerReply);
-      const text = newsText(subjectOf(space, note), notice, some);
-      const name = await (comments
-        ? postSaved(comments.channel, text)
-        : postSaved(open, text, parent));
+      const mentions = labels.splice(0, mentionsPerReply).map((label) => `@${label}`);
+      const name = await postSaved(
+        comments?.channel ?? open,
+        mentions.join(", ") || noMentions,
+        parent,
+        { topic: topics.event, data },
+      );
       isPosted &&= name !== undefined;
     } while (labels.length > 0);
     comments?.close();
-    return isPosted;
+    return isPosted ? "posted" : "refused";
   } finally {
     open.close();
   }

@@ -80,7 +80,7 @@ export interface SpaceEvents {
   /** Like `read`, for every event, including archived and trashed ones. */
   readAll(): Promise<ReadonlyMap<DocumentId, CalendarEvent>>;
   /** One note's event. It does not wait for the other notes to be indexed. */
-  watch(note: DocumentId): Observable<CalendarEvent | "reading" | "none">;
+  watch(note: DocumentId): Observable<CalendarEvent | "reading" | "none" | "failed">;
   /** The note's text without its properties and formatting, but with its links' addresses. */
   description(note: DocumentId): Promise<string>;
   /** Resolves once `read` includes it. Rejects if the user cannot write. */

@@ -1,28 +1,22 @@
 /** Creates and changes events in their notes. Importing this file loads Yjs. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { Element, plainText } from "../../model/content/content.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
-import { isProperties } from "../../model/content/merge-properties.ts";
 import { changeEvent } from "../../model/events/change-event.ts";
 import { descriptionText } from "../../model/events/description-text.ts";
-import type { CalendarEvent, EventChange } from "../../model/events/event.ts";
-import { eventContent, plainLine } from "../../model/events/event-content.ts";
-import {
-  isWithinLimits,
-  readEvent,
-  withEvent,
-  withValues,
-} from "../../model/events/event-properties.ts";
+import type { EventChange } from "../../model/events/event.ts";
+import { eventContent } from "../../model/events/event-content.ts";
+import { withEvent, withValues } from "../../model/events/event-properties.ts";
 import { dayMs, ownZone } from "../../model/events/event-time.ts";
 import { invitedOccurrence } from "../../model/events/occurrences.ts";
+import { toldText } from "../../model/events/told.ts";
 import { eventFolderTitle } from "../../model/note/note-labels.ts";
 import type { EventResult, NewEvent } from "./api.ts";
 import type { Space } from "../../engine/space.ts";
 import { changeNote } from "../notes/change-note.ts";
 import { announceChange, postCard } from "./announce.ts";
 import { eventFolderId } from "./event-folder.ts";
+import { origin, rewriteEvent } from "./rewrite-event.ts";
 
-const origin = "event form";
 /** Older cards are dropped from the properties, and then rely on the date in their text. */
 const invitationRetentionMs = 90 * dayMs;
 
@@ -56,43 +50,8 @@ export async function readDescription(space: Space, note: DocumentId): Promise<s
   return text;
 }
 
-type Refusal = Exclude<EventResult, "saved" | "unannounced">;
-type Rewritten = readonly [before: CalendarEvent, after: CalendarEvent];
-
-async function rewrite(
-  space: Space,
-  note: DocumentId,
-  edit: (event: CalendarEvent, yaml: string) => { readonly yaml: string } | Refusal,
-): Promise<Rewritten | Refusal> {
-  const tree = space.catalog.tree.get();
-  if (tree.get(note) === undefined || tree.is("trashed", note)) return "gone";
-  let result: Rewritten | Refusal = "gone";
-  const { kind } = await changeNote(
-    { core: space.core, notes: space.notes.loaded, note },
-    origin,
-    (blocks) => {
-      for (const [at, block] of blocks.entries()) {
-        if (!isProperties(block)) continue;
-        const yaml = plainText([block]);
-        const before = readEvent(yaml);
-        if (before === undefined) continue;
-        const edited = edit(before, yaml);
-        if (typeof edited === "string") {
-          result = edited;
-          break;
-        }
-        const after = isWithinLimits(edited.yaml) ? readEvent(edited.yaml) : undefined;
-        result = after ? [before, after] : "refused";
-        if (after === undefined) break;
-        return blocks.with(at, new Element(block.name, block.attributes, plainLine(edited.yaml)));
-      }
-      return blocks;
-    },
-    // Concurrent changes then repeat a property instead of mixing its values.
-    { wholeWords: true },
-  );
-  return kind === "refused" ? kind : result;
-}
+const rewrite: typeof rewriteEvent = async (space, note, edit) =>
+  space.catalog.tree.get().is("trashed", note) ? "gone" : rewriteEvent(space, note, edit);
 
 export async function applyChange(
   space: Space,
@@ -109,7 +68,9 @@ export async function applyChange(
     return typeof after === "string" ? after : { yaml: withEvent(yaml, event, after) };
   });
   if (typeof result === "string") return result;
-  const isTold = await announceChange(space, note, change, result).catch(() => false);
+  const [before, after] = result;
+  const chosen = change.kind === "choose" ? change.property : undefined;
+  const isTold = await announceChange(space, note, { before, after, chosen }).catch(() => false);
   return isTold ? "saved" : "unannounced";
 }
 
@@ -130,7 +91,9 @@ export async function invite(
     const recent = (event.invitations ?? []).filter(
       (each) => (invitedOccurrence(event, each, zone)?.endMs ?? 0) > sinceMs,
     );
-    const invitations = [...recent, { channel, message, keys: [occurrence.key] }];
+    // A card names a time even if its date is cancelled, which a notice then corrects.
+    const told = [toldText(occurrence)];
+    const invitations = [...recent, { channel, message, keys: [occurrence.key], told }];
     return { yaml: withEvent(yaml, event, { ...event, invitations }) };
   });
   return true;

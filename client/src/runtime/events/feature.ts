@@ -15,6 +15,12 @@ declare module "../../engine/space.ts" {
   }
 }
 
+/** Only the app posts unprompted. A program's messages are those that it asks for. */
+export const eventCorrectionsFeature: Feature = {
+  name: "event corrections",
+  loadLeader: () => import("./leader.ts"),
+};
+
 export const eventsFeature: Feature = {
   name: "events",
   needs: [tasksFeature],

@@ -6,7 +6,6 @@ import {
   type FileRevision,
   type Revised,
 } from "../../model/events/ics/apply-revision.ts";
-import { firstKey } from "../../model/events/occurrences.ts";
 import { changeNote } from "../notes/change-note.ts";
 import { announceChange } from "./announce.ts";
 
@@ -32,8 +31,7 @@ export async function reviseEvent(
   if (revised === undefined || change.kind === "refused") return undefined;
   if (change.kind === "same") return revised;
   if (revised.title !== title) await space.notes.rename(note, revised.title);
-  const [, after] = revised.events;
-  const all = { kind: "cancel", scope: "all", key: firstKey(after) } as const;
-  await announceChange(space, note, all, revised.events);
+  const [before, after] = revised.events;
+  await announceChange(space, note, { before, after });
   return revised;
 }

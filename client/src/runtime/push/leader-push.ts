@@ -22,7 +22,6 @@ import { isTemporary, requestPush } from "./relay-request.ts";
 import { scheduleSecretOf } from "./schedule-secret.ts";
 import { PushSender } from "./sender.ts";
 import type { RetryingTask } from "../../platform/scheduler.ts";
-import { language } from "../../language/t.ts";
 
 import type { LeaderTab } from "../../engine/leader/leader-tab.ts";
 
@@ -157,7 +156,7 @@ export class LeaderPush {
       page: platform.replica === undefined ? "/" : `/?replica=${platform.replica}`,
       shows: lock?.state.get().hasPassphrase === true ? "nothing" : notifies,
       spaces: keys,
-      ...(language !== "en" && { texts: this.#own?.texts ?? (await loadTexts()) }),
+      texts: this.#own?.texts ?? (await loadTexts()),
       blocking: {
         secret: device.privacy.blockSecret,
         ids: [...new Set(held.all.get().flatMap(({ core }) => blockedIds(core)))],

@@ -8,6 +8,7 @@ import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import { isOthersTask } from "../../model/chat/assignment.ts";
 import { alerted } from "../../model/chat/member-mentions.ts";
 import { pushText } from "../../model/chat/notification-text.ts";
+import { topics } from "../../model/chat/statements.ts";
 import { isQuietIn } from "../../model/settings/push-preferences.ts";
 import type { Space } from "../../engine/space.ts";
 import { textOf } from "../messages/amended-messages.ts";
@@ -48,6 +49,10 @@ export function planPushes(
     // A closed app could not remove the notification when the message disappears.
     textFor: (reader: MemberId) =>
       each.expiry === undefined ? currentText(core, each, reader).text : "",
+    notice:
+      each.expiry === undefined && each.statement?.topic === topics.event
+        ? each.statement.data
+        : undefined,
     alerts: alerted(
       { ...textToShow(core, textOf(each)), mayMentionEveryone: mayMentionEveryone(core, each) },
       names,
@@ -88,6 +93,7 @@ export function planPushes(
       }),
       message: nameOfStamp({ id: signedId(authorsIn(core), newest.id), lamport: newest.lamport }),
       ...(target.shows === "nothing" ? { title: "", body: "" } : text),
+      ...(target.shows === "text" && newest.notice && { notice: newest.notice }),
     };
     return [{ recipient, seq: newest.id.seq, preview }];
   });

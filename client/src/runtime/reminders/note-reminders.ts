@@ -5,9 +5,9 @@ import { lineageOf } from "../../model/note/derived-ids.ts";
 import { morningOf, type RemindersIn } from "../../model/reminders/reminder.ts";
 import {
   aheadDays,
+  type EventChoices,
+  eventChoicesIn,
   eventReminderKey,
-  leadTimeOf,
-  silencedKey,
   taskRemindersKey,
   taskRemindersOff,
 } from "../../model/reminders/reminder-settings.ts";
@@ -31,12 +31,13 @@ export async function readNoteReminders(
   await space.catalog.untilCurrent();
   const { notes } = space.catalog.tree.get();
   const wantsTasks = settings.get(taskRemindersKey) !== taskRemindersOff;
-  const isNeeded = notes.some(({ id }) => wantsTasks || settings.has(eventReminderKey(space, id)));
+  const chosen = eventChoicesIn(settings);
+  const isNeeded = notes.some(({ id }) => wantsTasks || chosen.has(eventReminderKey(space, id)));
   const list = isNeeded ? await (await space.events()).read() : undefined;
   if (list === undefined) return { sources: [], isComplete: true };
   return {
     sources: [
-      ...(await eventSources(space, list, settings)),
+      ...(await eventSources(space, list, chosen)),
       ...(wantsTasks ? taskSources(space, list) : []),
     ],
     isComplete: list.state === "current",
@@ -46,17 +47,16 @@ export async function readNoteReminders(
 async function eventSources(
   space: Space,
   { eventsByNote }: TaskList,
-  settings: Settings,
+  chosen: ReadonlyMap<string, EventChoices>,
 ): Promise<RemindersIn[]> {
   const reminded = [...eventsByNote].flatMap(([note, event]) => {
-    const leadTime = leadTimeOf(settings.get(eventReminderKey(space, note)));
-    if (leadTime === "none") return [];
+    const choices = chosen.get(eventReminderKey(space, note));
+    if (choices === undefined) return [];
     return {
       event,
       title: space.catalog.tree.get().get(note)?.title.trim() || t("Untitled"),
       place: { kind: "note", space: space.tag, note } as const,
-      leadMs: Number(leadTime) * 60_000,
-      isSilenced: (key: string) => settings.get(silencedKey(space, note, key)) === "1",
+      choices,
     };
   });
   if (reminded.length === 0) return [];

@@ -125,15 +125,15 @@ export class TaskIndex {
     );
   }
 
-  watchEvent(note: DocumentId): Observable<CalendarEvent | "reading" | "none"> {
-    const event = new Cell<CalendarEvent | "reading" | "none">("reading");
+  watchEvent(note: DocumentId): Observable<CalendarEvent | "reading" | "none" | "failed"> {
+    const event = new Cell<CalendarEvent | "reading" | "none" | "failed">("reading");
     const read = async (): Promise<void> => {
       const { readTasks } = await import("./read-tasks.ts");
       const indexed = await readTasks(this.#space.core, note);
       const now = indexed === undefined ? "reading" : (indexed[3] ?? "none");
       if (!sameValue(now, event.get())) event.set(now);
     };
-    const tryRead = (): Promise<void> => read().catch(() => event.set("none"));
+    const tryRead = (): Promise<void> => read().catch(() => event.set("failed"));
     const soon = this.#space.core.device.scheduler.coalesce(0, tryRead, "task list");
     return {
       get: () => event.get(),

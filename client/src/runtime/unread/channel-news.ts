@@ -4,6 +4,7 @@
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import { assignedTask } from "../../model/chat/assignment.ts";
+import { eventMessageOf, translateEventMessage } from "../../model/chat/event-messages.ts";
 import { everybody, everyone } from "../../model/chat/inlines.ts";
 import { messagePlainText } from "../../model/chat/markdown.ts";
 import { excerptAt } from "../../model/text/words.ts";
@@ -43,11 +44,15 @@ export async function channelNews(
   const mine = core.nameOf(core.me);
   const mentions = messages
     .filter(({ namesMe }) => namesMe)
-    .map(({ message, author, text, stored }) => ({
+    .map(({ message, author, text, stored, isStatement }) => ({
       message,
       author,
       atMs: shownMs(stored.timeMs),
-      excerpt: excerptWith(messagePlainText(assignedTask(text) ?? text), mine),
+      excerpt:
+        isStatement || eventMessageOf(text)?.news
+          ? // A notice is shown whole, without its line of mentions.
+            messagePlainText(translateEventMessage(text).split("\n", 1).join())
+          : excerptWith(messagePlainText(assignedTask(text) ?? text), mine),
       ...(assignedTask(text) !== undefined && { isTask: true }),
     }));
   const isMore = uncovered.length >= looking.countMax;

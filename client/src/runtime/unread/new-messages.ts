@@ -11,6 +11,7 @@ import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import { isOthersTask } from "../../model/chat/assignment.ts";
 import { isImported } from "../../model/chat/imported.ts";
 import { alerted } from "../../model/chat/member-mentions.ts";
+import { topics } from "../../model/chat/statements.ts";
 import { amendedMessages, textOf } from "../messages/amended-messages.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import { nameOfStamp } from "../messages/message-views.ts";
@@ -26,6 +27,7 @@ export interface NewMessage {
   readonly author: MemberId | undefined;
   /** The current text. */
   readonly text: string;
+  readonly isStatement: boolean;
   /** Whether it mentions the user, or everyone in the channel. */
   readonly namesMe: boolean;
   /** The edit that added the mention, if the original text had none. */
@@ -62,6 +64,11 @@ export async function newsIn(
   const members = amended.length === 0 ? [] : [...core.membership.get().members.keys()];
   const names = members.map((member) => core.nameOf(member));
   const me = { id: core.me, name: core.nameOf(core.me) };
+  const attended = new Set<unknown>();
+  for (const each of amended.filter(({ statement }) => statement?.topic === topics.event)) {
+    const { concernsMe } = await import("./event-attendance.ts");
+    if (await concernsMe(core, each.statement)) attended.add(each);
+  }
   const messages = amended
     .filter((each) => !each.isDeleted && !isImported(each.message.text))
     .filter((each) => !core.rules.isBlocked(core.memberOf(each.message.id.replica)))
@@ -84,7 +91,8 @@ export async function newsIn(
         message: nameOfStamp({ id: signedId(authors, id), lamport }),
         author: core.memberOf(id.replica),
         text: currentText(core, each).text,
-        namesMe: isNamed,
+        namesMe: isNamed || attended.has(each),
+        isStatement: each.statement !== undefined,
         namedBy: edit?.id,
       };
     })

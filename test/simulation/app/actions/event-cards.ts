@@ -1,7 +1,7 @@
 /** Posting an event's card in a chat of its audience, and answering it. */
 import { pollResults } from "@skein/client/model/chat/poll-results.ts";
 import { cardIn } from "../checks/events.ts";
-import { type Card, type PlannedEvent, seriesDays } from "../model/events.ts";
+import { type Card, cardDays, type PlannedEvent, seriesDays } from "../model/events.ts";
 import { Register } from "../model/register.ts";
 import { counts } from "../model/rules.ts";
 import { all } from "../model/verdict.ts";
@@ -18,11 +18,11 @@ async function invite(turn: Turn, event: PlannedEvent): Promise<Card> {
   await shownEvent(turn, event);
   const events = await eventsOf(turn, note.audience);
   const isAllowed = all(mayChange(turn, note), mayWriteIn(turn, channel));
-  const posting = events.invite(note.place.note, seriesDays[repeat ? "one" : "all"], channel.id);
+  const key = repeat ? turn.pick(cardDays) : seriesDays.all;
+  const posting = events.invite(note.place.note, key, channel.id);
   if (!(await turn.attempt(posting, isAllowed))) throw new Refused("no card", isAllowed);
   const act = turn.did(`posts a card for ${note.title}`);
-  event.acts.push(act);
-  event.card = { channel, act, isDeleted: new Register(false), answers: new Map() };
+  event.card = { key, channel, act, isDeleted: new Register(false), answers: new Map() };
   return event.card;
 }
 
@@ -41,7 +41,6 @@ async function answerEvent(turn: Turn): Promise<void> {
     const answer = answers.get(turn.person) ?? new Register<string | undefined>(undefined);
     answer.write(act, text, () => counts(turn.model, act, audience, "editor"));
     answers.set(turn.person, answer);
-    event.acts.push(act);
   } finally {
     open.close();
   }

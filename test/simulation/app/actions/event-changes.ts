@@ -1,7 +1,6 @@
-/** Moving and cancelling events, also on two devices at once, and choosing between the results. */
-import type { EventChange, Scope } from "@skein/client/model/events/event.ts";
+/** Moving, cancelling and restoring events, also on two devices at once, and choosing between the results. */
+import type { CalendarEvent, EventChange, Scope } from "@skein/client/model/events/event.ts";
 import { onDay, timeText } from "@skein/client/model/events/event-time.ts";
-import { checkTold } from "../checks/events.ts";
 import { type PlannedEvent, seriesDays } from "../model/events.ts";
 import type { Act } from "../model/history.ts";
 import { counts } from "../model/rules.ts";
@@ -24,8 +23,6 @@ async function apply(
   const result = await turn.attempt(events.change(note.place.note, change), isAllowed);
   if (result !== "saved" && result !== "unannounced") throw new Refused(result, isAllowed);
   const act = turn.did(`changes ${note.title}: ${JSON.stringify(change)}`);
-  await checkTold(turn, event, change);
-  event.acts.push(act);
   return [act, () => counts(turn.model, act, note.audience, "editor")];
 }
 
@@ -54,6 +51,31 @@ export async function cancel(turn: Turn, event: PlannedEvent, scope: Scope): Pro
   else event.times[scope].write(act, "cancelled", isKept);
 }
 
+/** Undoes the widest cancellation that the device shows, after making one if there is none. */
+async function restoreEvent(turn: Turn): Promise<void> {
+  const event = await pickEvent(turn);
+  const cancelledIn = ({
+    isCancelled,
+    following,
+    exceptions,
+  }: CalendarEvent): Scope | undefined => {
+    if (isCancelled) return "all";
+    if (following?.[seriesDays.following] === "cancelled") return "following";
+    return exceptions?.[seriesDays.one] === "cancelled" ? "one" : undefined;
+  };
+  if (!cancelledIn(await shownEvent(turn, event)))
+    await cancel(turn, event, pickScope(turn, event));
+  const shown = await shownEvent(turn, event);
+  const scope = cancelledIn(shown);
+  skipUnless(scope !== undefined);
+  const key = seriesDays[scope];
+  const [act, isKept] = await apply(turn, event, { kind: "restore", key });
+  const former =
+    scope === "one" ? shown.cancelledTimes?.[key] : shown.cancelledSchedules?.[key]?.when;
+  if (scope === "all") event.isCancelled.write(act, false, isKept);
+  else event.times[scope].write(act, former && timeText(former), isKept);
+}
+
 /** Runs `task` on two devices, of which the first is offline meanwhile. */
 async function concurrently<T>(
   turns: readonly [Turn, Turn],
@@ -69,8 +91,8 @@ async function concurrently<T>(
   }
 }
 
-/** Two devices move an event at once. Then one of them chooses its own time, or both do. */
-async function chooseEventTime(turn: Turn): Promise<void> {
+/** An event, and two devices in sync that can change it. */
+async function rivalsFor(turn: Turn): Promise<[PlannedEvent, readonly [Turn, Turn]]> {
   const { sim, random } = turn;
   skipUnless(sim.isConnected(turn.device));
   const event = await pickEvent(turn);
@@ -82,7 +104,21 @@ async function chooseEventTime(turn: Turn): Promise<void> {
       (each) => listedNotes(each).includes(event.note) && mayChange(each, event.note) === "yes",
     );
   skipUnless(editors.includes(turn));
-  const both = [turn, turn.pick(editors.filter((each) => each !== turn))] as const;
+  return [event, [turn, turn.pick(editors.filter((each) => each !== turn))]];
+}
+
+/** Two devices each move or cancel some dates of an event at once, and nobody chooses. */
+async function changeEventApart(turn: Turn): Promise<void> {
+  const [event, both] = await rivalsFor(turn);
+  await concurrently(both, async (each) => {
+    await (turn.random.chance(0.6) ? move : cancel)(each, event, pickScope(each, event));
+  });
+}
+
+/** Two devices move an event at once. Then one of them chooses its own time, or both do. */
+async function chooseEventTime(turn: Turn): Promise<void> {
+  const { sim, random } = turn;
+  const [event, both] = await rivalsFor(turn);
   const scope = event.repeat && random.chance(0.4) ? "one" : "all";
   const property = scope === "all" ? "when" : `except ${seriesDays.one}`;
   const rivals = await concurrently(both, (each) => move(each, event, scope));
@@ -115,5 +151,7 @@ export const eventChanges: Feature = {
       await cancel(turn, event, pickScope(turn, event));
     },
   },
+  restoreEvent: { weight: 1, run: restoreEvent },
+  changeEventApart: { weight: 1.5, run: changeEventApart },
   chooseEventTime: { weight: 1.5, run: chooseEventTime },
 };

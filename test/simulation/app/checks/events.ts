@@ -1,7 +1,7 @@
 /** Every reader's agenda has each event, at a time that someone wrote, with its card and answers. */
 import { isDeepStrictEqual } from "node:util";
 import { pollResults } from "@skein/client/model/chat/poll-results.ts";
-import type { CalendarEvent, EventChange, EventTime } from "@skein/client/model/events/event.ts";
+import type { CalendarEvent, EventTime } from "@skein/client/model/events/event.ts";
 import { timeText } from "@skein/client/model/events/event-time.ts";
 import type { Message } from "@skein/client/runtime/chat/api.ts";
 import type { Space } from "@skein/client/engine/space.ts";
@@ -9,13 +9,11 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { type Card, type PlannedEvent, seriesDays } from "../model/events.ts";
 import type { Model } from "../model/model.ts";
 import type { Register } from "../model/register.ts";
-import { endsTrue, hasRole, noteExists, publishes, reads } from "../model/rules.ts";
+import { endsTrue, publishes } from "../model/rules.ts";
 import { all, not, type Verdict } from "../model/verdict.ts";
 import type { Simulation } from "../simulation.ts";
 import { readersOf, type Survey, type View } from "../survey.ts";
-import type { Turn } from "../turn.ts";
-
-const repliedWithinMs = 1_000;
+import { checkTold } from "./event-notices.ts";
 
 type Agenda = ReadonlyMap<DocumentId, CalendarEvent>;
 
@@ -34,7 +32,7 @@ export async function checkEvents(sim: Simulation, survey: Survey): Promise<void
       for (const event of events.filter(({ note }) => note.audience === audience)) {
         const shown = agenda.get(event.note.place.note);
         if (shown !== undefined) checkChanges(sim, view, event, shown);
-        await checkCard(sim, view, space, event);
+        await checkCard(sim, view, space, event, shown);
       }
     }
   }
@@ -110,6 +108,7 @@ async function checkCard(
   view: View,
   space: Space,
   event: PlannedEvent,
+  listed: CalendarEvent | undefined,
 ): Promise<void> {
   const { card, note } = event;
   if (card === undefined || cardExists(sim.model, card) !== "yes") return;
@@ -122,46 +121,5 @@ async function checkCard(
     const answer = card.answers.get(person) ?? { final: [undefined] };
     expectValue(sim, "an answer", `${person.name} for ${where}`, shown, answer);
   }
-}
-
-/**
- * A change of the card's occurrence gets a reply that mentions those who may come. Call it before
- * the model records the change. The convergence check then requires the reply on every device.
- */
-export async function checkTold(
-  turn: Turn,
-  event: PlannedEvent,
-  change: EventChange,
-): Promise<void> {
-  const { sim, model, device } = turn;
-  const { card, note, acts, times, isCancelled } = event;
-  if (card === undefined || !("scope" in change) || change.scope === "following") return;
-  // An event that was made for a reminder may be over, and its change is then no news.
-  if (times.all.ever.some((time = "") => time < seriesDays.all)) return;
-  const isKnown = acts.every((act) => model.history.knownTo(device).has(act));
-  const isAffected = !isCancelled.ever.includes(true) && !times.one.ever.some(Boolean);
-  const isDue = all(
-    cardExists(model, card),
-    noteExists(model, note),
-    hasRole(note.audience, turn.person, "editor"),
-  );
-  if (
-    !isKnown ||
-    !isAffected ||
-    isDue !== "yes" ||
-    card.channel.isAnnouncementOnly.ever.includes(true)
-  )
-    return;
-  await sim.kernel.sleep(repliedWithinMs);
-  const news = change.kind === "move" ? "moved" : "cancelled";
-  const reply = (await messagesBeside(turn.space(note.audience), card)).findLast(
-    ({ isMine, text }) => isMine && text.includes(note.title) && text.includes(news),
-  );
-  if (reply === undefined) return sim.fail("a change of an event is not announced", note.title);
-  for (const [person, { final }] of card.answers) {
-    if (person === turn.person || reads(model, note.audience, person) !== "yes") continue;
-    const isMentioned = reply.text.includes(`@${person.name}`);
-    if (final.every((answer) => (answer === "Going" || answer === "Maybe") !== isMentioned))
-      sim.fail("the wrong members are told of a change", `${person.name}: ${reply.text}`);
-  }
+  if (listed !== undefined) await checkTold(sim, space, note, card, row, listed, where);
 }

@@ -3,14 +3,19 @@ import type { Act } from "./history.ts";
 import type { Channel, Note, Person } from "./model.ts";
 import { Register } from "./register.ts";
 
-/** The days of a weekly series that a change of each scope starts from. A card is for `one`. */
+/** The days of a weekly series that a change of each scope starts from. */
 export const seriesDays = {
   all: "2027-03-16",
   one: "2027-03-23",
   following: "2027-03-30",
 } as const;
 
+/** A series' card is for one of these. Only the second is among the `following` dates. */
+export const cardDays = [seriesDays.one, "2027-04-06"] as const;
+
 export interface Card {
+  /** Its occurrence's key. */
+  readonly key: string;
   readonly channel: Channel;
   readonly act: Act;
   readonly isDeleted: Register<boolean>;
@@ -26,8 +31,6 @@ export class PlannedEvent {
   readonly isCancelled = new Register(false);
   /** Every time that someone entered, even without the role for it. */
   readonly written: Set<string>;
-  /** Everything that was done to it or its card. */
-  readonly acts: Act[];
   card: Card | undefined;
 
   constructor(note: Note, time: string, repeat: string | undefined) {
@@ -36,6 +39,5 @@ export class PlannedEvent {
     this.repeat = repeat;
     this.times = { all: register(time), one: register(), following: register() };
     this.written = new Set([time]);
-    this.acts = [note.created];
   }
 }

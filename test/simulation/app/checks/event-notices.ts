@@ -1,0 +1,74 @@
+/** The last word about a card is the time that holds, and it alerts exactly those who may come. */
+import { noticeIn } from "@skein/client/model/chat/statements.ts";
+import type { CalendarEvent } from "@skein/client/model/events/event.ts";
+import { invitedOccurrence } from "@skein/client/model/events/occurrences.ts";
+import { type Message, type OpenChannel, stampOfName } from "@skein/client/runtime/chat/api.ts";
+import { concernsMe } from "@skein/client/runtime/unread/event-attendance.ts";
+import type { Space } from "@skein/client/engine/space.ts";
+import type { Card } from "../model/events.ts";
+import type { Note } from "../model/model.ts";
+import type { Simulation } from "../simulation.ts";
+
+const attends = (answer: string | undefined): boolean => answer === "Going" || answer === "Maybe";
+
+const stamped = (channel: OpenChannel): { message: Message; name: string; lamport: number }[] =>
+  channel.messages.get().map((message) => {
+    const name = channel.nameOf(message.key) ?? "";
+    return { message, name, lamport: stampOfName(name)?.lamport ?? 0 };
+  });
+
+/** Oldest first, from the card's channel and from the note's comments. */
+async function noticesFor(space: Space, note: Note, card: Card, row: Message): Promise<Message[]> {
+  const [chat, comments] = [
+    await space.chat.open(card.channel.id),
+    await space.comments.open(note.place.note),
+  ];
+  const all = [...stamped(chat), ...stamped(comments.channel)];
+  chat.close();
+  comments.close();
+  const name = all.find(({ message }) => message.key === row.key)?.name;
+  return all
+    .filter(
+      ({ message }) => !message.isRefused && noticeIn(message.statement)?.card?.message === name,
+    )
+    .sort((a, b) => a.lamport - b.lamport)
+    .map(({ message }) => message);
+}
+
+export async function checkTold(
+  sim: Simulation,
+  space: Space,
+  note: Note,
+  card: Card,
+  row: Message,
+  event: CalendarEvent,
+  where: string,
+): Promise<void> {
+  const holds = invitedOccurrence(event, { keys: [card.key] }, "UTC");
+  // There is nothing to attend once it is over.
+  if (holds !== undefined && holds.endMs < space.core.device.env.clock.now()) return;
+  const notices = await noticesFor(space, note, card, row);
+  const last = notices.at(-1);
+  const notice = noticeIn(last?.statement);
+  const [, day, clock, offset] = /· (\S+) (\S+) UTC(\S+)/u.exec(row.text) ?? [];
+  const start = notice?.dates.at(-1)?.start ?? `${day}T${clock}${offset}`;
+  const told = notice?.news === "cancelled" ? "cancelled" : new Date(start).toJSON();
+  const expected = holds?.isCancelled === false ? new Date(holds.startMs).toJSON() : "cancelled";
+  if (told !== expected)
+    sim.fail(
+      "the last word about an event is not what holds",
+      `${where}: ${told}, not ${expected}`,
+    );
+  for (const person of sim.model.people) {
+    const answers = card.answers.get(person);
+    const isMentioned = notices.some(({ mentions }) =>
+      mentions?.some(({ members }) => members.includes(person.id)),
+    );
+    if (isMentioned && !answers?.ever.some(attends))
+      sim.fail("the wrong members are told of a change", `${person.name} for ${where}`);
+    if (last === undefined || person.id !== space.core.me) continue;
+    const isAlerted = await concernsMe(space.core, last.statement);
+    if ((answers?.final ?? [undefined]).every((answer) => attends(answer) !== isAlerted))
+      sim.fail("the wrong members are told of a change", `${person.name} for ${where}`);
+  }
+}
