@@ -159,10 +159,10 @@ function Preview({ preview, choices, onChoose }: PreviewProps): ReactNode {
         toggle("includesPrivate", t("Share private events too"), includesPrivate === true)}
       {(choices.cancelsMissing !== undefined || preview.omitsEvents) &&
         toggle("cancelsMissing", t("Cancel events that are not in this file"), cancelsMissing)}
-      <div>
+      <div className="agenda-preview">
         <p role="alert">
           {preview.added.length + preview.updated.length > 0
-            ? t("Nothing has been imported yet.")
+            ? t("Check these events before you import them.")
             : t("This import would add and change nothing.")}
         </p>
         {groups.map((group) => (

@@ -45,7 +45,7 @@ function linesOf({ event, before, isPrivate }: PreviewedEvent): string[] {
     lines.push(t("Changed dates: {dates}", { dates: dates.join(" · ") }));
   }
   if (event.conflicts)
-    lines.push(t("A member’s change stays. The event will offer the file’s version too."));
+    lines.push(t("The version here stays where it conflicts. The event will offer both."));
   return lines;
 }
 

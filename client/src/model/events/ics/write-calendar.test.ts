@@ -59,12 +59,13 @@ test("writes the last day instead of a count if the rule may not match the first
   expect(writeCalendar([{ note, title: "Bins", event }], 0)).toContain("BYDAY=FR;UNTIL=20270305\r");
 });
 
-test("gives a later export a higher SEQUENCE", () => {
+test("gives a later export a higher SEQUENCE and its time", () => {
   const entry = { note, title: "Choir", event: readEvent(weekly)! };
   const [first = 0, second] = ["2027-03-01T10:00Z", "2027-03-01T10:01Z"].map((time) =>
     Number(/^SEQUENCE:(\d+)/m.exec(writeCalendar([entry], Date.parse(time)))?.[1]),
   );
   expect(second).toBeGreaterThan(first);
+  expect(writeCalendar([entry], Date.parse("2027"))).toContain("LAST-MODIFIED:20270101T000000Z");
 });
 
 test("exports the cancellation of a stretch that had its own UID", () => {
