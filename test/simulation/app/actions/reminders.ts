@@ -38,6 +38,8 @@ async function remindOfEvent(turn: Turn): Promise<void> {
   await sim.sync();
 
   skipUnless(nowMs() < dueMs);
+  // A conversation that blocking hides must stay silent.
+  const isHidden = asker.space(audience).description.get().isBlocked;
   const tabs = devices.flatMap((device) =>
     device.tabs.map(({ app }) => ({ device, reminders: app.reminders() })),
   );
@@ -45,7 +47,7 @@ async function remindOfEvent(turn: Turn): Promise<void> {
   for (const { device, reminders } of tabs) {
     const { notices } = (await reminders).state.get();
     const shown = notices.filter(({ text }) => text.includes(note.title)).length;
-    const due = Number(isOn && device.person === asker.person);
+    const due = Number(isOn && device.person === asker.person && !isHidden);
     if (shown === due) continue;
     const summary = shown < due ? "a reminder is missing" : "an unwanted reminder is shown";
     sim.fail(summary, `${note.title} on ${device.name}`);
