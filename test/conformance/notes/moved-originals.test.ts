@@ -4,7 +4,8 @@ import { plainText } from "@skein/client/model/content/content.ts";
 import type { NotePlace } from "@skein/client/runtime/audiences/sharing-api.ts";
 import { withPair } from "@skein/client/runtime/audiences/note-pair.ts";
 import { editsOf } from "@skein/client/runtime/audiences/note-ref.ts";
-import { recordMove } from "@skein/client/runtime/audiences/records.ts";
+import { readRecords, recordMove } from "@skein/client/runtime/audiences/records.ts";
+import { retireOriginal } from "@skein/client/runtime/audiences/retire-original.ts";
 import type { Space } from "@skein/client/engine/space.ts";
 import { readThreads } from "@skein/client/runtime/export/comments.ts";
 import { type Person, spaceOf, together } from "../../support/app-people.ts";
@@ -212,4 +213,26 @@ it("a private draft is erased with its shared note, also if that has moved on to
   await committee.deletion.request([moved.note]);
   await idle(ana, ben);
   expect(await recoverableOnDevice(mine.core)).not.toMatch(/Plums/u);
+});
+
+it("a check that runs just after an original's erasure does not take it for restored", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const mine = await onlyMe(ben);
+  const shared = await move(ben, await written(ben, mine, "Draft", "Plums"), ben.space);
+  await idle(ana, ben);
+  const back = await move(ben, shared, mine);
+  await idle(ana, ben);
+  expect(titles(ben.space)).not.toContain("Draft");
+
+  const record = (await readRecords(mine.core)).moves.find(({ note }) => note === back.note)!;
+  await retireOriginal(
+    ben.space.engine.held,
+    { space: ben.space, note: shared.note },
+    mine,
+    record,
+  );
+  await idle(ana, ben);
+  // Otherwise the shared note counts as deleted, and the first draft is erased with it.
+  expect(ben.space.core.rules.deletions.moves.get()).toMatchObject([{ step: "erase" }]);
+  expect(titles(mine)).toEqual(["Draft", "Draft"]);
 });

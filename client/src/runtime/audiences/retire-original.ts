@@ -28,6 +28,8 @@ export async function retireOriginal(
     .get()
     .find(({ original, copy }) => original === from.note && copy === record.note);
   await catalog.catchUp();
+  // The original was erased meanwhile. It is out of the trash, but not restored.
+  if (catalog.tree.get().get(from.note) === undefined) return undefined;
   // An original that was restored from the trash is an independent note from now on.
   if (!catalog.tree.get().is("trashed", from.note) || known?.step === "withdraw") {
     if (known && known.step !== "withdraw") await appendMove(core, { ...known, step: "withdraw" });
