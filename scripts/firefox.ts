@@ -27,6 +27,9 @@ export function firefoxLaunchOptions() {
       // A mock camera and microphone, which need no permission.
       "media.navigator.streams.fake": true,
       "media.navigator.permission.disabled": true,
+      // The machine may have no network apart from loopback.
+      "media.peerconnection.ice.loopback": true,
+      "media.peerconnection.ice.obfuscate_host_addresses": false,
     },
   };
 }

@@ -10,6 +10,6 @@ export default defineConfig({
   use: {
     ...chromium.use,
     actionTimeout: 40_000,
-    launchOptions: headlessShell(...fakeMediaDevices),
+    launchOptions: headlessShell(...fakeMediaDevices, "--allow-loopback-in-peer-connection"),
   },
 });

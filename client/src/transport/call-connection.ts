@@ -3,7 +3,12 @@
  * so turning the camera on or sharing a screen needs no new negotiation.
  */
 import type { CallConnection, ConnectionHost, ConnectionPlan } from "../platform/call-port.ts";
-import { readCandidate, withoutAddresses, writeCandidate } from "./session-description.ts";
+import {
+  readCandidate,
+  withoutAddresses,
+  withoutStrayFeedback,
+  writeCandidate,
+} from "./session-description.ts";
 
 /** What to send, and where to play the other side. */
 interface Feed {
@@ -108,7 +113,7 @@ export class BrowserCallConnection implements CallConnection {
     const description = await (isOfferer
       ? peer.createOffer({ iceRestart: round > 0 })
       : peer.createAnswer());
-    const sdp = withoutAddresses(description.sdp ?? "");
+    const sdp = withoutAddresses(withoutStrayFeedback(description.sdp ?? ""));
     const user = /^a=ice-ufrag:(\S+)/mu.exec(sdp)?.[1] ?? "";
     this.#round = { number: round, user, hasRemote: !isOfferer, candidates: 0 };
     this.#host.onDescribed(round, sdp);

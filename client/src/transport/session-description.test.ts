@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { withoutAddresses } from "./session-description.ts";
+import { withoutAddresses, withoutStrayFeedback } from "./session-description.ts";
 
 describe("withoutAddresses", () => {
   it("removes candidates and connection addresses, and keeps every other line", () => {
@@ -35,4 +35,10 @@ describe("withoutAddresses", () => {
     const sdp = ["v=0", "A=Candidate:1 1 udp 1 203.0.113.7 9 typ host", "C=IN IP4 203.0.113.7"];
     expect(withoutAddresses(sdp.join(separator))).toBe("v=0\r\nc=IN IP4 0.0.0.0");
   });
+});
+
+it("removes feedback lines only for codecs that a description lacks", () => {
+  const kept = ["a=rtcp-fb:120 nack pli", "a=rtcp-fb:* nack", "a=rtpmap:120 VP8/90000", ""];
+  const sdp = ["a=rtcp-fb:12 nack", "a=rtcp-fb:121 ccm fir", ...kept].join("\r\n");
+  expect(withoutStrayFeedback(sdp)).toBe(kept.join("\r\n"));
 });

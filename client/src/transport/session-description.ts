@@ -83,3 +83,9 @@ export const withoutAddresses = (sdp: string): string =>
     .filter((line) => !/^\s*a=(?:candidate|remote-candidates|end-of-candidates|rtcp:)/i.test(line))
     .map((line) => (/^\s*c=/i.test(line) ? "c=IN IP4 0.0.0.0" : line))
     .join("\r\n");
+
+/** Firefox keeps the feedback lines of codecs that were left out, and Chromium refuses such an offer. */
+export const withoutStrayFeedback = (sdp: string): string =>
+  sdp.replaceAll(/^a=rtcp-fb:(\d+) .*\r\n/gmu, (line, codec: string) =>
+    sdp.includes(`a=rtpmap:${codec} `) ? line : "",
+  );

@@ -17,7 +17,7 @@ export interface CallProbe {
 declare const callProbe: CallProbe;
 
 /** Runs in the page. Chromium's mock microphone is the same for all of a browser's contexts. */
-function installProbe(hertz: number) {
+export function installProbe(hertz: number) {
   const peers: RTCPeerConnection[] = [];
   const players = new Map<HTMLMediaElement, AnalyserNode>();
   let context: AudioContext | undefined;
