@@ -95,6 +95,7 @@ class FakeMedia implements CallMedia {
     this.#change({ video }, video === "off" ? undefined : video);
   }
 
+  startSound = () => {};
   listDevices = async () => [];
   chooseDevice = async () => {};
   connect = (host: ConnectionHost) => new FakeConnection(this.#device, host);

@@ -3,6 +3,9 @@ import type { VideoSource } from "@skein/shared/protocol/call-signal.ts";
 import type { Candidate } from "@skein/shared/protocol/signal.ts";
 import type { Observable } from "./observable.ts";
 
+/** Each participant uploads a copy of their media to every other. */
+export const otherParticipantsMax = 7;
+
 export type DeviceKind = "audioinput" | "videoinput" | "audiooutput";
 
 export interface MediaDevice {
@@ -13,7 +16,8 @@ export interface MediaDevice {
 
 export interface CaptureProblem {
   readonly source: "microphone" | "camera" | "screen";
-  readonly reason: "refused" | "missing" | "busy";
+  /** `refused`: by the user or the browser. `system`: by the operating system's privacy settings. */
+  readonly reason: "refused" | "system" | "missing" | "busy";
 }
 
 export interface CaptureState {
@@ -25,6 +29,8 @@ export interface CaptureState {
   readonly devices: Partial<Record<DeviceKind, string>>;
   /** Why the last request to capture failed. */
   readonly problem: CaptureProblem | undefined;
+  /** The browser plays nothing until the user presses a button that calls `startSound`. */
+  readonly isSoundBlocked?: boolean;
 }
 
 /** The media of one call. It starts muted and without video, and captures nothing until asked. */
@@ -32,6 +38,7 @@ export interface CallMedia {
   readonly state: Observable<CaptureState>;
   setMuted(isMuted: boolean): Promise<void>;
   setVideo(source: VideoSource): Promise<void>;
+  startSound(): void;
   listDevices(): Promise<readonly MediaDevice[]>;
   chooseDevice(kind: DeviceKind, id: string): Promise<void>;
   connect(host: ConnectionHost): CallConnection;

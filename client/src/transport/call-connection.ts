@@ -3,6 +3,7 @@
  * so turning the camera on or sharing a screen needs no new negotiation.
  */
 import type { CallConnection, ConnectionHost, ConnectionPlan } from "../platform/call-port.ts";
+import type { CallPlayers } from "./call-players.ts";
 import {
   readCandidate,
   withoutAddresses,
@@ -10,13 +11,12 @@ import {
   writeCandidate,
 } from "./session-description.ts";
 
-/** What to send, and where to play the other side. */
+/** What to send. */
 interface Feed {
   readonly audio: MediaStreamTrack | null;
   readonly video: MediaStreamTrack | null;
   readonly maxBitrate: number;
   readonly scaleResolutionDownBy: number;
-  readonly speaker: string | undefined;
 }
 
 const kinds = ["audio", "video"] as const;
@@ -31,7 +31,8 @@ export class BrowserCallConnection implements CallConnection {
   readonly stream = new MediaStream();
   readonly #host: ConnectionHost;
   readonly #onClosed: () => void;
-  readonly #player = new Audio();
+  readonly #players: CallPlayers;
+  #stopPlaying: (() => void) | undefined;
   #peer: RTCPeerConnection | undefined;
   #channel: RTCDataChannel | undefined;
   #plan: ConnectionPlan | undefined;
@@ -42,8 +43,9 @@ export class BrowserCallConnection implements CallConnection {
   #spokeAtMs = -Infinity;
   #isClosed = false;
 
-  constructor(host: ConnectionHost, onClosed: () => void) {
+  constructor(host: ConnectionHost, players: CallPlayers, onClosed: () => void) {
     this.#host = host;
+    this.#players = players;
     this.#onClosed = onClosed;
   }
 
@@ -74,7 +76,8 @@ export class BrowserCallConnection implements CallConnection {
   close(): void {
     this.#isClosed = true;
     this.#peer?.close();
-    this.#player.srcObject = null;
+    this.#stopPlaying?.();
+    this.#stopPlaying = undefined;
     this.#onClosed();
   }
 
@@ -148,9 +151,8 @@ export class BrowserCallConnection implements CallConnection {
 
   #play(track: MediaStreamTrack): void {
     if (track.kind === "video") return this.stream.addTrack(track);
-    this.#player.srcObject = new MediaStream([track]);
-    // The user has pressed a button to join, so this fails only if the call ends first.
-    this.#player.play().catch(() => {});
+    this.#stopPlaying?.();
+    this.#stopPlaying = this.#players.play(track);
   }
 
   async #applyFeed(): Promise<void> {
@@ -169,8 +171,6 @@ export class BrowserCallConnection implements CallConnection {
         Object.assign(encoding, { maxBitrate, scaleResolutionDownBy });
       await sender.setParameters(parameters);
     }
-    if (feed.speaker !== undefined && feed.speaker !== this.#player.sinkId)
-      await this.#player.setSinkId(feed.speaker);
   }
 
   #transceiver(kind: "audio" | "video"): RTCRtpTransceiver | undefined {

@@ -11,6 +11,7 @@ import type {
 } from "../platform/call-port.ts";
 import { Cell } from "../platform/observable.ts";
 import { BrowserCallConnection } from "./call-connection.ts";
+import { CallPlayers } from "./call-players.ts";
 
 /** The upload that all copies of the video share. Browsers lower it further if the network needs that. */
 const uploadBitsPerSecond = 1_800_000;
@@ -29,6 +30,10 @@ class BrowserCallMedia implements CallMedia {
     problem: undefined,
   });
   readonly #connections = new Set<BrowserCallConnection>();
+  readonly #players = new CallPlayers((isSoundBlocked) => {
+    if (isSoundBlocked !== (this.state.get().isSoundBlocked ?? false))
+      this.#publish({ isSoundBlocked });
+  });
   readonly #tracks: Partial<Record<"audio" | "video", MediaStreamTrack | undefined>> = {};
   /** Counts the user's commands. A capture that a later command has overtaken is discarded. */
   readonly #commands = { audio: 0, video: 0 };
@@ -49,6 +54,10 @@ class BrowserCallMedia implements CallMedia {
     this.#publishVideo(source);
   }
 
+  startSound(): void {
+    this.#players.resume();
+  }
+
   async listDevices(): Promise<readonly MediaDevice[]> {
     const canChooseOutput = "setSinkId" in HTMLMediaElement.prototype;
     return (await navigator.mediaDevices.enumerateDevices())
@@ -59,6 +68,7 @@ class BrowserCallMedia implements CallMedia {
   }
 
   async chooseDevice(kind: DeviceKind, id: string): Promise<void> {
+    if (kind === "audiooutput") await this.#players.chooseSpeaker(id);
     this.#chosen[kind] = id;
     this.#publish({ devices: { ...this.state.get().devices, [kind]: id } });
     // Phones cannot open a second camera or microphone while the first is in use.
@@ -69,7 +79,7 @@ class BrowserCallMedia implements CallMedia {
   }
 
   connect(host: ConnectionHost): CallConnection {
-    const connection: BrowserCallConnection = new BrowserCallConnection(host, () => {
+    const connection: BrowserCallConnection = new BrowserCallConnection(host, this.#players, () => {
       this.#connections.delete(connection);
       this.#feed();
     });
@@ -108,6 +118,7 @@ class BrowserCallMedia implements CallMedia {
     if (source === "screen") track.contentHint = "detail";
     track.addEventListener("ended", () => this.#onEnded(source));
     this.#replace(kind, track);
+    this.#players.resume();
     const { devices, problem } = this.state.get();
     const { deviceId } = track.getSettings();
     this.#publish({
@@ -172,14 +183,15 @@ class BrowserCallMedia implements CallMedia {
       maxBitrate: isScreen ? share : Math.min(share, cameraBitsPerSecondMax),
       // Each copy is encoded separately, and is shown small in a larger call.
       scaleResolutionDownBy: !isScreen && this.#connections.size > 2 ? 2 : 1,
-      speaker: this.#chosen.audiooutput,
     };
     for (const connection of this.#connections) connection.feed(feed);
   }
 }
 
 function reasonOf(error: unknown): CaptureProblem["reason"] {
-  const name = error instanceof Error ? error.name : "";
+  const { name = "", message = "" } = error instanceof Error ? error : {};
+  // Only its message tells Chromium's "Permission denied by system" from the user's refusal.
+  if (name === "NotAllowedError" && /by system/iu.test(message)) return "system";
   if (name === "NotAllowedError" || name === "SecurityError") return "refused";
   return name === "NotReadableError" || name === "AbortError" ? "busy" : "missing";
 }

@@ -52,19 +52,22 @@ export interface LinkSignal {
   readonly description: CallDescription | undefined;
 }
 
+/** `unable`: the user answered, but their device cannot make a connection. */
+export type Refusal = "declined" | "unable";
+
 export type CallContent =
   | CallStatus
   | LinkSignal
   | { readonly kind: "left"; readonly session: string }
   /** `session` is the caller's. */
-  | { readonly kind: "ringing" | "declined"; readonly session: string };
+  | { readonly kind: "ringing" | Refusal; readonly session: string };
 
 export interface CallSignal {
   readonly channel: DocumentId;
   readonly content: CallContent;
 }
 
-const kinds = ["status", "link", "left", "ringing", "declined"] as const;
+const kinds = ["status", "link", "left", "ringing", "declined", "unable"] as const;
 const videoSources: readonly VideoSource[] = ["off", "camera", "screen"];
 
 export function encodeCallSignal({ channel, content }: CallSignal): Uint8Array<ArrayBuffer> {

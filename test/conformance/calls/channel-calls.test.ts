@@ -5,10 +5,12 @@
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { callProblems } from "@skein/client/features/calls/call-words.ts";
 import { another, eventually, textsIn, together } from "../../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../../support/app-world.ts";
 import { untilIdle } from "../../support/idle.ts";
 import { block, connect, expectSoon, phoneOf, type Phones } from "../../support/phones.ts";
+import { alsoOn } from "../../support/second-device.ts";
 
 vi.setConfig({ testTimeout: 900_000 });
 
@@ -37,6 +39,26 @@ describe("a channel's call", () => {
     expect([cleo.listed().sort(), cleo.caller()]).toEqual([["Ana", "Ben"], undefined]);
     for (const { controls } of [ana, ben]) controls.hangUp();
     await expectSoon(() => textsIn(cleo.channel)).toEqual([expect.stringMatching(/ · 0:0[45]$/u)]);
+  });
+
+  it("marks its channel in every member's lists until it ends", async () => {
+    const [ana, ben] = await phones("Ana", "Ben");
+    const marked = () => [ana, ben].map(({ tab }) => tab.app.chatsWithCall.get());
+    ana.start();
+    await expectSoon(marked).toEqual([[ana.place.channel], [ana.place.channel]]);
+    ana.controls.hangUp();
+    await expectSoon(marked).toEqual([[], []]);
+  });
+
+  it("names a member once, although two of their devices take part", async () => {
+    const people = await together(world, "Ana", "Ben");
+    const laptop = await phoneOf(await alsoOn(world, people[1]));
+    const [ana, ben] = [await phoneOf(people[0]), await phoneOf(people[1])];
+    await connect(ana, ben, laptop);
+    await block(ana, ben);
+    await expectSoon(() => callProblems(ana.calls.current.get()!, undefined)).toEqual([
+      "You have blocked Ben, so you cannot hear each other.",
+    ]);
   });
 
   it("admits eight participants and four cameras", async () => {

@@ -180,6 +180,52 @@ describe("a direct call", () => {
     ]);
   });
 
+  it("connects two members who each start their first conversation, and call at once", async () => {
+    const people = await together(world, "Ana", "Ben");
+    relay.stop();
+    const [ana, ben] = (await Promise.all(
+      people.map(async (person, at) => {
+        const wanted = { kind: "direct", others: [idOf(people[1 - at]!)] } as const;
+        return phoneOf(person, await person.tab.app.conversations.start(person.space.tag, wanted));
+      }),
+    )) as Phones;
+    expect(ana.place.space).not.toBe(ben.place.space);
+    relay.start();
+    for (const { tab } of people) tab.app.connectNow();
+    await untilIdle(ana.browser, ben.browser);
+    const rings: unknown[] = [];
+    for (const { calls, caller } of [ana, ben]) calls.live.subscribe(() => rings.push(caller()));
+    ana.start();
+    ben.start();
+    await expectSoon(() => [ana.links(), ben.links()]).toEqual([
+      ["Ben connected"],
+      ["Ana connected"],
+    ]);
+    await sleep(10_000);
+    expect([ana.ends, ben.ends, rings.filter(Boolean)]).toEqual([[], [], []]);
+  });
+
+  it("tells both members if Hide my IP address prevents an answer", async () => {
+    const [ana, ben] = await direct(...(await together(world, "Ana", "Ben")));
+    await ben.tab.app.setRelayOnly(true);
+    ana.start();
+    await expectSoon(ben.caller).toBe("Ana");
+    ben.answer();
+    await expectSoon(() => [ana.ends, ben.ends, ben.caller()]).toEqual([
+      ["unable"],
+      ["needs TURN"],
+      undefined,
+    ]);
+  });
+
+  it("is read by the member who answered, however short it is", async () => {
+    const [ana, ben] = await direct(...(await together(world, "Ana", "Ben")));
+    await connect(ana, ben);
+    expect(ben.unread()).toBe(1);
+    ana.controls.hangUp();
+    await expectSoon(ben.unread).toBe(0);
+  });
+
   it("keeps ringing for a third member, and goes on without its starter", async () => {
     const people = await together(world, "Ana", "Ben", "Cleo");
     const [ana, ben, cleo, laptop] = await direct(...people, await alsoOn(world, people[2]));

@@ -2,16 +2,15 @@
 import { type ReactNode, useEffect } from "react";
 import { Maximize2 } from "lucide-react";
 import { t } from "../../language/t.ts";
-import { formatNames } from "../../language/formatting.ts";
 import type { Calls, CurrentCall } from "../../runtime/calls/api.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { showNotice } from "../../ui/notices.tsx";
-import { useObservable } from "../../ui/observable.ts";
+import { useLate, useObservable } from "../../ui/observable.ts";
 import { keepScreenOn } from "../../ui/wake-lock.ts";
 import { useAppNavigation } from "../common/app-context.ts";
 import { CallButtons } from "./call-buttons.tsx";
 import { CallPhase, CallProblems, useCallName } from "./call-facts.tsx";
-import { cameraLimitText, captureText } from "./call-words.ts";
+import { cameraLimitText, captureText, namesOf } from "./call-words.ts";
 import { IncomingCall } from "./incoming-call.tsx";
 import { playTone } from "./tones.ts";
 import { useCallKey } from "./use-call-key.ts";
@@ -19,6 +18,9 @@ import { control } from "./use-calls.ts";
 import "./calls.css";
 
 export { endText } from "./call-words.ts";
+
+/** The bar appears where *Answer* or *Join call* was, so it must not take a second tap. */
+const doubleTapMs = 600;
 
 export function CallBars({ calls }: { readonly calls: Calls }): ReactNode {
   const current = useObservable(calls.current);
@@ -48,6 +50,7 @@ function CallBar({
   const name = useCallName(call);
   const problem = useObservable(calls.capture)?.problem;
   const isRinging = call.phase === "ringing";
+  const isSteady = useLate(doubleTapMs);
   // A phone that turns its screen off can take the microphone away.
   useEffect(keepScreenOn, []);
   useEffect(() => (isRinging ? playTone("ringback") : undefined), [isRinging]);
@@ -57,7 +60,7 @@ function CallBar({
   }, [problem]);
   return (
     <section className="call-bar" aria-label={t("Current call")}>
-      <div className="call-bar-line">
+      <div className="call-bar-line" data-new={!isSteady || undefined}>
         <BareButton className="call-bar-summary" onPress={() => show({ kind: "call" })}>
           <Maximize2 aria-hidden />
           <span className="visually-hidden">{t("Show call")}</span>
@@ -89,8 +92,6 @@ function Activity({
   const visible = call.participants.filter(
     ({ video, link }) => video !== "off" && link === "connected",
   );
-  const namesOf = (list: CurrentCall["participants"]): string =>
-    formatNames(list.map(({ name }) => name));
   return (
     <>
       {speakers.length > 0 && ` · ${t("Speaking: {names}", { names: namesOf(speakers) })}`}

@@ -1,8 +1,9 @@
 /** The ways into a call, which every page shows. The rest loads once there is a call. */
-import { type ReactNode, useEffect } from "react";
+import { type ReactNode, useEffect, useState } from "react";
 import { Phone, Video } from "lucide-react";
 import { t } from "../../language/t.ts";
 import { formatNames } from "../../language/formatting.ts";
+import type { Calls } from "../../runtime/calls/api.ts";
 import type { ChannelRow } from "../../runtime/chat/api.ts";
 import type { ChannelPart } from "../../runtime/conversations/api.ts";
 import { attempt } from "../../ui/attempt.ts";
@@ -12,13 +13,39 @@ import { later, Meanwhile } from "../../ui/later.tsx";
 import { Menu } from "../../ui/menu.tsx";
 import { showNotice } from "../../ui/notices.tsx";
 import { useMaybeObservable, useObservable } from "../../ui/observable.ts";
-import { useSpace } from "../common/app-context.ts";
+import { useApp, useSpace } from "../common/app-context.ts";
 import { isArchivedOrLeft } from "../common/archived-or-left.ts";
 import { useMayPost } from "../common/moderating.tsx";
 import { useCalls, useJoin } from "./use-calls.ts";
 
 const loadBars = () => import("./call-bars.tsx");
 const CallBars = later(async () => (await loadBars()).CallBars);
+const SwitchCallDialog = later(
+  async () => (await import("./switch-call-dialog.tsx")).SwitchCallDialog,
+);
+
+type Join = ReturnType<typeof useJoin>;
+
+/** Like `useJoin`, but it asks before it ends the current call. The caller renders the question. */
+function useJoinOrAsk(calls: Calls | undefined): readonly [join: Join, question: ReactNode] {
+  const join = useJoin(calls);
+  const [asked, setAsked] = useState<Parameters<Join>>();
+  const question = calls && asked && (
+    <Meanwhile>
+      <SwitchCallDialog
+        calls={calls}
+        onConfirm={() => join(...asked)}
+        onClose={() => setAsked(undefined)}
+      />
+    </Meanwhile>
+  );
+  const joinOrAsk: Join = (place, request) => {
+    const { channel = place.channel } = calls?.current.get() ?? {};
+    if (channel === place.channel) join(place, request);
+    else setAsked([place, request]);
+  };
+  return [joinOrAsk, question];
+}
 
 export interface CallButtonProps {
   readonly channel: ChannelRow;
@@ -27,10 +54,18 @@ export interface CallButtonProps {
 export function CallButton({ channel }: CallButtonProps): ReactNode {
   const space = useSpace();
   const calls = useCalls();
-  const join = useJoin(calls);
+  const [join, question] = useJoinOrAsk(calls);
   const current = useMaybeObservable(calls?.current);
-  const isDeserted = useObservable(space.conversation)?.isDeserted === true;
-  if (!useMayPost(channel.id) || isDeserted || isArchivedOrLeft(channel)) return null;
+  const { isDeserted, parts = [] } = useObservable(space.conversation) ?? {};
+  const isRemoved = useObservable(space.isRemoved);
+  const isRemovedFromSpace = useMaybeObservable(
+    useApp().space(space.within ?? space.tag)?.isRemoved,
+  );
+  const isClosed = isRemoved || isRemovedFromSpace || isDeserted || isArchivedOrLeft(channel);
+  if (!useMayPost(channel.id) || isClosed) return null;
+  const isInCall = [channel.id, ...parts.map((part) => part.channel)].some(
+    (id) => id === current?.channel,
+  );
   const start = (video: boolean): void =>
     join({ space: space.tag, channel: channel.id }, { kind: "start", video });
   const entries = [
@@ -48,11 +83,14 @@ export function CallButton({ channel }: CallButtonProps): ReactNode {
     },
   ];
   return (
-    <Menu label={t("Start a call")} groups={[entries]} placement="bottom end">
-      <IconButton label={t("Start a call")} isDisabled={!calls || current?.channel === channel.id}>
-        <Phone aria-hidden />
-      </IconButton>
-    </Menu>
+    <>
+      <Menu label={t("Start a call")} groups={[entries]} placement="bottom end">
+        <IconButton label={t("Start a call")} isDisabled={!calls || isInCall}>
+          <Phone aria-hidden />
+        </IconButton>
+      </Menu>
+      {question}
+    </>
   );
 }
 
@@ -63,7 +101,7 @@ export interface CallInvitationProps {
 /** Shows who is in the channel's call, unless the user is. */
 export function CallInvitation({ parts }: CallInvitationProps): ReactNode {
   const calls = useCalls();
-  const join = useJoin(calls);
+  const [join, question] = useJoinOrAsk(calls);
   const call = useMaybeObservable(calls?.live)?.find(({ space, channel }) =>
     parts.some((part) => part.space.tag === space && part.id === channel),
   );
@@ -80,6 +118,7 @@ export function CallInvitation({ parts }: CallInvitationProps): ReactNode {
       >
         {t("Join call")}
       </Button>
+      {question}
     </div>
   );
 }

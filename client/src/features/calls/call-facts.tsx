@@ -1,10 +1,13 @@
 /** The name, length and problems of a call, for its bar and its dialog. */
 import type { ReactNode } from "react";
+import { t } from "../../language/t.ts";
 import { formatCallLength } from "../../model/calls/call-text.ts";
 import type { CallPlace, Calls, CurrentCall } from "../../runtime/calls/api.ts";
+import { Button } from "../../ui/button.tsx";
 import { useMaybeObservable, useNow, useObservable } from "../../ui/observable.ts";
 import { useApp } from "../common/app-context.ts";
 import { callProblems, phaseText } from "./call-words.ts";
+import { control } from "./use-calls.ts";
 
 export function useCallName(place: CallPlace | undefined): string {
   const app = useApp();
@@ -36,11 +39,18 @@ export function CallProblems({
   readonly calls: Calls;
   readonly call: CurrentCall;
 }): ReactNode {
-  const problems = callProblems(call, useObservable(calls.capture)?.problem);
+  const { problem, isSoundBlocked } = useObservable(calls.capture) ?? {};
+  const problems = callProblems(call, problem);
+  if (isSoundBlocked) problems.push(t("Your browser has paused the call’s sound."));
   if (problems.length === 0) return null;
   return (
     <p className="call-problems" role="alert">
-      {problems.join(" ")}
+      {problems.join(" ")}{" "}
+      {isSoundBlocked && (
+        <Button size="small" onPress={() => control(calls, (controls) => controls.startSound())}>
+          {t("Turn sound on")}
+        </Button>
+      )}
     </p>
   );
 }

@@ -3,7 +3,7 @@ import { t } from "../../language/t.ts";
 import { camerasMax, participantsMax } from "../../model/calls/call-limits.ts";
 import { formatNames } from "../../language/formatting.ts";
 import type { CaptureProblem } from "../../platform/call-port.ts";
-import type { CallEnd, CallParticipant, CurrentCall } from "../../runtime/calls/api.ts";
+import type { CallEnd, CallMember, CallParticipant, CurrentCall } from "../../runtime/calls/api.ts";
 
 export function endText(end: CallEnd): string {
   if (typeof end === "object") return captureText(end);
@@ -15,6 +15,10 @@ export function endText(end: CallEnd): string {
       return t("The call has ended, because the connection was lost.");
     case "declined":
       return t("The call was declined.");
+    case "unable":
+      return t(
+        "The call was answered on a device that cannot connect, because this relay has no TURN server.",
+      );
     case "no answer":
       return t("Nobody answered the call.");
     case "full":
@@ -39,6 +43,7 @@ export function endText(end: CallEnd): string {
 }
 
 export function captureText({ source, reason }: CaptureProblem): string {
+  if (reason === "system") return blockedBySystemText(source);
   if (source === "screen") return t("Your screen could not be shared.");
   if (source === "camera") {
     if (reason === "missing") return t("No camera was found.");
@@ -51,6 +56,24 @@ export function captureText({ source, reason }: CaptureProblem): string {
     ? t("The microphone could not be started. Another app may be using it.")
     : t("The microphone is blocked. Allow it for this site in your browser’s settings.");
 }
+
+function blockedBySystemText(source: CaptureProblem["source"]): string {
+  if (source === "screen")
+    return t(
+      "Your system blocks screen sharing. Allow this browser under Screen Recording in its privacy settings.",
+    );
+  return source === "camera"
+    ? t(
+        "Your system blocks the camera. Allow this browser to use it in the system’s privacy settings.",
+      )
+    : t(
+        "Your system blocks the microphone. Allow this browser to use it in the system’s privacy settings.",
+      );
+}
+
+/** Names each member once, however many of their devices take part. */
+export const namesOf = (participants: readonly CallMember[]): string =>
+  formatNames([...new Map(participants.map(({ member, name }) => [member, name])).values()]);
 
 export const cameraLimitText = (): string =>
   t("Your video is off. A call’s limit is {count} cameras or screens.", { count: camerasMax });
@@ -87,8 +110,8 @@ function unreachedText({ unreached, hasRelay }: CurrentCall): string {
 
 /** Explains why somebody cannot hear the user, or the reverse. */
 export function callProblems(call: CurrentCall, problem: CaptureProblem | undefined): string[] {
-  const namesOf = (link: CallParticipant["link"]): string =>
-    formatNames(call.participants.flatMap((each) => (each.link === link ? each.name : [])));
+  const namesWith = (link: CallParticipant["link"]): string =>
+    namesOf(call.participants.filter((each) => each.link === link));
   const has = (link: CallParticipant["link"]): boolean =>
     call.participants.some((each) => each.link === link);
   return [
@@ -100,12 +123,14 @@ export function callProblems(call: CurrentCall, problem: CaptureProblem | undefi
     call.unreached.length > 0 && unreachedText(call),
     has("unreachable") &&
       t("There is no connection to {names}, so you cannot hear each other. Skein keeps trying.", {
-        names: namesOf("unreachable"),
+        names: namesWith("unreachable"),
       }),
     has("unreachable") &&
       !call.mayHaveTurn &&
       t("Some networks need a TURN server, and this relay has none."),
     has("blocked") &&
-      t("You have blocked {names}, so you cannot hear each other.", { names: namesOf("blocked") }),
+      t("You have blocked {names}, so you cannot hear each other.", {
+        names: namesWith("blocked"),
+      }),
   ].filter((text) => text !== false);
 }

@@ -1,12 +1,12 @@
 /** The sidebar row of a channel or conversation. */
-import { BellOff, Hash, Lock, Pin, Users } from "lucide-react";
+import { BellOff, Hash, Lock, Phone, Pin, Users } from "lucide-react";
 import { memo, type ReactNode } from "react";
 import { t } from "../../language/t.ts";
 import type { ChannelRow, ConversationRow } from "../../runtime/chat/api.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Avatar } from "../../ui/avatar.tsx";
-import { useObservable } from "../../ui/observable.ts";
+import { useObservable, useShown } from "../../ui/observable.ts";
 import { levelKey, levelOf } from "../../model/settings/notify-settings.ts";
 import type { ChannelTarget } from "./channel-gestures.ts";
 import { ChannelOptions } from "./channel-options.tsx";
@@ -90,6 +90,7 @@ export const ChatItem = memo(function ChatItem({
   const ways = useAppNavigation();
   const { tag, id, isCurrent } = target;
   const notify = levelOf(useObservable(ways.app.setting(levelKey(tag, id))));
+  const hasCall = useShown(ways.app.chatsWithCall, (channels) => channels.includes(id));
   const { name, unread, wanted } = shown;
   const pinned = isPinned(shown);
   const act = async (gesture: "describe" | "archive"): Promise<void> => {
@@ -118,6 +119,8 @@ export const ChatItem = memo(function ChatItem({
         {conversation?.kind === "private" && (
           <span className="visually-hidden">, {t("private")}</span>
         )}
+        {hasCall && <Phone className="row-sign row-call" aria-hidden />}
+        {hasCall && <span className="visually-hidden">, {t("call in progress")}</span>}
         {pinned && <Pin className="row-sign" aria-hidden />}
         {pinned && <span className="visually-hidden">, {t("pinned")}</span>}
         {notify === "none" && <BellOff className="row-sign" aria-hidden />}

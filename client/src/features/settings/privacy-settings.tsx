@@ -47,6 +47,9 @@ export function PrivacySettings() {
         <p className="field-hint">
           {t(
             "Connect only through relays. Direct connections are faster and work when the relay is down, but reveal your IP address to other members.",
+          )}{" "}
+          {t(
+            "While this is on, you can make and answer calls only if the relay has a TURN server.",
           )}
         </p>
       </div>

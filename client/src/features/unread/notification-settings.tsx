@@ -64,7 +64,8 @@ export function NotificationSettings() {
         </Switch>
         {quiet !== undefined && <Hours kept={quiet} onChange={setQuiet} />}
         <p className="field-hint">
-          {t("Pause notifications on all your devices. Messages still arrive as unread.")}
+          {t("Pause notifications on all your devices. Messages still arrive as unread.")}{" "}
+          {t("Calls do not ring during these hours.")}
         </p>
       </div>
       <TaskReminders />

@@ -1,7 +1,7 @@
 /** The limits and deadlines of calls (docs/protocol/calls.md). */
+import { otherParticipantsMax } from "../../platform/call-port.ts";
 
-/** Each participant uploads a copy of their media to every other. */
-export const participantsMax = 8;
+export const participantsMax: number = otherParticipantsMax + 1;
 /** A shared screen counts as a camera. */
 export const camerasMax = 4;
 

@@ -3,11 +3,12 @@
  * and the time in, and sends what `tick` returns. A channel has at most one call, so members who
  * call at the same time are in the same one.
  */
-import type { CallContent, CallStatus } from "@skein/shared/protocol/call-signal.ts";
+import type { CallContent, CallStatus, Refusal } from "@skein/shared/protocol/call-signal.ts";
 import { ringFreshMs, ringMs } from "./call-limits.ts";
 import {
   type CallPolicy,
   CallSession,
+  isRefusal,
   type OutgoingSignal,
   type SessionEnd,
 } from "./call-session.ts";
@@ -61,11 +62,11 @@ export class CallRoom {
     this.#departures = [...this.#departures, ...repeats];
   }
 
-  decline(): void {
+  decline(kind: Refusal = "declined"): void {
     for (const participant of this.participants.all) {
       if (!participant.status.isRinging || participant.response !== undefined) continue;
-      participant.response = "declined";
-      this.#broadcast({ kind: "declined", session: participant.status.session });
+      participant.response = kind;
+      this.#broadcast({ kind, session: participant.status.session });
     }
   }
 
@@ -82,10 +83,11 @@ export class CallRoom {
         return;
       case "ringing":
       case "declined":
+      case "unable":
         if (content.session === this.session?.id) this.session.reply(sender.member, content.kind);
         if (content.kind === "ringing" || sender.member !== this.#policy.me) return;
         for (const participant of this.participants.all)
-          if (participant.status.session === content.session) participant.response ??= "declined";
+          if (participant.status.session === content.session) participant.response ??= content.kind;
     }
   }
 
@@ -110,8 +112,8 @@ export class CallRoom {
     if (this.session !== undefined || sender.member === this.#policy.me) this.#markAnswered();
     // Each status gets a reply, which repairs a lost one.
     const { session, isRinging } = status;
-    if (isRinging && participant.response === "declined")
-      this.#broadcast({ kind: "declined", session });
+    if (isRinging && isRefusal(participant.response))
+      this.#broadcast({ kind: participant.response, session });
     else if (this.#ringsFor(participant, nowMs))
       this.#outgoing.push({ to: sender.replica, content: { kind: "ringing", session } });
   }

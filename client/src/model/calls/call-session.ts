@@ -4,6 +4,7 @@ import {
   type CallContent,
   type CallStatus,
   rankMax,
+  type Refusal,
   type VideoSource,
 } from "@skein/shared/protocol/call-signal.ts";
 import { sameValue } from "../../platform/observable.ts";
@@ -38,11 +39,14 @@ export interface OutgoingSignal {
 }
 
 /** `ended`: the others hung up. `lost`: they stopped responding. */
-export type SessionEnd = "full" | "declined" | "no answer" | "ended" | "lost";
+export type SessionEnd = "full" | Refusal | "no answer" | "ended" | "lost";
 
 /** The participants whom the user can talk to. The user's own devices make no call. */
 export const companyOf = ({ all }: Participants, policy: CallPolicy): readonly Participant[] =>
   all.filter(({ member }) => member !== policy.me && !policy.isBlocked(member));
+
+export const isRefusal = (reply: string | undefined): reply is Refusal =>
+  reply === "declined" || reply === "unable";
 
 export class CallSession {
   readonly id: string;
@@ -51,7 +55,7 @@ export class CallSession {
   /** By participant key. */
   readonly links = new Map<string, CallLink>();
   /** How the invited members have reacted to this session's call. */
-  readonly replies = new Map<MemberId, "ringing" | "declined" | "answered">();
+  readonly replies = new Map<MemberId, "ringing" | Refusal | "answered">();
   media: { readonly isMuted: boolean; readonly video: VideoSource } = {
     isMuted: true,
     video: "off",
@@ -101,7 +105,7 @@ export class CallSession {
     return this.media.video !== "off" && countCameras(this.earlier) >= camerasMax;
   }
 
-  reply(member: MemberId, reply: "ringing" | "declined"): void {
+  reply(member: MemberId, reply: "ringing" | Refusal): void {
     const before = this.replies.get(member);
     if (before === undefined || before === "ringing") this.replies.set(member, reply);
   }
@@ -143,9 +147,9 @@ export class CallSession {
     if (!this.#policy.isDirect || this.#company.length > 0) return undefined;
     if (this.wasAnswered) return this.#participants.wasLastLost ? "lost" : "ended";
     if (this.#isRinging(nowMs)) return undefined;
-    const isDeclined = (member: MemberId): boolean => this.replies.get(member) === "declined";
-    const invited = this.#policy.invited();
-    return invited.length > 0 && invited.every(isDeclined) ? "declined" : "no answer";
+    const replies = this.#policy.invited().map((member) => this.replies.get(member));
+    if (replies.length === 0 || !replies.every(isRefusal)) return "no answer";
+    return replies.includes("unable") ? "unable" : "declined";
   }
 
   #announceIfDue(nowMs: number, outgoing: OutgoingSignal[]): void {

@@ -1,6 +1,6 @@
 /** The other participants of one call. Each repeats its status, and is dropped when that stops. */
 import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
-import type { CallStatus } from "@skein/shared/protocol/call-signal.ts";
+import type { CallStatus, Refusal } from "@skein/shared/protocol/call-signal.ts";
 import { participantExpiresMs } from "./call-limits.ts";
 
 /** The verified author of a signal. */
@@ -16,7 +16,7 @@ export interface Participant extends Sender {
   status: CallStatus;
   heardAtMs: number;
   /** Set once the user has answered or declined this participant's call, on any device. */
-  response: "answered" | "declined" | undefined;
+  response: "answered" | Refusal | undefined;
 }
 
 /** A device has more than one only until a crashed tab's session expires. */

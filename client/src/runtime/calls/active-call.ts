@@ -4,7 +4,7 @@ import type { MemberId } from "@skein/shared/id/id.ts";
 import { sessionBytes } from "@skein/shared/protocol/call-signal.ts";
 import type { Engine } from "../../engine/engine.ts";
 import { participantsMax } from "../../model/calls/call-limits.ts";
-import { type CallSession, companyOf } from "../../model/calls/call-session.ts";
+import type { CallSession } from "../../model/calls/call-session.ts";
 import type { CallMedia } from "../../platform/call-port.ts";
 import type { CallEnd, CurrentCall } from "./api.ts";
 import { mayPost } from "../chat/service-posts.ts";
@@ -27,7 +27,7 @@ export interface JoinOptions {
 }
 
 export class ActiveCall {
-  readonly channel: ChannelCall;
+  channel: ChannelCall;
   readonly media: CallMedia;
   readonly connections: CallConnections;
   /** Undefined until the microphone is ready. */
@@ -48,8 +48,8 @@ export class ActiveCall {
     this.connections = new CallConnections({
       media,
       now: () => tab.device.env.clock.now(),
-      settings: (round) => channel.servers.settings(this.#hidesAddress, round > 0),
-      onMessage: (from, bytes) => channel.receiveDirect(from, bytes),
+      settings: (round) => this.channel.servers.settings(this.#hidesAddress, round > 0),
+      onMessage: (from, bytes) => this.channel.receiveDirect(from, bytes),
       onChanged,
     });
   }
@@ -70,13 +70,13 @@ export class ActiveCall {
     // The user may have taken a while over the browser's question.
     const lateRefusal = this.#refusal(joinsOnly);
     if (lateRefusal !== undefined || this.#isClosed) return lateRefusal;
-    const { clock, random } = this.#tab.device.env;
+    const { clock } = this.#tab.device.env;
     const isFirst = this.#isEmpty;
     // The message wakes the other devices and sends the push. No call should ring without one.
     if (channel.policy.isDirect && isFirst)
       await this.#tab.device.scheduler.within(postWithinMs, this.#post());
     if (this.#isClosed) return undefined;
-    this.session = channel.room.join(toHex(random.bytes(sessionBytes)), clock.now());
+    this.#join(clock.now());
     this.#unreachedAtMs = clock.now() + unreachedAfterMs;
     if (!isFirst) this.#markReadAtMs = clock.now() + markReadAfterMs;
     else if (!channel.policy.isDirect) this.#postAtMs = clock.now() + postAfterMs;
@@ -94,7 +94,8 @@ export class ActiveCall {
   }
 
   /** Passes the user's state to the session. Call this before the room's tick. */
-  prepare(): void {
+  prepare(nowMs: number, duplicates: readonly ChannelCall[]): void {
+    this.#yieldTo(duplicates, nowMs);
     const { session } = this;
     const { isMuted, video } = this.media.state.get();
     const hidesAddress = this.#tab.networkSettings.relayOnly.get();
@@ -155,14 +156,35 @@ export class ActiveCall {
     this.#isClosed = true;
     this.connections.close();
     this.media.close();
+    if (this.#markReadAtMs < Infinity) this.channel.markRead();
     if (this.channel.record) this.channel.record.end = reason;
   }
 
-  get #isEmpty(): boolean {
-    const { room, policy } = this.channel;
-    return (
-      (policy.isDirect ? companyOf(room.participants, policy) : room.participants.all).length === 0
+  #join(nowMs: number): void {
+    const id = toHex(this.#tab.device.env.random.bytes(sessionBytes));
+    this.session = this.channel.room.join(id, nowMs);
+  }
+
+  /**
+   * Members who start their conversation at the same time each call in their own duplicate of it.
+   * Until somebody answers, a caller moves to a call that is under way or has a smaller tag.
+   */
+  #yieldTo(duplicates: readonly ChannelCall[], nowMs: number): void {
+    const { channel, session } = this;
+    if (session === undefined || session.wasAnswered || channel.hasCompany) return;
+    const other = duplicates.find(
+      (each) => each.hasCompany && (each.isUnderWay || each.place.space < channel.place.space),
     );
+    if (other === undefined) return;
+    channel.room.leave(nowMs);
+    this.channel = other;
+    this.#join(nowMs);
+    this.#markReadAtMs = nowMs + markReadAfterMs;
+  }
+
+  get #isEmpty(): boolean {
+    const { room, policy, hasCompany } = this.channel;
+    return policy.isDirect ? !hasCompany : room.participants.all.length === 0;
   }
 
   #refusal(joinsOnly: boolean): CallEnd | undefined {

@@ -64,8 +64,9 @@ export class CallService {
     if (this.#active !== undefined && sameValue(this.#active.channel.place, placeOf(place))) return;
     if (this.#newMedia === undefined) return onEnded.emit("unsupported");
     this.hangUp();
-    const channel = this.#channelAt(place);
-    if (channel === undefined) return onEnded.emit("not allowed");
+    const asked = this.#channelAt(place);
+    if (asked === undefined) return onEnded.emit("not allowed");
+    const channel = [asked, ...this.#duplicatesOf(asked)].find((each) => each.hasCompany) ?? asked;
     const media = this.#newMedia();
     const changed = (): void => this.#update.request();
     const active = new ActiveCall(tab, channel, media, changed);
@@ -116,6 +117,10 @@ export class CallService {
     if (source !== "off" && active?.session?.mayStartVideo === false)
       return this.#calls.onCameraLimit.emit();
     await active?.media.setVideo(source);
+  }
+
+  startSound(): void {
+    this.#active?.media.startSound();
   }
 
   async listDevices(): Promise<readonly MediaDevice[]> {
@@ -173,12 +178,22 @@ export class CallService {
     return channel;
   }
 
+  /** The calls in the other conversations that have the same members, and are shown as one. */
+  #duplicatesOf(channel: ChannelCall): ChannelCall[] {
+    return [...this.#channels.values()].filter(
+      (each) => each !== channel && channel.chats.includes(each.place.channel),
+    );
+  }
+
   #end(reason: CallEnd): void {
     const active = this.#active;
     if (active === undefined) return;
     const { device } = this.#calls.tab;
     const nowMs = device.env.clock.now();
-    active.channel.room.leave(nowMs);
+    const { room } = active.channel;
+    // Trying again would not help, so nobody should keep ringing.
+    if (reason === "needs TURN") room.decline("unable");
+    room.leave(nowMs);
     // The departure also goes over the connections, so they must still be open.
     this.#tickChannel(active.channel, nowMs);
     this.#active = undefined;
@@ -194,7 +209,7 @@ export class CallService {
     const nowMs = this.#calls.tab.device.env.clock.now();
     const obstacle = this.#active?.obstacle();
     if (obstacle !== undefined) this.#end(obstacle);
-    this.#active?.prepare();
+    this.#active?.prepare(nowMs, this.#duplicatesOf(this.#active.channel));
     for (const [key, channel] of this.#channels) {
       const end = this.#tickChannel(channel, nowMs);
       if (end !== undefined) this.#end(end);
@@ -223,14 +238,26 @@ export class CallService {
   }
 
   #publish(nowMs: number): void {
-    const { live, current, speaking } = this.#calls;
-    const others = [...this.#channels.values()].filter((each) => each !== this.#active?.channel);
+    const { tab, live, current, speaking } = this.#calls;
+    const own = this.#active?.channel;
+    // A caller in a duplicate of this conversation is about to join this call, or the reverse.
+    const merging = own ? this.#duplicatesOf(own).filter((each) => !each.isUnderWay) : [];
+    const others = [...this.#channels.values()].filter(
+      (each) => each !== own && !merging.includes(each),
+    );
     const calls = others.flatMap((channel) => {
       const call = channel.live(nowMs);
       // Only the relay is asked, so that answering need not wait for it.
       if (call?.caller !== undefined) void channel.servers.load();
       return call ?? [];
     });
+    const listed = others.filter(({ place }) =>
+      calls.some(({ channel }) => channel === place.channel),
+    );
+    setIfChanged(
+      tab.chatsWithCall,
+      [...listed, ...(own ? [own] : [])].flatMap(({ chats }) => chats),
+    );
     setIfChanged(live, calls);
     setIfChanged(current, this.#active?.view(nowMs));
     setIfChanged(speaking, this.#active?.connections.speaking ?? []);

@@ -8,7 +8,7 @@ import {
   encodeCallSignal,
 } from "@skein/shared/protocol/call-signal.ts";
 import { CallRoom } from "../../model/calls/call-room.ts";
-import type { CallPolicy, OutgoingSignal } from "../../model/calls/call-session.ts";
+import { type CallPolicy, companyOf, type OutgoingSignal } from "../../model/calls/call-session.ts";
 import type { CallMember, CallPlace, LiveCall } from "./api.ts";
 import { disambiguatedName } from "../../engine/api/members.ts";
 import type { Space } from "../../engine/space.ts";
@@ -36,6 +36,21 @@ export class ChannelCall {
     this.policy = callPolicy(tab, space, channel);
     this.room = new CallRoom(this.policy);
     this.servers = new IceServers(space.core);
+  }
+
+  /** This channel, and those of the duplicate conversations that are shown as one with it. */
+  get chats(): readonly DocumentId[] {
+    return (this.space.conversation.get()?.parts ?? [this.place]).map(({ channel }) => channel);
+  }
+
+  /** Whether another member is in the call, or is calling. */
+  get hasCompany(): boolean {
+    return companyOf(this.room.participants, this.policy).length > 0;
+  }
+
+  /** Whether two members are in the call without this tab. */
+  get isUnderWay(): boolean {
+    return new Set(this.room.participants.all.map(({ member }) => member)).size > 1;
   }
 
   /** Whether a relay or another device can carry signals. */

@@ -1,8 +1,8 @@
 /** Voice and video calls. A tab has at most one, across all spaces. */
-import type { ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
+import type { DocumentId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { Feature } from "../../engine/feature.ts";
 import { lazily } from "../../platform/lazy.ts";
-import { Events } from "../../platform/observable.ts";
+import { Cell, Events } from "../../platform/observable.ts";
 import { chatFeature } from "../chat/feature.ts";
 import type { TabCalls } from "./tab-calls.ts";
 
@@ -10,6 +10,8 @@ declare module "../../engine/engine.ts" {
   interface Engine {
     /** Returns the same object on every call. */
     readonly calls: () => Promise<TabCalls>;
+    /** The channels that have a call, with or without this tab. */
+    readonly chatsWithCall: Cell<readonly DocumentId[]>;
     /** Fires in the leader tab with the call signals of other devices. */
     readonly onCallSignal: Events<{ space: SpaceTag; from: ReplicaId; code: Uint8Array }>;
   }
@@ -27,6 +29,7 @@ export const callsFeature: Feature = {
   needs: [chatFeature],
   tab: (engine) => ({
     calls: lazily(async () => engine.register(new (await import("./leader.ts")).TabCalls(engine))),
+    chatsWithCall: new Cell<readonly DocumentId[]>([]),
     onCallSignal: new Events(),
   }),
   loadLeader: () => import("./leader.ts"),
