@@ -82,6 +82,12 @@ import {
   encodeItems,
   runOfFrame,
 } from "@skein/shared/protocol/codec.ts";
+import {
+  decodeCallFact,
+  decodeCallReport,
+  encodeCallFact,
+  encodeCallReport,
+} from "@skein/client/model/chat/call-facts.ts";
 import { decodeCallSignal, encodeCallSignal } from "@skein/shared/protocol/call-signal.ts";
 import { readItems, writeItems } from "@skein/shared/protocol/items.ts";
 import { decodeSignal, encodeSignal } from "@skein/shared/protocol/signal.ts";
@@ -560,6 +566,20 @@ export const decoders: readonly TargetEntry[] = [
     seeds: () => vectorsOf("call-signals.json"),
     decode: decodeCallSignal,
     encode: encodeCallSignal,
+  }),
+  target({
+    name: "call-fact",
+    about: "a call's line in the chat",
+    seeds: () => vectorsOf("call-facts.json"),
+    decode: decodeCallFact,
+    encode: encodeCallFact,
+  }),
+  target({
+    name: "call-report",
+    about: "a member's part in a call",
+    seeds: () => vectorsOf("call-reports.json"),
+    decode: decodeCallReport,
+    encode: encodeCallReport,
   }),
   target({
     name: "access-certificate",

@@ -11,11 +11,13 @@ import {
   ringMs,
 } from "@skein/client/model/calls/call-limits.ts";
 import { CallRoom } from "@skein/client/model/calls/call-room.ts";
-import type { SessionEnd } from "@skein/client/model/calls/call-session.ts";
+import type { CallSession } from "@skein/client/model/calls/call-session.ts";
+import type { Participant } from "@skein/client/model/calls/participants.ts";
 import { CallConnections } from "@skein/client/runtime/calls/call-connections.ts";
 import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { CallContent } from "@skein/shared/protocol/call-signal.ts";
 import { Prng } from "@skein/shared/simulated/prng.ts";
+import { CallLines, type Visit } from "./call-lines.ts";
 import { FakeCallDevice, FakeCallNetwork } from "../support/fake-call-media.ts";
 
 const delayMsMax = 4_000;
@@ -30,8 +32,12 @@ class Device {
   connections!: CallConnections;
   cutUntilMs = 0;
   isRemoved = false;
+  visit: Visit | undefined;
   /** The callers that this tab has answered or declined. */
   readonly handled = new Set<object>();
+  /** The callers that this tab has declined, and those for whom it has rung. */
+  readonly declined = new Set<Participant>();
+  readonly rang = new Set<Participant>();
   /** The sessions whose departure this tab has received. */
   readonly departed = new Set<string>();
 
@@ -44,7 +50,8 @@ class Device {
 
 export class CallSimulation {
   /** What happened, so that a test can check that its seeds reach every outcome. */
-  readonly seen = new Set<SessionEnd | "rang" | "connected" | "restarted" | "simultaneous">();
+  readonly seen = new Set<string>();
+  readonly #chat = new CallLines();
   readonly #random: Prng;
   readonly #isDirect: boolean;
   readonly #devices: Device[];
@@ -79,10 +86,25 @@ export class CallSimulation {
     this.#until(calmMsMax, () => this.#unsettled());
     for (const device of this.#devices) {
       if (random.chance(0.2)) this.#open(device);
-      else device.room.leave(this.#nowMs);
+      else this.#leave(device);
     }
     this.#until(participantExpiresMs + 1_000, () => this.#unsettled());
+    this.#checkLines();
     return this;
+  }
+
+  #checkLines(): void {
+    for (const { member, rang } of this.#devices)
+      for (const { response, status } of rang)
+        if (response !== "answered") this.#chat.lines.get(status.line ?? "")?.rang.add(member);
+    for (const member of new Set(this.#devices.map((device) => device.member))) {
+      const fault = this.#chat.fault(member);
+      this.#require(fault === undefined, fault);
+      for (const line of this.#chat.lines.keys()) {
+        const outcome = this.#chat.outcome(line, member, true);
+        this.seen.add(`line: ${typeof outcome === "number" ? "length" : outcome}`);
+      }
+    }
   }
 
   #until(limitMs: number, fault: () => string | undefined): void {
@@ -96,16 +118,25 @@ export class CallSimulation {
   #open(device: Device): void {
     const others = this.#devices.map(({ member }) => member).filter((id) => id !== device.member);
     const invited = [...new Set(others)];
+    // Only a page that comes back adds the report that the crashed one has stored.
+    const { line, parting } = device.room?.session?.attendance ?? {};
+    if (line && parting && this.#random.chance(0.5))
+      this.#chat.report(device.member, line, parting);
+    this.#endVisit(device, "crashed");
     device.connections?.close();
-    device.departed.clear();
-    device.room = new CallRoom({
-      me: device.member,
-      isDirect: this.#isDirect,
-      invited: () => invited,
-      isMember: (replica) => !this.#devices.some((one) => one.isRemoved && one.replica === replica),
-      isBlocked: () => false,
-      mayRing: () => true,
-    });
+    for (const set of [device.departed, device.declined, device.rang]) set.clear();
+    device.room = new CallRoom(
+      {
+        me: device.member,
+        isDirect: this.#isDirect,
+        invited: () => invited,
+        isMember: (replica) =>
+          !this.#devices.some((one) => one.isRemoved && one.replica === replica),
+        isBlocked: () => false,
+        mayRing: () => true,
+      },
+      (name, report) => this.#chat.report(device.member, name, report),
+    );
     device.connections = new CallConnections({
       media: device.hardware.newMedia(),
       now: () => this.#nowMs,
@@ -122,8 +153,34 @@ export class CallSimulation {
     const id = Math.floor(this.#random.fraction() * 2 ** 48).toString(16);
     for (const participant of device.room.participants.all) device.handled.add(participant);
     const session = device.room.join(id, this.#nowMs);
+    const { member } = device;
+    device.visit = { member, lines: new Set(), talkedUnder: new Set() };
+    this.#chat.visits.push(device.visit);
+    const invited = new Set(this.#devices.map((each) => each.member)).size - 1;
+    if (this.#isDirect ? session.isCaller : device.room.participants.all.length === 0)
+      session.attendance.addLine(this.#chat.post(member, this.#isDirect ? invited : 0));
+    this.#watch(device, session);
     session.media = { isMuted: false, video: this.#random.chance(0.7) ? "camera" : "off" };
     this.#sessions.set(id, { aliveAtMs: this.#nowMs, ringingAtMs: -Infinity });
+  }
+
+  #leave(device: Device): void {
+    device.room.leave(this.#nowMs);
+    this.#endVisit(device, "hung up");
+  }
+
+  #endVisit(device: Device, end: NonNullable<Visit["end"]>): void {
+    if (device.visit) device.visit.end = end;
+    device.visit = undefined;
+  }
+
+  #watch({ visit, room, member }: Device, { attendance: { line } }: CallSession): void {
+    if (visit === undefined) return;
+    visit.line = line;
+    if (room.participants.all.some((each) => each.member !== member))
+      (visit.talk ??= { fromMs: this.#nowMs, untilMs: 0 }).untilMs = this.#nowMs;
+    if (line !== undefined) visit.lines.add(line);
+    if (line !== undefined && visit.talk) visit.talkedUnder.add(line);
   }
 
   #act(device: Device): void {
@@ -131,9 +188,11 @@ export class CallSimulation {
     const caller = device.room.caller(this.#nowMs);
     if (caller !== undefined && random.chance(0.4)) {
       device.handled.add(caller);
+      for (const each of device.room.participants.all)
+        if (each.status.isRinging && each.response === undefined) device.declined.add(each);
       device.room.decline();
     } else if (device.room.session === undefined && random.chance(0.7)) this.#join(device);
-    else if (random.chance(0.25)) device.room.leave(this.#nowMs);
+    else if (random.chance(0.25)) this.#leave(device);
     else if (random.chance(0.24)) this.#open(device);
     else if (random.chance(0.4)) device.hardware.changeNetwork();
     else if (random.chance(0.3)) device.room.session?.links.clear();
@@ -152,8 +211,11 @@ export class CallSimulation {
     }
     for (const device of this.#devices) {
       const { room, connections } = device;
+      const { session } = room;
       const { outgoing, end } = room.tick(nowMs);
+      if (session !== undefined) this.#watch(device, session);
       if (end !== undefined) this.seen.add(end);
+      if (end !== undefined) this.#endVisit(device, end === "full" ? "hung up" : "by itself");
       if (room.session === undefined) connections.close();
       else connections.follow(room.session);
       if (room.session?.isOverCameraLimit) room.session.media = { isMuted: false, video: "off" };
@@ -178,7 +240,7 @@ export class CallSimulation {
   }
 
   /** The properties that hold at all times. */
-  #check({ room, handled, departed, member }: Device): void {
+  #check({ room, handled, declined, rang, departed, member }: Device): void {
     const nowMs = this.#nowMs;
     const slackMs = delayMsMax + 2 * callTickMs;
     if (room.session !== undefined) this.#sessions.get(room.session.id)!.aliveAtMs = nowMs;
@@ -190,9 +252,12 @@ export class CallSimulation {
       this.#require(!isRemoved, "a removed device is listed");
       if (room.session?.isCaller && status.isRinging) this.seen.add("simultaneous");
     }
+    for (const { status } of declined)
+      this.#chat.lines.get(status.line ?? "")?.declined.add(member);
     const caller = room.caller(nowMs);
     if (caller === undefined) return;
     this.seen.add("rang");
+    rang.add(caller);
     const quietMs = nowMs - this.#sessions.get(caller.status.session)!.ringingAtMs;
     this.#require(quietMs <= ringFreshMs + slackMs, "a device rings for a call that is over");
     this.#require(!handled.has(caller), "a device rings after its user responded");
@@ -209,6 +274,9 @@ export class CallSimulation {
     if (cameras.length > camerasMax) return "the call has too many cameras";
     if (this.#isDirect && new Set(inCall.map(({ member }) => member)).size === 1)
       return "somebody is alone in a direct call";
+    const lines = new Set(inCall.map(({ room }) => room.session!.attendance.line));
+    if (new Set(inCall.map(({ member }) => member)).size > 1 && lines.size > 1)
+      return "the call has several lines";
     for (const device of devices) {
       const others = inCall.filter((other) => other !== device);
       const listed = device.room.participants.all.map(({ status }) => status.session);

@@ -207,15 +207,16 @@ async function closeDuringWork(): Promise<void> {
   caller.start();
   await until(() => expect(callee.caller()).toBe("Ana"));
   callee.controls.decline(callee.place);
-  await until(() => expect(textsIn(callee.channel)).toEqual(["📞 Voice call · declined"]));
+  await until(() => expect(textsIn(callee.channel)).toEqual(["📞 Voice call · Declined"]));
+  await idle(ana, eve);
   caller.start(true);
   const stored = (): string => [...ana.browser.marks.values()].join();
-  await until(() => expect(stored()).toContain("Video call · missed"));
+  await until(() => expect(stored()).toContain(" 0400"));
   await until(() => expect(textsIn(callee.channel)).toHaveLength(2));
   ana.browser.full = true;
   addParagraph(open, "Unsaved");
   ana.tab.close();
-  expect(stored()).toMatch(/Video call · missed.*"edits"/s);
+  expect(stored()).toMatch(/ 0400.*"edits"/s);
   await saveDevice("team-owner", ana);
 }
 

@@ -10,6 +10,7 @@ export const sessionBytes = 8;
 export const rankMax: number = 2 ** 32 - 1;
 /** With 16 candidates, a description of this size still fits into one ephemeral message. */
 const sdpBytesMax = 14_000;
+const lineBytesMax = 128;
 
 export type VideoSource = "off" | "camera" | "screen";
 
@@ -26,6 +27,10 @@ export interface CallStatus {
   readonly isRinging: boolean;
   readonly isMuted: boolean;
   readonly video: VideoSource;
+  /** The call's length so far, as far as the sender knows. */
+  readonly seconds: number;
+  /** The name of the call's message in the chat, once it is known. */
+  readonly line?: string | undefined;
 }
 
 /** One side's whole state for one connection. A greater `seq` replaces a smaller one. */
@@ -84,6 +89,7 @@ function writeStatus(writer: Writer, status: CallStatus): void {
   writer.varint(status.seq).u32(status.rank);
   for (const flag of [status.isSettled, status.isRinging, status.isMuted]) writer.u8(Number(flag));
   writer.u8(videoSources.indexOf(status.video));
+  writer.varint(status.seconds).text(status.line ?? "");
 }
 
 function writeLink(writer: Writer, { to, epoch, ack, description }: LinkSignal): void {
@@ -115,7 +121,19 @@ function readStatus(reader: Reader, session: string): CallStatus {
   const [isSettled, isRinging, isMuted] = [reader.flag(), reader.flag(), reader.flag()];
   const video = videoSources[reader.u8()];
   if (video === undefined) throw new Malformed("The video source is unknown.");
-  return { kind: "status", session, seq, rank, isSettled, isRinging, isMuted, video };
+  const [seconds, line] = [reader.varint(), reader.text(lineBytesMax) || undefined];
+  return {
+    kind: "status",
+    session,
+    seq,
+    rank,
+    isSettled,
+    isRinging,
+    isMuted,
+    video,
+    seconds,
+    line,
+  };
 }
 
 function readLink(reader: Reader, session: string): LinkSignal {

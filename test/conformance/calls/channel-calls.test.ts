@@ -35,10 +35,26 @@ describe("a channel's call", () => {
     ana.start();
     ben.start();
     await sleep(5_000);
-    expect(textsIn(cleo.channel)).toEqual(["📞 Voice call"]);
+    expect(textsIn(cleo.channel)).toEqual(["📞 Voice call · Answered"]);
     expect([cleo.listed().sort(), cleo.caller()]).toEqual([["Ana", "Ben"], undefined]);
     for (const { controls } of [ana, ben]) controls.hangUp();
     await expectSoon(() => textsIn(cleo.channel)).toEqual([expect.stringMatching(/ · 0:0[45]$/u)]);
+  });
+
+  it("records its whole length although its starter reloads and rejoins", async () => {
+    const [ana, ben, cleo] = await phones("Ana", "Ben", "Cleo");
+    await connect(ana, ben);
+    await sleep(30_000);
+    ana.tab.close();
+    const again = await phoneOf(await another(ana));
+    await expect.poll(again.listed, eventually).toContain("Ben");
+    again.answer();
+    await sleep(10_500);
+    expect(textsIn(cleo.channel)).toEqual(["📞 Voice call · Answered"]);
+    ben.tab.die();
+    await sleep(30_000);
+    again.controls.hangUp();
+    await expectSoon(() => textsIn(cleo.channel)).toEqual([expect.stringMatching(/ · 0:4\d$/u)]);
   });
 
   it("marks its channel in every member's lists until it ends", async () => {

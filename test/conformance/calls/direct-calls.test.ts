@@ -12,6 +12,7 @@ import {
   quietKey,
   quietValue,
 } from "@skein/client/model/settings/notify-settings.ts";
+import { openTimeline, partsOf } from "@skein/client/runtime/conversations/api.ts";
 import {
   another,
   arrive,
@@ -61,6 +62,10 @@ async function direct(...people: Person[]): Promise<Phones> {
   return phones as Phones;
 }
 
+/** The outcomes of each member's call lines. */
+const outcomes = (...phones: Phone[]) =>
+  phones.map(({ channel }) => textsIn(channel).map((text) => text.split(" · ")[1]));
+
 describe("a direct call", () => {
   it("rings on every device and tab until one answers, and records its length", async () => {
     const people = await together(world, "Ana", "Ben");
@@ -108,7 +113,7 @@ describe("a direct call", () => {
     ben.controls.decline(ben.place);
     await expectSoon(() => ana.ends).toEqual(["declined"]);
     await expectSoon(laptop.caller).toBeUndefined();
-    await expectSoon(() => textsIn(ben.channel)).toEqual(["📞 Video call · declined"]);
+    await expectSoon(() => textsIn(ben.channel)).toEqual(["📞 Video call · Declined"]);
     await expectSoon(ben.unread).toBe(0);
   });
 
@@ -120,7 +125,7 @@ describe("a direct call", () => {
     await expectSoon(() => [ana.ends, ben.caller()]).toEqual([["no answer"], undefined]);
     ben.answer();
     await expectSoon(() => ben.ends).toEqual(["ended"]);
-    await expectSoon(() => textsIn(ben.channel)).toEqual(["📞 Voice call · missed"]);
+    await expectSoon(() => outcomes(ana, ben)).toEqual([["No answer"], ["Missed"]]);
     expect(ben.unread()).toBe(1);
 
     await connect(ana, ben);
@@ -128,13 +133,13 @@ describe("a direct call", () => {
     expect(ben.unread()).toBe(2);
   });
 
-  it("stops ringing when the caller's tab crashes, and the next page records it as missed", async () => {
+  it("stops ringing when the caller's tab crashes, and is missed before the next page cancels it", async () => {
     const [ana, ben] = await direct(...(await together(world, "Ana", "Ben")));
     ana.start();
     await sleep(2_000);
     const stored = new Map([...ana.browser.marks].filter(([key]) => key.includes("/call/")));
     expect([...stored.values()]).toEqual([
-      expect.stringMatching(/^1 \d+@[\da-f]{32}:\d+:0 📞 Voice call · missed$/u),
+      expect.stringMatching(/^2 \d+@[\da-f]{32}:\d+:0 0400$/u),
     ]);
     ana.browser.online.set(false);
     await sleep(7_000);
@@ -144,10 +149,60 @@ describe("a direct call", () => {
     await sleep(2_000);
     ana.browser.full = false;
     ana.browser.online.set(true);
-    expect(textsIn(ben.channel)).toEqual(["📞 Voice call"]);
-    await (await another(ana)).tab.app.calls();
-    await expect.poll(() => textsIn(ben.channel), eventually).toEqual(["📞 Voice call · missed"]);
-    expect([...stored.keys()].filter((key) => ana.browser.marks.has(key))).toEqual([]);
+    expect(outcomes(ben)).toEqual([["Missed"]]);
+    const again = await phoneOf(await another(ana), ana.place.space);
+    await expect.poll(() => outcomes(again), eventually).toEqual([["Cancelled"]]);
+    await expectSoon(() => [...stored.keys()].filter((key) => ana.browser.marks.has(key))).toEqual(
+      [],
+    );
+  });
+
+  it("is missed on a device that did not ring, although the caller never returns", async () => {
+    const [ana, ben] = await direct(...(await together(world, "Ana", "Ben")));
+    await ben.tab.app.setSetting(quietKey, quietValue({ from: "00:00", to: "00:00" }));
+    const list = await ben.tab.app.conversations.openList(ben.space.tag, "space");
+    const preview = () =>
+      list.page.get()?.rows.find(({ conversation }) => conversation)?.last?.text;
+    const shown: unknown[] = [];
+    ben.channel.messages.subscribe(() => shown.push(...textsIn(ben.channel)));
+    ana.start();
+    await sleep(2_000);
+    expect(preview()).toBe("📞 Voice call");
+    ana.browser.online.set(false);
+    ana.browser.full = true;
+    ana.tab.die();
+    await sleep(49_000);
+    expect([shown.at(-1), preview()]).toEqual(Array(2).fill("📞 Voice call · Missed"));
+  });
+
+  it("shows its length although the caller's tab crashes for good", async () => {
+    const [ana, ben] = await direct(...(await together(world, "Ana", "Ben")));
+    await connect(ana, ben);
+    await sleep(60_000);
+    ana.browser.online.set(false);
+    ana.browser.full = true;
+    ana.hardware.isReachable = false;
+    ana.hardware.changeNetwork();
+    ana.tab.die();
+    await expect
+      .poll(() => outcomes(ben), eventually)
+      .toEqual([[expect.stringMatching(/^(0:5[5-9]|1:00)$/u)]]);
+  });
+
+  it("shows each member their own side of a cancelled and a partly answered call", async () => {
+    const [ana, ben, cleo] = await direct(...(await together(world, "Ana", "Ben", "Cleo")));
+    ana.start();
+    await expectSoon(ben.caller).toBe("Ana");
+    ana.controls.hangUp();
+    await sleep(1_000);
+    await connect(ana, ben);
+    await sleep(10_500);
+    ben.controls.hangUp();
+    await expectSoon(() => outcomes(ana, ben, cleo)).toEqual([
+      ["Cancelled", "0:10"],
+      ["Missed", "0:10"],
+      ["Missed", "Missed"],
+    ]);
   });
 
   it("rings in a conversation that the page has not opened", async () => {
@@ -178,6 +233,9 @@ describe("a direct call", () => {
       ["Ben connected"],
       ["Ana connected"],
     ]);
+    await sleep(5_000);
+    expect(outcomes(ana, ben)).toEqual([["Answered"], ["Answered"]]);
+    expect([ana.unread(), ben.unread()]).toEqual([0, 0]);
   });
 
   it("connects two members who each start their first conversation, and call at once", async () => {
@@ -203,6 +261,13 @@ describe("a direct call", () => {
     ]);
     await sleep(10_000);
     expect([ana.ends, ben.ends, rings.filter(Boolean)]).toEqual([[], [], []]);
+    for (const { tab, place, unread } of [ana, ben]) {
+      const parts = partsOf(tab.app, tab.app.space(place.space)!, place.channel);
+      expect([textsIn(await openTimeline(parts)), unread()]).toEqual([
+        ["📞 Voice call · Answered"],
+        0,
+      ]);
+    }
   });
 
   it("tells both members if Hide my IP address prevents an answer", async () => {
@@ -216,6 +281,7 @@ describe("a direct call", () => {
       ["needs TURN"],
       undefined,
     ]);
+    await expectSoon(() => outcomes(ana, ben).flat()).toEqual(Array(2).fill("Could not connect"));
   });
 
   it("is read by the member who answered, however short it is", async () => {
@@ -242,7 +308,7 @@ describe("a direct call", () => {
     await sleep(8_000);
     ana.controls.hangUp();
     await sleep(40_000);
-    expect(textsIn(ben.channel)).toEqual(["📞 Voice call"]);
+    expect(outcomes(ana, ben)).toEqual([[expect.stringMatching(/^0:(19|20)$/u)], ["Answered"]]);
     ben.controls.hangUp();
     await expectSoon(() => textsIn(ben.channel)).toEqual(["📞 Voice call · 1:00"]);
   });

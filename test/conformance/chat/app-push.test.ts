@@ -205,7 +205,9 @@ async function callClosedPhone(prepare?: (tag: SpaceTag) => Promise<unknown>) {
   await expect.poll(() => textsIn(caller.channel), eventually).toEqual(["📞 Video call"]);
   await expect.poll(() => hasUnsentPushes(core), eventually).toBe(false);
   caller.controls.hangUp();
-  await expect.poll(() => textsIn(caller.channel), eventually).toEqual(["📞 Video call · missed"]);
+  await expect
+    .poll(() => textsIn(caller.channel), eventually)
+    .toEqual(["📞 Video call · Cancelled"]);
   await untilIdle(ana.browser);
 }
 

@@ -87,132 +87,144 @@ async function expectTeam(person: Talker, { start }: TeamFacts): Promise<void> {
   expect(await (await documents.getFile(files[0]!.id)).text()).toBe("3 by 4");
 }
 
-describe.each(releasesSince("0.5.0"))("given a team's data from release %s,", (_, release) => {
-  const upgraded = () => new UpgradedWorld(release, "http://relay.test");
+describe.each(releasesSince("0.5.0"))(
+  "given a team's data from release %s,",
+  (version, release) => {
+    const upgraded = () => new UpgradedWorld(release, "http://relay.test");
 
-  it("an owner's device opens whole, and stores the grants of only the newest keys", async () => {
-    const old = upgraded();
-    const ana = await old.open("team-owner");
-    await expectTeam(ana, factsOf(old));
-    const { all } = await readEpochs(ana.space.core);
-    expect(all.filter((epoch) => !isRetired(epoch)).map(({ n }) => n)).toEqual([15, 16, 17]);
-  });
+    it("an owner's device opens whole, and stores the grants of only the newest keys", async () => {
+      const old = upgraded();
+      const ana = await old.open("team-owner");
+      await expectTeam(ana, factsOf(old));
+      const { all } = await readEpochs(ana.space.core);
+      expect(all.filter((epoch) => !isRetired(epoch)).map(({ n }) => n)).toEqual([15, 16, 17]);
+    });
 
-  it("a note's unsaved edit and a call's unfinished outcome are saved from localStorage", async () => {
-    const ana = await upgraded().open("team-owner");
-    await untilReads(ana, await noteNamed(ana.space, "Draft"), "Saved", "Unsaved");
-    await ana.tab.app.calls();
-    const direct = spaceOf(ana.tab, await innerSpace(ana.space, "conversation"));
-    const channel = await openGeneral(direct);
-    await expect
-      .poll(() => textsIn(channel), patiently)
-      .toEqual(["📞 Voice call · declined", "📞 Video call · missed"]);
-  });
-
-  it("a channel stays pinned, and a reply that was read in its thread stays read", async () => {
-    const { space } = await upgraded().open("team-owner");
-    const seeds = () => space.chat.channels.get().find(({ name }) => name === "seeds");
-    await expect.poll(seeds, patiently).toMatchObject({ isPinnedForMe: true, unread: 1 });
-    expect(textsIn(await space.chat.open(seeds()!.id))).toEqual([
-      "Who has beans?",
-      "Unrelated",
-      "I do",
-    ]);
-  });
-
-  it("a reminder that came due while the app was closed is shown, and later an event's", async () => {
-    const old = upgraded();
-    const expectNotice = async (text: string): Promise<void> => {
-      const browser = await old.browser("team-owner");
-      const tab = await browser.tab();
-      const { state } = await tab.app.reminders();
+    it("a note's unsaved edit and a call's unfinished outcome are saved from localStorage", async () => {
+      const ana = await upgraded().open("team-owner");
+      await untilReads(ana, await noteNamed(ana.space, "Draft"), "Saved", "Unsaved");
+      await ana.tab.app.calls();
+      const direct = spaceOf(ana.tab, await innerSpace(ana.space, "conversation"));
+      const channel = await openGeneral(direct);
       await expect
-        .poll(
-          () =>
-            state
-              .get()
-              .notices.map((each) => each.text)
-              .join(),
-          patiently,
-        )
-        .toContain(text);
-      tab.close();
-    };
-    await expectNotice("Who has beans?");
-    old.world.aheadMs = Date.parse(`${factsOf(old).start}Z`) - 1_800_000 - Date.now();
-    await expectNotice("Choir");
-  });
-
-  it("a device that had erased a note gets it back from the relay", async () => {
-    const old = upgraded();
-    const cleo = await old.open("team-erased");
-    expect(await recoverableOnDevice(cleo.space.core)).not.toContain("Treasurer");
-    await old.serve("team-sqlite");
-    await expectTeam(cleo, factsOf(old));
-  });
-
-  it("the relay refuses former members' registers from a device that still has them", async () => {
-    const old = upgraded();
-    await old.serve("team-sqlite");
-    const cleo = await old.open("team-erased");
-    const { tag, core } = cleo.space;
-    const retired = decodeRetiredList((await readRetiredList(old.relay.store, tag))!);
-    expect(retired.size).toBe(formerMembers.length + 1);
-    expect((await core.device.store.registers(tag)).some((each) => retired.covers(each))).toBe(
-      true,
-    );
-    await noteNamed(cleo.space, "Choir");
-    await idle(cleo);
-    expect((await old.relay.store.registers(tag)).filter((each) => retired.covers(each))).toEqual(
-      [],
-    );
-  });
-
-  it("a member who replays the logs computes the same snapshot", async () => {
-    const old = upgraded();
-    await old.serve("team-sqlite");
-    old.world.snapshots = eagerSnapshots;
-    await expectConfirmed(await old.open("team-erased"));
-  });
-
-  it("a member who learns of a restored note while verifying the snapshot does not reject it", async () => {
-    const old = upgraded();
-    await old.serve("team-sqlite");
-    old.world.snapshots = eagerSnapshots;
-    // The entries apply between the start of the verification and the manifest's arrival.
-    const [requested, applied] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
-    const applying = vi.spyOn(ProjectingStore.prototype, "apply");
-    applying.mockImplementationOnce(async function (this: ProjectingStore, ...parts) {
-      await requested.promise;
-      return this.apply(...parts);
+        .poll(() => textsIn(channel), patiently)
+        .toEqual(
+          // Release 0.5.0 stored the lines as text.
+          version === "0.5.0"
+            ? ["📞 Voice call · declined", "📞 Video call · missed"]
+            : ["📞 Voice call · Declined", "📞 Video call · Cancelled"],
+        );
     });
-    const loading = vi.spyOn(SnapshotSource.prototype, "manifest");
-    loading.mockImplementationOnce(async function (this: SnapshotSource, ...parts) {
-      requested.resolve();
-      await applied.promise;
-      return this.manifest(...parts);
-    });
-    onTestFinished(() => void vi.restoreAllMocks());
-    const cleo = await old.open("team-erased");
-    await noteNamed(cleo.space, "Choir");
-    await expect.poll(() => cleo.space.core.catchUp.isInSync.get(), patiently).toBe(true);
-    applied.resolve();
-    await expectConfirmed(cleo);
-  });
 
-  it("a new member loads the snapshot of a pruned relay, with its members from the compressed copy", async () => {
-    const old = upgraded();
-    await old.serve("team-sqlite");
-    await old.prune();
-    const served = vi.spyOn(old.relay.store, "blob");
-    const nina = await join(old);
-    await expectTeam(nina, factsOf(old));
-    const copy = [...nina.space.core.board.compressed.values()].find((each) => each.index)!.index!;
-    expect(served.mock.calls.map(([, id]) => id)).toEqual(expect.arrayContaining([...copy.chunks]));
-    // The members alone have over 40 KB in the snapshot.
-    const sizes = served.mock.settledResults.map(
-      ({ value }) => (value as Uint8Array | undefined)?.length ?? 0,
-    );
-    expect(Math.max(...sizes)).toBeLessThan(32_768);
-  });
-});
+    it("a channel stays pinned, and a reply that was read in its thread stays read", async () => {
+      const { space } = await upgraded().open("team-owner");
+      const seeds = () => space.chat.channels.get().find(({ name }) => name === "seeds");
+      await expect.poll(seeds, patiently).toMatchObject({ isPinnedForMe: true, unread: 1 });
+      expect(textsIn(await space.chat.open(seeds()!.id))).toEqual([
+        "Who has beans?",
+        "Unrelated",
+        "I do",
+      ]);
+    });
+
+    it("a reminder that came due while the app was closed is shown, and later an event's", async () => {
+      const old = upgraded();
+      const expectNotice = async (text: string): Promise<void> => {
+        const browser = await old.browser("team-owner");
+        const tab = await browser.tab();
+        const { state } = await tab.app.reminders();
+        await expect
+          .poll(
+            () =>
+              state
+                .get()
+                .notices.map((each) => each.text)
+                .join(),
+            patiently,
+          )
+          .toContain(text);
+        tab.close();
+      };
+      await expectNotice("Who has beans?");
+      old.world.aheadMs = Date.parse(`${factsOf(old).start}Z`) - 1_800_000 - Date.now();
+      await expectNotice("Choir");
+    });
+
+    it("a device that had erased a note gets it back from the relay", async () => {
+      const old = upgraded();
+      const cleo = await old.open("team-erased");
+      expect(await recoverableOnDevice(cleo.space.core)).not.toContain("Treasurer");
+      await old.serve("team-sqlite");
+      await expectTeam(cleo, factsOf(old));
+    });
+
+    it("the relay refuses former members' registers from a device that still has them", async () => {
+      const old = upgraded();
+      await old.serve("team-sqlite");
+      const cleo = await old.open("team-erased");
+      const { tag, core } = cleo.space;
+      const retired = decodeRetiredList((await readRetiredList(old.relay.store, tag))!);
+      expect(retired.size).toBe(formerMembers.length + 1);
+      expect((await core.device.store.registers(tag)).some((each) => retired.covers(each))).toBe(
+        true,
+      );
+      await noteNamed(cleo.space, "Choir");
+      await idle(cleo);
+      expect((await old.relay.store.registers(tag)).filter((each) => retired.covers(each))).toEqual(
+        [],
+      );
+    });
+
+    it("a member who replays the logs computes the same snapshot", async () => {
+      const old = upgraded();
+      await old.serve("team-sqlite");
+      old.world.snapshots = eagerSnapshots;
+      await expectConfirmed(await old.open("team-erased"));
+    });
+
+    it("a member who learns of a restored note while verifying the snapshot does not reject it", async () => {
+      const old = upgraded();
+      await old.serve("team-sqlite");
+      old.world.snapshots = eagerSnapshots;
+      // The entries apply between the start of the verification and the manifest's arrival.
+      const [requested, applied] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+      const applying = vi.spyOn(ProjectingStore.prototype, "apply");
+      applying.mockImplementationOnce(async function (this: ProjectingStore, ...parts) {
+        await requested.promise;
+        return this.apply(...parts);
+      });
+      const loading = vi.spyOn(SnapshotSource.prototype, "manifest");
+      loading.mockImplementationOnce(async function (this: SnapshotSource, ...parts) {
+        requested.resolve();
+        await applied.promise;
+        return this.manifest(...parts);
+      });
+      onTestFinished(() => void vi.restoreAllMocks());
+      const cleo = await old.open("team-erased");
+      await noteNamed(cleo.space, "Choir");
+      await expect.poll(() => cleo.space.core.catchUp.isInSync.get(), patiently).toBe(true);
+      applied.resolve();
+      await expectConfirmed(cleo);
+    });
+
+    it("a new member loads the snapshot of a pruned relay, with its members from the compressed copy", async () => {
+      const old = upgraded();
+      await old.serve("team-sqlite");
+      await old.prune();
+      const served = vi.spyOn(old.relay.store, "blob");
+      const nina = await join(old);
+      await expectTeam(nina, factsOf(old));
+      const copy = [...nina.space.core.board.compressed.values()].find(
+        (each) => each.index,
+      )!.index!;
+      expect(served.mock.calls.map(([, id]) => id)).toEqual(
+        expect.arrayContaining([...copy.chunks]),
+      );
+      // The members alone have over 40 KB in the snapshot.
+      const sizes = served.mock.settledResults.map(
+        ({ value }) => (value as Uint8Array | undefined)?.length ?? 0,
+      );
+      expect(Math.max(...sizes)).toBeLessThan(32_768);
+    });
+  },
+);

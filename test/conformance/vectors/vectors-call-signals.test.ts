@@ -1,4 +1,12 @@
 /** The golden vectors of voice and video calls: docs/protocol/calls.md. */
+import {
+  type CallFact,
+  type CallReport,
+  decodeCallFact,
+  decodeCallReport,
+  encodeCallFact,
+  encodeCallReport,
+} from "@skein/client/model/chat/call-facts.ts";
 import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import {
   decodeWhisperContent,
@@ -13,9 +21,9 @@ import {
 import { describe, expect, it } from "vitest";
 import { bytesOf, type Field, hexOf, loadVectors } from "../../support/vectors.ts";
 
-interface Vector {
+interface Vector<Value = { readonly channel: string; readonly content: CallContent }> {
   readonly name: string;
-  readonly value: { readonly channel: string; readonly content: CallContent };
+  readonly value: Value;
   readonly bytes: readonly Field[];
 }
 
@@ -33,3 +41,23 @@ describe.each(loadVectors<Vector>("call-signals.json"))("$name", ({ value, bytes
     expect(decodeWhisperContent(fromHex(plain))).toEqual(content);
   });
 });
+
+it.each(loadVectors<Vector<CallFact>>("call-facts.json"))(
+  "encodes and decodes $name",
+  ({ value, bytes }) => {
+    expect([decodeCallFact(bytesOf(bytes)), toHex(encodeCallFact(value))]).toEqual([
+      value,
+      hexOf(bytes),
+    ]);
+  },
+);
+
+it.each(loadVectors<Vector<CallReport>>("call-reports.json"))(
+  "encodes and decodes the report $name",
+  ({ value, bytes }) => {
+    expect([decodeCallReport(bytesOf(bytes)), toHex(encodeCallReport(value))]).toEqual([
+      value,
+      hexOf(bytes),
+    ]);
+  },
+);

@@ -1,7 +1,7 @@
 /** The name, length and problems of a call, for its bar and its dialog. */
 import type { ReactNode } from "react";
 import { t } from "../../language/t.ts";
-import { formatCallLength } from "../../model/calls/call-text.ts";
+import { formatCallLength } from "../../model/chat/call-messages.ts";
 import type { CallPlace, Calls, CurrentCall } from "../../runtime/calls/api.ts";
 import { Button } from "../../ui/button.tsx";
 import { useMaybeObservable, useNow, useObservable } from "../../ui/observable.ts";

@@ -4,10 +4,12 @@
  * call at the same time are in the same one.
  */
 import type { CallContent, CallStatus, Refusal } from "@skein/shared/protocol/call-signal.ts";
+import { Attendance, type Reporter, type Unanswered } from "./attendance.ts";
 import { ringFreshMs, ringMs } from "./call-limits.ts";
 import {
   type CallPolicy,
   CallSession,
+  companyOf,
   isRefusal,
   type OutgoingSignal,
   type SessionEnd,
@@ -28,10 +30,14 @@ export class CallRoom {
   /** Set while this tab is in the call. */
   session: CallSession | undefined;
   readonly #policy: CallPolicy;
+  readonly #report: Reporter;
+  /** The callers for whom this tab has rung, until they are gone, each with the last report. */
+  readonly #callers = new Map<Participant, string>();
   readonly #outgoing: OutgoingSignal[] = [];
   #departures: readonly { readonly session: string; readonly atMs: number }[] = [];
 
-  constructor(policy: CallPolicy) {
+  constructor(policy: CallPolicy, report: Reporter) {
+    this.#report = report;
     this.#policy = policy;
   }
 
@@ -49,12 +55,16 @@ export class CallRoom {
   join(id: string, nowMs: number): CallSession {
     this.leave(nowMs);
     this.#markAnswered();
-    this.session = new CallSession(id, this.#policy, this.participants, nowMs);
+    const attendance = new Attendance(this.#report);
+    this.session = new CallSession(id, this.#policy, this.participants, attendance, nowMs);
+    attendance.follow(companyOf(this.participants, this.#policy), nowMs);
     return this.session;
   }
 
-  leave(nowMs: number): void {
+  /** @param unanswered what to report if nobody has joined. */
+  leave(nowMs: number, unanswered: Unanswered = "cancelled"): void {
     if (this.session === undefined) return;
+    this.session.attendance.finish(unanswered);
     const session = this.session.id;
     this.session = undefined;
     this.#broadcast({ kind: "left", session });
@@ -66,6 +76,7 @@ export class CallRoom {
     for (const participant of this.participants.all) {
       if (!participant.status.isRinging || participant.response !== undefined) continue;
       participant.response = kind;
+      this.#callers.set(participant, "");
       this.#broadcast({ kind, session: participant.status.session });
     }
   }
@@ -97,7 +108,8 @@ export class CallRoom {
       if (!this.#policy.isMember(replica)) this.participants.remove(key, nowMs);
     this.participants.expire(nowMs);
     const end = this.session?.tick(nowMs, this.#outgoing);
-    if (end !== undefined) this.leave(nowMs);
+    if (end !== undefined) this.leave(nowMs, end === "full" ? "cancelled" : "no answer");
+    this.#reportCallers(nowMs);
     for (const { session, atMs } of this.#departures)
       if (atMs <= nowMs) this.#broadcast({ kind: "left", session });
     this.#departures = this.#departures.filter(({ atMs }) => atMs > nowMs);
@@ -116,6 +128,23 @@ export class CallRoom {
       this.#broadcast({ kind: participant.response, session });
     else if (this.#ringsFor(participant, nowMs))
       this.#outgoing.push({ to: sender.replica, content: { kind: "ringing", session } });
+  }
+
+  /** A device that does not ring reports nothing, so that the caller does not learn why. */
+  #reportCallers(nowMs: number): void {
+    const { all } = this.participants;
+    for (const each of all)
+      if (!this.#callers.has(each) && this.#ringsFor(each, nowMs)) this.#callers.set(each, "");
+    for (const [caller, told] of this.#callers) {
+      const { response, status } = caller;
+      const isListed = all.includes(caller);
+      if (!isListed) this.#callers.delete(caller);
+      if (response === "answered" || (isListed && this.#ringsFor(caller, nowMs))) continue;
+      const kind = response ?? "missed";
+      if (status.line === undefined || told === `${kind} ${status.line}`) continue;
+      if (isListed) this.#callers.set(caller, `${kind} ${status.line}`);
+      this.#report(status.line, { kind, seconds: 0 });
+    }
   }
 
   #ringsFor(participant: Participant, nowMs: number): boolean {

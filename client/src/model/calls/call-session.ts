@@ -16,6 +16,7 @@ import {
   settleMs,
   statusEveryMs,
 } from "./call-limits.ts";
+import type { Attendance } from "./attendance.ts";
 import { CallLink } from "./call-link.ts";
 import { byArrival, type Participant, type Participants } from "./participants.ts";
 
@@ -52,6 +53,7 @@ export class CallSession {
   readonly id: string;
   /** Whether this session called the others, rather than joining them. */
   readonly isCaller: boolean;
+  readonly attendance: Attendance;
   /** By participant key. */
   readonly links = new Map<string, CallLink>();
   /** How the invited members have reacted to this session's call. */
@@ -70,8 +72,15 @@ export class CallSession {
   #announced: CallStatus | undefined;
   #announceAtMs = -Infinity;
 
-  constructor(id: string, policy: CallPolicy, participants: Participants, nowMs: number) {
+  constructor(
+    id: string,
+    policy: CallPolicy,
+    participants: Participants,
+    attendance: Attendance,
+    nowMs: number,
+  ) {
     this.id = id;
+    this.attendance = attendance;
     this.#policy = policy;
     this.#participants = participants;
     this.#sinceMs = nowMs;
@@ -121,6 +130,7 @@ export class CallSession {
     for (const { status } of this.#isSettled ? [] : this.#participants.all)
       if (status.isSettled) this.#rank = Math.max(this.#rank, rankAfter(status.rank));
     for (const { member } of this.#company) this.replies.set(member, "answered");
+    this.attendance.follow(this.#company, nowMs);
     if (this.#participants.all.length > 0) this.#accompaniedAtMs = nowMs;
     const end = this.#end(nowMs);
     if (end !== undefined) return end;
@@ -162,9 +172,12 @@ export class CallSession {
       isSettled,
       isRinging,
       ...this.media,
+      // The length alone is no reason for a status.
+      seconds: this.#announced?.seconds ?? 0,
+      line: this.attendance.line,
     };
     if (nowMs < this.#announceAtMs && sameValue(status, this.#announced)) return;
-    this.#announced = { ...status, seq: status.seq + 1 };
+    this.#announced = { ...status, seq: status.seq + 1, seconds: this.attendance.seconds };
     this.#announceAtMs = nowMs + statusEveryMs[isRinging || !isSettled ? "ringing" : "joined"];
     outgoing.push({ to: undefined, content: this.#announced });
   }

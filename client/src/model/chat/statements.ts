@@ -6,6 +6,7 @@ import type { Fact, Statement } from "@skein/shared/crdt/op/amendment.ts";
 import type { MemberId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { decodeNotice, type EventNotice, wordNotice } from "./event-notice.ts";
+import { wordCall } from "./call-messages.ts";
 import type { MentionedText } from "./member-mentions.ts";
 import { noticePhrases } from "./notice-phrases.ts";
 
@@ -17,6 +18,8 @@ export const noMentions = "·";
 export interface Sides {
   readonly author: MemberId | undefined;
   readonly reader: MemberId;
+  /** The time since it was posted. */
+  readonly ageMs?: number;
 }
 
 /** Returns Markdown that mentions nobody, or undefined if the fact is malformed. */
@@ -26,6 +29,7 @@ export const noticeIn = (fact: Fact | undefined): EventNotice | undefined =>
   fact?.topic === topics.event ? decodeNotice(fact.data) : undefined;
 
 const wordings: Readonly<Partial<Record<number, Wording>>> = {
+  [topics.call]: wordCall,
   [topics.event](statement) {
     const notice = noticeIn(statement);
     return notice && wordNotice(notice, noticePhrases(), true);

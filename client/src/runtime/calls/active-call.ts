@@ -33,6 +33,7 @@ export class ActiveCall {
   /** Undefined until the microphone is ready. */
   session: CallSession | undefined;
   readonly #tab: Engine;
+  #line: string | undefined;
   #postAtMs = Infinity;
   #markReadAtMs = Infinity;
   #unreachedAtMs = Infinity;
@@ -73,13 +74,17 @@ export class ActiveCall {
     const { clock } = this.#tab.device.env;
     const isFirst = this.#isEmpty;
     // The message wakes the other devices and sends the push. No call should ring without one.
-    if (channel.policy.isDirect && isFirst)
-      await this.#tab.device.scheduler.within(postWithinMs, this.#post());
+    const posting = channel.policy.isDirect && isFirst ? this.#post() : undefined;
+    if (posting) await this.#tab.device.scheduler.within(postWithinMs, posting);
+    const attendance = this.#isClosed ? undefined : this.#join(clock.now()).attendance;
+    void posting?.then((line) => {
+      if (line === undefined) return;
+      if (attendance) attendance.addLine(line);
+      else channel.record.report(line, { kind: "cancelled", seconds: 0 });
+    });
     if (this.#isClosed) return undefined;
-    this.#join(clock.now());
     this.#unreachedAtMs = clock.now() + unreachedAfterMs;
-    if (!isFirst) this.#markReadAtMs = clock.now() + markReadAfterMs;
-    else if (!channel.policy.isDirect) this.#postAtMs = clock.now() + postAfterMs;
+    if (isFirst && !channel.policy.isDirect) this.#postAtMs = clock.now() + postAfterMs;
     return undefined;
   }
 
@@ -109,6 +114,11 @@ export class ActiveCall {
   follow(nowMs: number): void {
     const { session } = this;
     if (session === undefined) return;
+    const { attendance } = session;
+    if (attendance.line !== undefined)
+      this.channel.record.note(attendance.line, attendance.parting);
+    if (attendance.line !== this.#line) this.#markReadAtMs = nowMs + markReadAfterMs;
+    this.#line = attendance.line;
     this.connections.follow(session);
     const isConnected = [...session.links.values()].some(
       (link) => link.state(nowMs) === "connected",
@@ -120,7 +130,8 @@ export class ActiveCall {
     }
     if (nowMs >= this.#postAtMs) {
       this.#postAtMs = Infinity;
-      if (session.earlier.length === 0) void this.#post();
+      if (session.earlier.length === 0 && attendance.line === undefined)
+        void this.#post().then((line) => line && attendance.addLine(line));
     }
   }
 
@@ -152,17 +163,17 @@ export class ActiveCall {
     };
   }
 
-  close(reason: CallEnd): void {
+  close(): void {
     this.#isClosed = true;
     this.connections.close();
     this.media.close();
     if (this.#markReadAtMs < Infinity) this.channel.markRead();
-    if (this.channel.record) this.channel.record.end = reason;
   }
 
-  #join(nowMs: number): void {
+  #join(nowMs: number): CallSession {
     const id = toHex(this.#tab.device.env.random.bytes(sessionBytes));
     this.session = this.channel.room.join(id, nowMs);
+    return this.session;
   }
 
   /**
@@ -176,10 +187,9 @@ export class ActiveCall {
       (each) => each.hasCompany && (each.isUnderWay || each.place.space < channel.place.space),
     );
     if (other === undefined) return;
-    channel.room.leave(nowMs);
+    channel.room.leave(nowMs, "merged");
     this.channel = other;
     this.#join(nowMs);
-    this.#markReadAtMs = nowMs + markReadAfterMs;
   }
 
   get #isEmpty(): boolean {
@@ -196,7 +206,7 @@ export class ActiveCall {
     return mayPost(space, place.channel) ? undefined : "not allowed";
   }
 
-  #post(): Promise<void> {
+  #post(): Promise<string | undefined> {
     return this.channel.post(this.media.state.get().video !== "off");
   }
 }

@@ -1,72 +1,76 @@
 /**
- * Posts a call's message, and edits its outcome in. People often end a call by closing the tab, so
- * the outcome so far is also kept beside the database, from where the next page finishes it.
+ * Posts a call's line, and adds the user's reports to it. People often end a call by closing the
+ * tab, so the last report is also kept beside the database, from where the next page adds it.
  */
+import { equalBytes, fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { participantExpiresMs } from "../../model/calls/call-limits.ts";
-import { type CallOutcome, callText } from "../../model/calls/call-text.ts";
+import {
+  type CallFact,
+  type CallReport,
+  encodeCallFact,
+  encodeCallReport,
+} from "../../model/chat/call-facts.ts";
 import { isCallMessage } from "../../model/chat/call-messages.ts";
-import type { CallEnd } from "./api.ts";
+import { noMentions, topics } from "../../model/chat/statements.ts";
 import type { Space } from "../../engine/space.ts";
 import { mayPost, postSaved } from "../chat/service-posts.ts";
 import { besideDatabase, forgetBeside } from "../../engine/core/beside-database.ts";
 import { recordName } from "./record-keys.ts";
 
+/** A signal can name a line before the message has arrived. */
+const arrivalWaitsMs = [250, 750, 2_000, 7_000, 20_000, 30_000];
+
 export class CallRecord {
-  /** Resolves once the message is saved, or has failed. */
-  readonly posted: Promise<void>;
-  /** When another member joined. */
-  answeredAtMs: number | undefined;
-  /** Why the call ended in this tab. */
-  end: CallEnd | undefined;
   readonly #space: Space;
   readonly #channel: DocumentId;
-  readonly #hasVideo: boolean;
-  #message: string | undefined;
-  #stored: string | undefined;
+  /** By line, because the order of its reports matters. */
+  readonly #writing = new Map<string, Promise<unknown>>();
+  #noted: string | undefined;
 
-  constructor(space: Space, channel: DocumentId, hasVideo: boolean) {
+  constructor(space: Space, channel: DocumentId) {
     this.#space = space;
     this.#channel = channel;
-    this.#hasVideo = hasVideo;
-    this.posted = this.#post().catch((error: unknown) =>
-      space.core.device.troubles.storage("calls", error),
-    );
   }
 
-  /** Stores the outcome that applies if the tab closes now. It is unknown if the call would go on. */
-  note(nowMs: number, wouldGoOn: boolean): void {
-    if (this.#message === undefined) return;
-    const text = callText(this.#hasVideo, wouldGoOn ? undefined : this.#outcome(nowMs));
-    const value = `1 ${this.#message} ${text}`;
-    if (value === this.#stored) return;
-    this.#stored = value;
+  /** Resolves with the line's name once it is saved, or with undefined if that failed. */
+  async post(fact: CallFact): Promise<string | undefined> {
+    try {
+      const open = await this.#space.chat.open(this.#channel);
+      const stated = { topic: topics.call, data: encodeCallFact(fact) };
+      return await postSaved(open, noMentions, undefined, stated).finally(() => open.close());
+    } catch (error) {
+      this.#space.core.device.troubles.storage("calls", error);
+      return undefined;
+    }
+  }
+
+  /** Stores the report that applies if the tab closes now. */
+  note(line: string, report: CallReport): void {
+    const value = storedForm(line, report);
+    if (value === this.#noted) return;
+    this.#noted = value;
     besideDatabase(this.#space.core, recordName(this.#channel), (marks, key) =>
       marks.setItem(key, value),
     );
   }
 
-  async finish(nowMs: number): Promise<void> {
-    this.note(nowMs, false);
-    await this.posted;
-    if (this.#message === undefined || this.#space.core.isClosed) return;
-    const text = callText(this.#hasVideo, this.#outcome(nowMs));
-    await writeOutcome(this.#space, this.#channel, this.#message, text);
+  report(line: string, report: CallReport): void {
+    // The session's last report replaces the note, until it is written.
+    if (report.kind !== "joined" && this.#noted?.startsWith(`2 ${line} `)) this.note(line, report);
+    const writing = Promise.resolve(this.#writing.get(line)).then(() => this.#write(line, report));
+    this.#writing.set(line, this.#space.core.device.troubles.attempt("calls", writing));
   }
 
-  /** Nobody misses a channel's call, because it does not ring. */
-  #outcome(nowMs: number): CallOutcome | undefined {
-    if (this.answeredAtMs !== undefined) {
-      const endedAtMs = this.end === "lost" ? nowMs - participantExpiresMs : nowMs;
-      return Math.round(Math.max(0, endedAtMs - this.answeredAtMs) / 1_000);
+  async #write(line: string, report: CallReport): Promise<void> {
+    const { core } = this.#space;
+    const { scheduler } = core.device;
+    for (const waitMs of [...arrivalWaitsMs, 0]) {
+      if (core.isClosed) return;
+      const adding = addReport(this.#space, this.#channel, line, encodeCallReport(report));
+      if (await scheduler.track("call", adding)) break;
+      await scheduler.sleep(waitMs);
     }
-    if (this.#space.core.record.get().kind !== "direct") return undefined;
-    return this.end === "declined" ? "declined" : "missed";
-  }
-
-  async #post(): Promise<void> {
-    const open = await this.#space.chat.open(this.#channel);
-    this.#message = await postSaved(open, callText(this.#hasVideo)).finally(() => open.close());
+    forgetRecord(this.#space, this.#channel, storedForm(line, report));
   }
 }
 
@@ -74,36 +78,68 @@ export class CallRecord {
 export async function markCallRead(space: Space, channel: DocumentId): Promise<void> {
   const open = await space.chat.open(channel);
   const last = open.messages.get().at(-1);
-  if (last !== undefined && last.key === open.firstUnread.get() && isCallMessage(last.text))
+  if (last?.statement?.topic === topics.call && last.key === open.firstUnread.get())
     open.markRead(last.key);
   open.close();
 }
 
 export async function finishStoredRecord(space: Space, channel: DocumentId): Promise<void> {
-  const [, message, text = ""] = /^1 (\S+) (.+)$/u.exec(storedRecord(space, channel)) ?? [];
-  if (message !== undefined && isCallMessage(text))
-    await writeOutcome(space, channel, message, text);
+  const stored = storedRecord(space, channel);
+  const [, version, line = "", value = ""] = /^(\d) (\S+) (.+)$/u.exec(stored) ?? [];
+  if (version === "1" && isCallMessage(value)) await editOutcome(space, channel, line, value);
+  if (version === "2" && /^(?:[\da-f]{2}){1,16}$/u.test(value))
+    await addReport(space, channel, line, fromHex(value));
+  forgetRecord(space, channel, stored);
 }
+
+const storedForm = (line: string, report: CallReport): string =>
+  `2 ${line} ${toHex(encodeCallReport(report))}`;
 
 const storedRecord = ({ core }: Space, channel: DocumentId): string =>
   besideDatabase(core, recordName(channel), (marks, key) => marks.getItem(key)) ?? "";
 
-async function writeOutcome(
+/** A new call may have stored its own report meanwhile. */
+function forgetRecord(space: Space, channel: DocumentId, written: string): void {
+  if (storedRecord(space, channel) === written) forgetBeside(space.core, recordName(channel));
+}
+
+/** Returns false if the line is not on this device. */
+async function addReport(
   space: Space,
   channel: DocumentId,
-  message: string,
+  line: string,
+  data: Uint8Array,
+): Promise<boolean> {
+  if (!mayPost(space, channel)) return true;
+  const open = await space.chat.open(channel, true);
+  try {
+    const key = await open.reach(line);
+    if (key === undefined) return false;
+    // A merged line is not listed.
+    const found = open.messages.get().find((each) => each.key === key);
+    const own = found?.statement?.attestations.findLast(({ member }) => member === space.core.me);
+    const isCall = found === undefined || found.statement?.topic === topics.call;
+    if (isCall && !(own && equalBytes(own.data, data))) await open.attest(line, data);
+    return true;
+  } finally {
+    open.close();
+  }
+}
+
+/** Finishes a call of release 0.5.0, whose line is text. */
+async function editOutcome(
+  space: Space,
+  channel: DocumentId,
+  line: string,
   text: string,
 ): Promise<void> {
   const open = await space.chat.open(channel, true);
   try {
-    const key = await open.reach(message);
+    const key = await open.reach(line);
     const found = open.messages.get().find((each) => each.key === key);
     // The message may have been deleted, or may have disappeared.
     if (found && !found.isDeleted && found.text !== text && mayPost(space, channel))
-      await open.edit(message, text);
-    // A new call may have stored its own outcome meanwhile.
-    if (storedRecord(space, channel).startsWith(`1 ${message} `))
-      forgetBeside(space.core, recordName(channel));
+      await open.edit(line, text);
   } finally {
     open.close();
   }

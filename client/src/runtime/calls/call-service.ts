@@ -136,7 +136,7 @@ export class CallService {
     return this.#active?.connections.streamOf(participant);
   }
 
-  /** Writes the outcomes of calls whose tab was closed. */
+  /** Writes the reports of calls whose tab was closed. */
   async finishRecords(): Promise<void> {
     const { held, device } = this.#calls.tab;
     await held.whole;
@@ -197,8 +197,7 @@ export class CallService {
     // The departure also goes over the connections, so they must still be open.
     this.#tickChannel(active.channel, nowMs);
     this.#active = undefined;
-    active.close(reason);
-    active.channel.followRecord(nowMs, false);
+    active.close();
     for (const cleanup of this.#cleanups.splice(0)) cleanup();
     this.#calls.current.set(undefined);
     this.#calls.capture.set(undefined);
@@ -213,7 +212,6 @@ export class CallService {
     for (const [key, channel] of this.#channels) {
       const end = this.#tickChannel(channel, nowMs);
       if (end !== undefined) this.#end(end);
-      channel.followRecord(nowMs, channel === this.#active?.channel);
       const isOver = channel.room.isBlank || isExcluded(channel.space.core);
       if (isOver && channel !== this.#active?.channel) this.#channels.delete(key);
     }

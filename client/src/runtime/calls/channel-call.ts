@@ -24,8 +24,7 @@ export class ChannelCall {
   readonly policy: CallPolicy;
   readonly room: CallRoom;
   readonly servers: IceServers;
-  /** Set in the tab that started the call, until the call is over for everybody. */
-  record: CallRecord | undefined;
+  readonly record: CallRecord;
   readonly #tab: Engine;
   #sending: Promise<unknown> = Promise.resolve();
 
@@ -34,7 +33,8 @@ export class ChannelCall {
     this.space = space;
     this.place = { space: space.tag, channel };
     this.policy = callPolicy(tab, space, channel);
-    this.room = new CallRoom(this.policy);
+    this.record = new CallRecord(space, channel);
+    this.room = new CallRoom(this.policy, (line, report) => this.record.report(line, report));
     this.servers = new IceServers(space.core);
   }
 
@@ -102,21 +102,10 @@ export class ChannelCall {
       .catch(device.onBug);
   }
 
-  /** Posts the message of a new call. */
-  post(hasVideo: boolean): Promise<void> {
-    this.#finishRecord(this.#tab.device.env.clock.now());
-    this.record = new CallRecord(this.space, this.place.channel, hasVideo);
-    return this.record.posted;
-  }
-
-  followRecord(nowMs: number, isInCall: boolean): void {
-    if (this.record === undefined) return;
-    const others = new Set(this.room.participants.all.map(({ member }) => member));
-    others.delete(this.policy.me);
-    if (others.size > 0) this.record.answeredAtMs ??= nowMs;
-    const goesOn = others.size >= (this.policy.isDirect ? 2 : 1);
-    if (isInCall || goesOn) this.record.note(nowMs, goesOn);
-    else this.#finishRecord(nowMs);
+  /** Posts the line of a new call, and resolves with its name. */
+  post(hasVideo: boolean): Promise<string | undefined> {
+    const { isDirect } = this.policy;
+    return this.record.post({ hasVideo, invited: isDirect ? this.policy.invited().length : 0 });
   }
 
   /** Call this when the user answers or declines. */
@@ -149,12 +138,5 @@ export class ChannelCall {
       caller: caller && this.memberOf(caller.member),
       hasVideo: participants.some(({ status }) => status.video !== "off"),
     };
-  }
-
-  #finishRecord(nowMs: number): void {
-    const { device } = this.#tab;
-    const finishing = this.record?.finish(nowMs);
-    this.record = undefined;
-    if (finishing) void device.scheduler.track("call", device.troubles.attempt("calls", finishing));
   }
 }

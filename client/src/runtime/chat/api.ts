@@ -232,6 +232,10 @@ export interface Message {
   readonly text: string;
   /** `text` then words it for the user. */
   readonly statement?: Statement;
+  /** When `text` changes by itself, because nobody can answer its call any more. */
+  readonly rewordsAtMs?: number;
+  /** Its call went on under another message, so no list shows this one. */
+  readonly isMerged?: boolean;
   /** `text` then has its question and options. Votes are among the reactions. */
   readonly poll?: Poll;
   /** The poll closed before a vote or withdrawal by the user, which therefore does not count. */

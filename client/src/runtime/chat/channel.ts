@@ -147,9 +147,19 @@ export class LiveChannel implements OpenChannel {
     const isSame = (before: readonly Message[], after: readonly Message[]) =>
       before.length === after.length && before.every((message, at) => message === after[at]);
     const standing = (messages: readonly Message[]) => this.#views.standing(messages);
+    const rewordings = new Cell(0);
+    const rewording = core.device.scheduler.timer();
     this.messages = derived(
-      sources,
-      (rows) => standing(rows.map((row) => this.#views.of(row))),
+      [...sources, rewordings],
+      (rows) => {
+        const messages = standing(rows.map((row) => this.#views.of(row)));
+        const dueMs = messages.find(({ rewordsAtMs }) => rewordsAtMs)?.rewordsAtMs;
+        if (dueMs !== undefined)
+          rewording.start(dueMs - core.device.env.clock.now(), () =>
+            rewordings.set(rewordings.get() + 1),
+          );
+        return messages;
+      },
       isSame,
     );
     const pinned = () => standing(this.#views.pinned(this.#window.rows));
@@ -169,6 +179,7 @@ export class LiveChannel implements OpenChannel {
     const readDraft = () => this.#inBackground(this.#channelDraft.read());
     this.#unsubscribers.push(
       this.#draft.open(),
+      () => rewording.cancel(),
       this.draftAbout.subscribe(() => {
         if (this.draftAbout.get()?.isDeleted === true) this.#draft.endEdit();
       }),

@@ -62,6 +62,11 @@ export class ChatPreviews {
       this.#last(channel),
       this.draft(channel),
     ]);
+    const { scheduler, env } = this.#core.device;
+    const dueMs = last?.message.rewordsAtMs;
+    const reword = (): void => this.#forget(this.#lasts, channel);
+    if (dueMs !== undefined)
+      this.#watch(`wording ${channel}`, () => scheduler.after(dueMs - env.clock.now(), reword));
     return {
       last: last?.message,
       hasOnlyBlocked,

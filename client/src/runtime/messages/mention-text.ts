@@ -4,14 +4,17 @@
  */
 import { type Poll, pollOf, withoutPollFooter } from "@skein/shared/chat/poll.ts";
 import type { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
+import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
 import type { MemberId } from "@skein/shared/id/id.ts";
+import type { MessageRecord } from "@skein/shared/read-models/message-rows.ts";
 import {
   bindMentions,
   editableText,
   type MentionedText,
   resolveMentions,
 } from "../../model/chat/member-mentions.ts";
-import { wordStatement } from "../../model/chat/statements.ts";
+import { callLineState } from "../../model/chat/call-messages.ts";
+import { type Sides, topics, wordStatement } from "../../model/chat/statements.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { rosterOf } from "./member-roster.ts";
 
@@ -37,7 +40,31 @@ export function currentText(
   const post = textToShow(core, amended.versions.at(-1)?.text ?? "");
   const { statement, message } = amended;
   if (statement === undefined) return post;
-  return wordStatement(statement, { author: core.memberOf(message.id.replica), reader }, post);
+  return wordStatement(statement, sidesOf(core, message, reader), post);
+}
+
+/** An author's clock that is ahead must not keep the message young. */
+const postedAtMs = ({ timeMs, appliedAtMs }: StoredMessage & Partial<MessageRecord>): number =>
+  Math.min(timeMs, appliedAtMs ?? timeMs);
+
+export function sidesOf(
+  core: SpaceCore,
+  message: StoredMessage,
+  reader: MemberId = core.me,
+): Sides {
+  const ageMs = core.device.env.clock.now() - postedAtMs(message);
+  return { author: core.memberOf(message.id.replica), reader, ageMs };
+}
+
+/** Empty unless the message is a call's line. */
+export function callStateOf(
+  core: SpaceCore,
+  { statement, message }: AmendedMessage,
+): { readonly isMerged?: true; readonly rewordsAtMs?: number } {
+  if (statement?.topic !== topics.call) return {};
+  const { rewordsAtAgeMs, ...state } = callLineState(statement, sidesOf(core, message));
+  if (rewordsAtAgeMs === undefined) return state;
+  return { rewordsAtMs: postedAtMs(message) + rewordsAtAgeMs };
 }
 
 /**

@@ -18,7 +18,13 @@ import { authorsIn, type ChannelAmendments } from "./channel-amendments.ts";
 import { type Observable, sameValue } from "../../platform/observable.ts";
 import { shownMs } from "../../engine/core/shown-ms.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
-import { currentText, mayMentionEveryone, textToShow } from "./mention-text.ts";
+import {
+  callStateOf,
+  currentText,
+  mayMentionEveryone,
+  sidesOf,
+  textToShow,
+} from "./mention-text.ts";
 
 interface View {
   readonly message: Message;
@@ -58,14 +64,14 @@ export class MessageViews {
   }
 
   /**
-   * Filters out expired messages, and other members' messages that an announcement-only channel
+   * Filters out expired messages, merged calls, and other members' messages that an announcement-only channel
    * refuses. An expired message may not be erased yet if the device was off.
    */
   standing(messages: readonly Message[]): readonly Message[] {
     const nowMs = this.#core.device.env.clock.now();
     return messages.filter(
-      ({ expiresMs: untilMs = Infinity, isRefused, isMine }) =>
-        untilMs > nowMs && (isMine || isRefused !== true),
+      ({ expiresMs: untilMs = Infinity, isRefused, isMine, isMerged }) =>
+        untilMs > nowMs && !isMerged && (isMine || isRefused !== true),
     );
   }
 
@@ -217,17 +223,17 @@ export class MessageViews {
     const fact = this.stating.get(key);
     const stated = fact ? { ...fact, attestations: [] } : amended?.statement;
     const statement = more.isDeleted ? undefined : stated;
+    const sides = stored ? sidesOf(core, stored) : { author, reader: core.me };
     const message: Message = {
       key,
       author,
       authorName: this.#nameOfAuthor(author),
       isMine: author === core.me,
-      ...(statement
-        ? { ...wordStatement(statement, { author, reader: core.me }, post), statement }
-        : post),
+      ...(statement ? { ...wordStatement(statement, sides, post), statement } : post),
       atMs: shownMs(timeMs),
       pending: stored === undefined,
       ...more,
+      ...(statement && amended && callStateOf(core, amended)),
       ...(amended && mayMentionEveryone(core, amended) && { mayMentionEveryone: true }),
       ...(amended?.isRemovedByOwner === true && { isRemovedByOwner: true }),
       ...(stored !== undefined && this.#amendments.isRefused(stored) && { isRefused: true }),

@@ -18,7 +18,12 @@ import { nameOfStamp } from "../messages/message-views.ts";
 import { farMessages } from "./far-messages.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { type UnreadQuery, unreadMessages } from "./unread-messages.ts";
-import { currentText, mayMentionEveryone, textToShow } from "../messages/mention-text.ts";
+import {
+  callStateOf,
+  currentText,
+  mayMentionEveryone,
+  textToShow,
+} from "../messages/mention-text.ts";
 
 export interface NewMessage {
   readonly stored: MessageRecord;
@@ -72,6 +77,7 @@ export async function newsIn(
   const messages = amended
     .filter((each) => !each.isDeleted && !isImported(each.message.text))
     .filter((each) => !core.rules.isBlocked(core.memberOf(each.message.id.replica)))
+    .filter((each) => !callStateOf(core, each).isMerged)
     .map((each): NewMessage => {
       const stored = each.message as MessageRecord;
       const { id, lamport } = stored;
