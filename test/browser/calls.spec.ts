@@ -44,6 +44,7 @@ test("three members hear and see each other in a channel, until one is removed",
     await startCall(ana, "Video call");
     await expect(ben.message("Video call")).toBeVisible();
     await expect(ben.page.getByText(/In a call: .?Ana/)).toBeVisible();
+    await expect(ben.page.getByRole("link", { name: /general.*call in progress/ })).toBeVisible();
     expect(await inUse(ben)).toEqual(nothing);
     for (const { page } of [ben, cleo]) {
       await press(page, "Join call");
@@ -71,6 +72,20 @@ test("three members hear and see each other in a channel, until one is removed",
     await press(ben.page, "Unmute microphone");
   });
 
+  await test.step("the buttons leave the picture whole on a phone that is held sideways", async () => {
+    const size = cleo.page.viewportSize()!;
+    await cleo.page.setViewportSize({ width: 720, height: 340 });
+    const picture = cleo.page.locator(".call-tile[data-video]");
+    await expect(picture).toBeInViewport({ ratio: 1 });
+    await expect(cleo.page.locator(".call-stage-buttons")).toBeInViewport({ ratio: 1 });
+    const [tile, buttons] = [
+      await picture.boundingBox(),
+      await cleo.page.locator(".call-stage-buttons").boundingBox(),
+    ];
+    expect(buttons!.x).toBeGreaterThanOrEqual(tile!.x + tile!.width);
+    await cleo.page.setViewportSize(size);
+  });
+
   await test.step("the call goes on in its bar while the relay restarts", async () => {
     for (const { page } of [ana, ben, cleo]) await press(page, "Shrink to a bar");
     await ben.openNote("Welcome");
@@ -83,6 +98,38 @@ test("three members hear and see each other in a channel, until one is removed",
     await expect(ben.page.getByRole("region", { name: "Current call" })).toContainText("Speaking");
   });
 
+  await test.step("a second call asks first", async () => {
+    await ana.newChannel("seeds");
+    await startCall(ana, "Voice call");
+    await expect(ana.page.getByRole("dialog", { name: "Leave your current call?" })).toContainText(
+      "#general",
+    );
+    await press(ana.page, "Cancel");
+    await expectTones(ana, 700, 1_100);
+  });
+
+  await test.step("a second tap on Join call does not press Hang up", async () => {
+    await press(cleo.page, "Hang up");
+    const join = cleo.page.getByRole("button", { name: "Join call" });
+    // Looks at what a tap would hit as soon as Hang up appears.
+    const tapping = cleo.page.evaluate(
+      () =>
+        new Promise<boolean>((resolve) => {
+          const observer = new MutationObserver(() => {
+            const button = document.querySelector(".call-bar .call-button-leave");
+            if (button === null) return;
+            observer.disconnect();
+            const { x, y, width, height } = button.getBoundingClientRect();
+            resolve(button.contains(document.elementFromPoint(x + width / 2, y + height / 2)));
+          });
+          observer.observe(document.body, { childList: true, subtree: true });
+        }),
+    );
+    await join.click();
+    expect(await tapping, "Hang up takes a tap at once").toBe(false);
+    await expectTones(cleo, 400, 700);
+  });
+
   await test.step("a removed member hears nothing, and hanging up stops every track", async () => {
     await press(ana.page, "Members (3)");
     await ana.page.getByRole("button", { name: "Options for Cleo" }).click();
@@ -92,6 +139,7 @@ test("three members hear and see each other in a channel, until one is removed",
     await expectTones(ana, 700);
     await expectTones(ben, 400);
     await expect.poll(() => inUse(cleo)).toEqual(nothing);
+    await expect(cleo.page.getByRole("button", { name: "Start a call" })).toHaveCount(0);
     await press(ben.page, "Hang up");
     await expect.poll(() => inUse(ben)).toEqual(nothing);
     await expect.poll(() => inUse(ana)).toEqual({ tracks: 1, connections: 0 });

@@ -89,7 +89,8 @@ export class CallLines {
     const hasTalked = talkers.some(({ member }) => member === reader);
     const isCalled = fact.invited > 0 && reader !== author;
     const isAnswered = isCalled ? hasTalked : talkers.length > 0;
-    if (typeof outcome === "number") return isAnswered && outcome <= this.#talkSeconds();
+    if (typeof outcome === "number")
+      return isAnswered && outcome <= Math.round(this.#talkSeconds());
     switch (outcome) {
       case "answered":
         return isAnswered;

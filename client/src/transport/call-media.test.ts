@@ -84,7 +84,7 @@ async function addParticipant(media: CallMedia): Promise<void> {
 }
 
 it.each([
-  ["presses the button for it", (media: CallMedia) => press(() => media.startSound())],
+  ["presses the button for it", async (media: CallMedia) => press(() => media.startSound())],
   ["turns the microphone on", (media: CallMedia) => media.setMuted(false)],
 ])("reports blocked sound, and starts it when the user %s", async (_, act) => {
   const media = newCallMedia();

@@ -196,7 +196,7 @@ describe("a direct call", () => {
     ana.controls.hangUp();
     await sleep(1_000);
     await connect(ana, ben);
-    await sleep(10_500);
+    await sleep(10_000);
     ben.controls.hangUp();
     await expectSoon(() => outcomes(ana, ben, cleo)).toEqual([
       ["Cancelled", "0:10"],
@@ -308,7 +308,7 @@ describe("a direct call", () => {
     await sleep(8_000);
     ana.controls.hangUp();
     await sleep(40_000);
-    expect(outcomes(ana, ben)).toEqual([[expect.stringMatching(/^0:(19|20)$/u)], ["Answered"]]);
+    expect(outcomes(ana, ben)).toEqual([["0:20"], ["Answered"]]);
     ben.controls.hangUp();
     await expectSoon(() => textsIn(ben.channel)).toEqual(["📞 Voice call · 1:00"]);
   });

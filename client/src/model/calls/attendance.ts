@@ -36,13 +36,13 @@ export class Attendance {
   /** The call's length, counted from the arrival of its second member. */
   get seconds(): number {
     const sinceMs = this.#answeredAtMs ?? Infinity;
-    return Math.floor(Math.max(0, this.#accompaniedUntilMs - sinceMs) / 1_000);
+    return Math.max(0, this.#accompaniedUntilMs - sinceMs) / 1_000;
   }
 
   /** The report that applies if the user leaves now. */
   get parting(): CallReport {
     if (this.#answeredAtMs === undefined) return { kind: "cancelled", seconds: 0 };
-    return { kind: this.#otherMembers > 1 ? "left" : "ended", seconds: this.seconds };
+    return { kind: this.#otherMembers > 1 ? "left" : "ended", seconds: Math.round(this.seconds) };
   }
 
   /** A slow disk can save the line after the session has ended. */

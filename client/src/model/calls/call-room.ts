@@ -64,6 +64,7 @@ export class CallRoom {
   /** @param unanswered what to report if nobody has joined. */
   leave(nowMs: number, unanswered: Unanswered = "cancelled"): void {
     if (this.session === undefined) return;
+    this.session.attendance.follow(companyOf(this.participants, this.#policy), nowMs);
     this.session.attendance.finish(unanswered);
     const session = this.session.id;
     this.session = undefined;

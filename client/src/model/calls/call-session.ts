@@ -177,7 +177,9 @@ export class CallSession {
       line: this.attendance.line,
     };
     if (nowMs < this.#announceAtMs && sameValue(status, this.#announced)) return;
-    this.#announced = { ...status, seq: status.seq + 1, seconds: this.attendance.seconds };
+    // Rounding up would add to the length each time it is passed on.
+    const seconds = Math.floor(this.attendance.seconds);
+    this.#announced = { ...status, seq: status.seq + 1, seconds };
     this.#announceAtMs = nowMs + statusEveryMs[isRinging || !isSettled ? "ringing" : "joined"];
     outgoing.push({ to: undefined, content: this.#announced });
   }
