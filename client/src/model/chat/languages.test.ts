@@ -1,5 +1,6 @@
 import { compileMessage } from "@lingui/message-utils/compileMessage";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
+import type { MemberId } from "@skein/shared/id/id.ts";
 import { catalog } from "../../language/catalog.ts";
 import { messageKey } from "../../language/translator.ts";
 import type { Notified } from "./notification-text.ts";
@@ -102,4 +103,16 @@ it.each([
   const { lineOf } = await import("./notification-text.ts");
   const { pushTexts } = await import("./push-texts.ts");
   expect(pushTexts().bodies).toContainEqual({ english: lineOf(text), translated });
+});
+
+it("pushes a call in English, whatever the caller's language", async () => {
+  const { encodeCallFact } = await import("./call-facts.ts");
+  const { pushedCall } = await import("./pushed-call.ts");
+  const data = encodeCallFact({ hasVideo: true, invited: 1 });
+  const after = (ageMs: number): string =>
+    pushedCall(
+      { topic: 2, data, attestations: [] },
+      { author: undefined, reader: "Ben" as MemberId, ageMs },
+    );
+  expect([after(0), after(60_000)]).toEqual(["📞 Video call", "📞 Video call · missed"]);
 });

@@ -6,6 +6,7 @@ import { assignmentText } from "./assignment.ts";
 import { translateCallMessage } from "./call-messages.ts";
 import { noticePhrases } from "./notice-phrases.ts";
 import { notificationText, type Notified, pushText } from "./notification-text.ts";
+import { pushedCalls } from "./pushed-call.ts";
 import { taskNoteTitle } from "../note/note-labels.ts";
 
 type Place = Partial<Notified>;
@@ -55,19 +56,13 @@ export function pushTexts(): PushTexts {
       }
     }
   }
-  // Untranslated: a call's message as it is stored.
-  const calls = ["📞 Voice call", "📞 Video call"].flatMap((call) => [
-    call,
-    `${call} · missed`,
-    `${call} · declined`,
-  ]);
   return {
     locale,
     newMessage: t("New message"),
     reminder: t("Reminder"),
     events: noticePhrases(),
     nothingNew: t("Checked for new messages."),
-    bodies: calls.map((english) => ({ english, translated: translateCallMessage(english) })),
+    bodies: pushedCalls.map((english) => ({ english, translated: translateCallMessage(english) })),
     titles: [...titles.values()].sort((a, b) => fixedLength(b.english) - fixedLength(a.english)),
   };
 }

@@ -8,14 +8,16 @@ import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import { isOthersTask } from "../../model/chat/assignment.ts";
 import { alerted } from "../../model/chat/member-mentions.ts";
 import { pushText } from "../../model/chat/notification-text.ts";
+import { pushedCall } from "../../model/chat/pushed-call.ts";
 import { topics } from "../../model/chat/statements.ts";
 import { isQuietIn } from "../../model/settings/push-preferences.ts";
+import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { Space } from "../../engine/space.ts";
 import { textOf } from "../messages/amended-messages.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import { nameOfStamp } from "../messages/message-views.ts";
 import type { Recipient } from "./recipients.ts";
-import { currentText, mayMentionEveryone, textToShow } from "../messages/mention-text.ts";
+import { currentText, mayMentionEveryone, sidesOf, textToShow } from "../messages/mention-text.ts";
 
 export interface PlannedPush {
   readonly recipient: Recipient;
@@ -27,6 +29,12 @@ export interface PlannedPush {
 function englishNames(names: readonly string[]): string {
   const shown = names.length > 3 ? [...names.slice(0, 2), `${names.length - 2} others`] : names;
   return new Intl.ListFormat("en-GB").format(shown);
+}
+
+function pushedText(core: SpaceCore, sent: AmendedMessage, reader: MemberId): string {
+  return sent.statement?.topic === topics.call
+    ? pushedCall(sent.statement, sidesOf(core, sent.message, reader))
+    : currentText(core, sent, reader).text;
 }
 
 /** At most one push for each recipient: messages that are sent together are announced together. */
@@ -48,7 +56,7 @@ export function planPushes(
     ...each.message,
     // A closed app could not remove the notification when the message disappears.
     textFor: (reader: MemberId) =>
-      each.expiry === undefined ? currentText(core, each, reader).text : "",
+      each.expiry === undefined ? pushedText(core, each, reader) : "",
     notice:
       each.expiry === undefined && each.statement?.topic === topics.event
         ? each.statement.data
