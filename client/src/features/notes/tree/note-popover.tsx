@@ -27,6 +27,7 @@ import { useObservable } from "../../../ui/observable.ts";
 import { useNewNote } from "./new-note.ts";
 import { documentOf, placeOf } from "../../../model/places/place.ts";
 import type { NoteActions } from "./note-actions.ts";
+import { noteGestures } from "./note-gestures.ts";
 
 export interface NoteMenuProps {
   readonly note: CatalogNote;
@@ -35,13 +36,15 @@ export interface NoteMenuProps {
 }
 
 export function NotePopover({
-  note: { id, kind, template },
-  gestures: { name, duplicate, archive, trash },
+  note,
+  gestures: { name },
   onRename,
   ...popover
 }: NoteMenuProps & Opened & { readonly label: string }): ReactNode {
-  const { show } = useAppNavigation();
+  const { id, kind, template } = note;
+  const { show, go } = useAppNavigation();
   const space = useSpace();
+  const { duplicate, archive, trash } = noteGestures(space, go, note);
   const { makeIn } = useNewNote();
   const mayWrite = useMayWrite();
   const isFavourite = useObservable(space.notes.favourites).includes(id);
