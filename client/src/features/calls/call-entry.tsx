@@ -123,6 +123,16 @@ export function CallInvitation({ parts }: CallInvitationProps): ReactNode {
   );
 }
 
+/** Marks a chat's row in a list. */
+export function CallSign(): ReactNode {
+  return (
+    <>
+      <Phone className="row-sign row-call" fill="currentColor" aria-hidden />
+      <span className="visually-hidden">, {t("call in progress")}</span>
+    </>
+  );
+}
+
 /** The incoming call, the bar of the current call, and the reason why a call ended. */
 export function CallLayer(): ReactNode {
   const calls = useCalls();

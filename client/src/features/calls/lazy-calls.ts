@@ -15,3 +15,4 @@ export const CallInvitation: ComponentType<Entry.CallInvitationProps> = optional
   (entry) => entry.CallInvitation,
 );
 export const CallLayer: ComponentType = optional((entry) => entry.CallLayer);
+export const CallSign: ComponentType = optional((entry) => entry.CallSign);

@@ -1,9 +1,11 @@
 /** The sidebar row of a channel or conversation. */
-import { BellOff, Hash, Lock, Phone, Pin, Users } from "lucide-react";
+import { BellOff, Hash, Lock, Pin, Users } from "lucide-react";
 import { memo, type ReactNode } from "react";
 import { t } from "../../language/t.ts";
 import type { ChannelRow, ConversationRow } from "../../runtime/chat/api.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
+import { CallSign } from "../calls/lazy-calls.ts";
+import { Meanwhile } from "../../ui/later.tsx";
 import { attempt } from "../../ui/attempt.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { useObservable, useShown } from "../../ui/observable.ts";
@@ -119,8 +121,11 @@ export const ChatItem = memo(function ChatItem({
         {conversation?.kind === "private" && (
           <span className="visually-hidden">, {t("private")}</span>
         )}
-        {hasCall && <Phone className="row-sign row-call" aria-hidden />}
-        {hasCall && <span className="visually-hidden">, {t("call in progress")}</span>}
+        {hasCall && (
+          <Meanwhile>
+            <CallSign />
+          </Meanwhile>
+        )}
         {pinned && <Pin className="row-sign" aria-hidden />}
         {pinned && <span className="visually-hidden">, {t("pinned")}</span>}
         {notify === "none" && <BellOff className="row-sign" aria-hidden />}
