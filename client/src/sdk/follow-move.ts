@@ -17,6 +17,7 @@ export async function untilCaughtUp({ core, link }: Host): Promise<void> {
     if (status === undefined || status.sent.sentTo < sentTo) return false;
     return status.network.kind !== "connected" || status.missing + status.snapshots.coming === 0;
   };
+  if (!isDone()) link.refreshStatus();
   await core.device.scheduler.poll(pollMs, isDone, catchUpMsMax);
 }
 

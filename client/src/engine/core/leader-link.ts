@@ -20,6 +20,7 @@ const answerWithinMs = 12_000;
 interface Leader {
   readonly status: Observable<LeaderStatus>;
   readonly onAwareness: Events<SpaceAwareness>;
+  publishStatus(): void;
   wish(wish: LeaderCommand, tab: string): void;
   ask(question: Question): Promise<unknown>;
 }
@@ -107,6 +108,11 @@ export class LeaderLink {
       }),
     ];
     return () => cleanups.forEach((each) => each());
+  }
+
+  /** Brings `status` up to date if this tab leads. Otherwise it follows within 50 ms. */
+  refreshStatus(): void {
+    this.#leader?.publishStatus();
   }
 
   wish(wish: LeaderCommand): void {

@@ -53,6 +53,10 @@ export class Leader {
     network.stun.look(this.status.get().network);
   }
 
+  publishStatus(): void {
+    this.services.publisher.update();
+  }
+
   /** Executes a command. `tab` is the id of the tab that sent it. */
   wish(wish: LeaderCommand, tab: string): void {
     const { spaces, network, attention } = this.services;
