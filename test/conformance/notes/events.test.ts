@@ -233,6 +233,20 @@ it("tells those who answered a card that a concurrent move did not know", async 
     .toEqual(["moved 07-01T08:00Z was 07-01T17:00Z @Cleo"]);
 });
 
+it("repeats a notice as a comment if its channel had become announcement-only", async () => {
+  const { ana, ben, cleo, note, synced } = await going();
+  await ben.tab.app.setOffline(true);
+  await change(ben, note, moveAll({ scope: "one", when: at("07-01T10:00") }));
+  await (await ana.space.moderation()).setAnnouncementOnly(ana.channel.id, true);
+  await ben.tab.app.setOffline(false);
+  const comments = await cleo.space.comments.open(note);
+  const notices = () => noticesIn({ ...cleo, channel: comments.channel });
+  await expect.poll(notices, corrected).toHaveLength(1);
+  await synced();
+  expect([noticesIn(cleo), notices()]).toEqual([[], ["moved 07-01T08:00Z was 07-01T17:00Z @Cleo"]]);
+  comments.close();
+});
+
 it("alerts a member whose answer the author of a notice had not received", async () => {
   const { people, note, synced } = await invited(["Ana", "Ben"]);
   const [ana, ben] = people;

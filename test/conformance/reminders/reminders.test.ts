@@ -118,7 +118,7 @@ it.each([undefined, "FREQ=WEEKLY;COUNT=2"])(
     const events = await ana.space.events();
     const note = await events.create({ title: "Choir", when: evening, repeat });
     await events.invite(note, "2025-06-10", ana.channel.id);
-    const { message } = (await events.readAll()).get(note).invitations[0];
+    const message = String((await events.readAll()).get(note).invitations[0].message);
     const answer = (given: "going" | "not going", isWithdrawn = false) =>
       remindAfterAnswer(ben.tab.app, ben.space, note, message, given, { isWithdrawn });
     const later = (text: string) => (repeat ? [text] : []);

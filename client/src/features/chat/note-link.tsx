@@ -1,10 +1,11 @@
 /** A link to a note from a message, labelled with the note's current title. */
+import { useCallback } from "react";
 import { CalendarDays, FileText } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { pathOf } from "../../model/places/place.ts";
+import { useOpen } from "../../ui/use-open.ts";
 import { useApp } from "../common/app-context.ts";
-import { useEvent } from "../common/use-event.ts";
 import { useLinkTarget } from "../common/use-link-target.ts";
 import { shownTitle } from "../../model/note/note-labels.ts";
 
@@ -18,11 +19,17 @@ export interface NoteLinkProps {
   readonly onFollow?: () => void;
 }
 
+const leaveOpen = (): void => {};
+
 export function NoteLink({ note, text, label, anchor, onFollow }: NoteLinkProps) {
   const target = useLinkTarget(note);
   const app = useApp();
-  const event = useEvent(target && app.space(target.space), target?.row.id ?? note);
-  const Icon = typeof event === "object" ? CalendarDays : FileText;
+  const [home, id] = [target && app.space(target.space), target?.row.id];
+  const isEvent = useOpen(
+    useCallback(async () => home && id && (await home.tasks()).isEvent(id), [home, id]),
+    leaveOpen,
+  );
+  const Icon = isEvent.kind === "open" && isEvent.value ? CalendarDays : FileText;
   if (target === undefined)
     return <bdi>{label || (text === "Private note" ? t("Private note") : text)}</bdi>;
   const { space, row } = target;

@@ -18,7 +18,7 @@ export function NoticeUpdate({ notice }: { readonly notice: EventNotice }): Reac
         ? t("This event was deleted, or is not available to you.")
         : change === "cancelled"
           ? t("It has since been cancelled.")
-          : t("It has since changed to {date}.", {
+          : t("This no longer holds. It takes place on {date}.", {
               date: [whenText(change.time), change.place].filter(Boolean).join(" · "),
             })}
     </p>

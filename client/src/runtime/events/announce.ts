@@ -35,7 +35,7 @@ export async function postCard(
   return postSaved(open, text).finally(() => open.close());
 }
 
-export const plannedNotices = ({ core }: Space, revision: Revision): PlannedNotice[] =>
+const plannedNotices = ({ core }: Space, revision: Revision): PlannedNotice[] =>
   noticesOf(revision, { nowMs: core.device.env.clock.now(), zone: ownZone() });
 
 /** Returns false if a reply was refused. */

@@ -5,10 +5,11 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { noticeIn } from "../../model/chat/statements.ts";
 import type { CalendarEvent } from "../../model/events/event.ts";
-import { noticesOf, type PlannedNotice } from "../../model/events/notices.ts";
+import { changeSince, noticesOf, type PlannedNotice } from "../../model/events/notices.ts";
 import { ownZone } from "../../model/events/event-time.ts";
 import { sameValue } from "../../platform/observable.ts";
 import type { Space } from "../../engine/space.ts";
+import { refusedNotice } from "./refused-notices.ts";
 
 /** A change arrives shortly before its own notice. */
 const settleMs = 5_000;
@@ -16,14 +17,28 @@ const pollMs = 1_000;
 /** The further wait is between one and two times this. */
 const turnsMs = { author: 1_000, involved: 8_000, other: 20_000 } as const;
 
-function correctionsOf(space: Space, note: DocumentId, event: CalendarEvent): PlannedNotice[] {
+async function correctionsOf(
+  space: Space,
+  note: DocumentId,
+  event: CalendarEvent,
+): Promise<PlannedNotice[]> {
   const invitations = event.invitations?.filter(({ told }) => told !== undefined) ?? [];
   const isTrashed = space.catalog.tree.get().is("trashed", note);
   // A note that moves to other readers leaves its original in the trash, without a cancellation.
   if (isTrashed && !invitations.some(({ told }) => told?.includes("cancelled"))) return [];
   const now = { ...event, invitations, ...(isTrashed && { isCancelled: true }) };
   const reader = { nowMs: space.core.device.env.clock.now(), zone: ownZone() };
-  return noticesOf({ before: now, after: now }, reader);
+  const differences = noticesOf({ before: now, after: now }, reader);
+  if (differences.length > 0) return differences;
+  const repeats: PlannedNotice[] = [];
+  // Choosing the whole series gives a notice for each coming card.
+  for (const confirmation of noticesOf({ before: now, after: now, chosen: "when" }, reader)) {
+    const refused = await refusedNotice(space, note, confirmation.invitation);
+    if (refused === undefined) continue;
+    const { news, dates, place } = changeSince(refused, now, reader.zone) ? confirmation : refused;
+    repeats.push({ ...confirmation, news, dates, place });
+  }
+  return repeats;
 }
 
 /**
@@ -89,13 +104,12 @@ export class Corrections {
     const space = this.#space;
     if (!this.#isCurrent() || !space.core.mayWrite) return new Map();
     await space.catalog.untilCurrent();
-    const events = [...(await (await space.tasks()).readEvents())];
-    return new Map(
-      events
-        .filter(([, { invitations }]) => invitations !== undefined)
-        .map(([note, event]) => [note, correctionsOf(space, note, event)] as const)
-        .filter(([, notices]) => notices.length > 0),
-    );
+    const due = new Map<DocumentId, PlannedNotice[]>();
+    for (const [note, event] of await (await space.tasks()).readEvents()) {
+      const notices = event.invitations ? await correctionsOf(space, note, event) : [];
+      if (notices.length > 0) due.set(note, notices);
+    }
+    return due;
   }
 
   async #correct(note: DocumentId, notices: readonly PlannedNotice[]): Promise<void> {

@@ -40,6 +40,7 @@ export function whileLed({ core, leader }: LedSpace): readonly (() => void)[] {
     }),
     core.onAnew.on(() => soon.request()),
     space.catalog.tree.subscribe(() => soon.request()),
+    core.rules.version.subscribe(() => soon.request()),
     hasAll.subscribe(() => soon.request()),
     () => {
       isLed = false;

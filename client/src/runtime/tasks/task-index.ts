@@ -125,6 +125,14 @@ export class TaskIndex {
     );
   }
 
+  /** It reads the note only if the index lacks it, or knows that it has changed. */
+  async isEvent(note: DocumentId): Promise<boolean> {
+    const known = this.#stale.has(note) ? undefined : this.#indexed.get(note);
+    const indexed =
+      known ?? (await (await import("./read-tasks.ts")).readTasks(this.#space.core, note));
+    return indexed?.[3] !== undefined;
+  }
+
   watchEvent(note: DocumentId): Observable<CalendarEvent | "reading" | "none" | "failed"> {
     const event = new Cell<CalendarEvent | "reading" | "none" | "failed">("reading");
     const read = async (): Promise<void> => {
