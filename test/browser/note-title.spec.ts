@@ -46,4 +46,14 @@ test("a note's newly typed title shows “Saving”, and closing the tab asks fo
     await relay.up();
   }
   await expect(tab.noteLevel).toHaveText("Sent");
+
+  // One task again, so that no frame passes between Enter and the next key.
+  await title.evaluate((field: HTMLTextAreaElement) => {
+    field.focus();
+    field.dispatchEvent(new KeyboardEvent("keydown", { key: "Enter", bubbles: true }));
+    // oxlint-disable-next-line typescript/no-deprecated -- the only synchronous way to type
+    document.execCommand("insertText", false, "§");
+  });
+  await expect(tab.editor).toContainText("§");
+  await expect(title).toHaveValue("Summer plan");
 });

@@ -19,6 +19,8 @@ interface TitleProps {
   readonly title: string;
   readonly readOnly: boolean;
   readonly onEnter: () => void;
+  /** Offers typed text to the note's body. Returns true if the title must not get it. */
+  readonly onType: (text: string) => boolean;
   /** Called when the user types in the title again, or the field loses focus. */
   readonly onLeave: () => void;
 }
@@ -30,7 +32,7 @@ const saveAfterMs = 700;
 export const unsavedTitle = new Cell<{ readonly note: DocumentId } | undefined>(undefined);
 guardUnsaved(derived([unsavedTitle], Boolean), window);
 
-export function Title({ onReady, note, title, readOnly, onEnter, onLeave }: TitleProps) {
+export function Title({ onReady, note, title, readOnly, onEnter, onType, onLeave }: TitleProps) {
   const space = useSpace();
   const field = useRef<HTMLTextAreaElement>(null);
   useEffect(() => onReady(() => field.current?.focus()), [onReady]);
@@ -87,6 +89,9 @@ export function Title({ onReady, note, title, readOnly, onEnter, onLeave }: Titl
       maxLength={200}
       readOnly={readOnly}
       value={shown}
+      onBeforeInput={(event) => {
+        if (onType(event.data)) event.preventDefault();
+      }}
       onChange={(event) => {
         const next = event.target.value.replace(/[\r\n]+/gu, " ");
         setTyped(next);

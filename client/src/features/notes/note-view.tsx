@@ -419,10 +419,10 @@ function Opened({ note, row, me }: OpenedProps) {
   const problem = useObservable(note.trouble);
   const mayWrite = useMayWrite();
   const [hasUnknownContent, setHasUnknownContent] = useState(false);
-  const focusText = useRef<() => void>(undefined);
+  const focusText = useRef<(typed?: string) => void>(undefined);
   const focusTitle = useRef<() => void>(undefined);
-  /** True if Enter was pressed in the title before the editor had loaded. */
-  const wantsText = useRef(false);
+  /** What was typed after Enter in the title, if the editor had not loaded by then. */
+  const typedAhead = useRef<string>(undefined);
   const isGuest = useIsGuestSpace();
   const trashed = row?.trashed === true;
   const isJustRead = useObservable(inReadingView).has(note.id);
@@ -432,10 +432,11 @@ function Opened({ note, row, me }: OpenedProps) {
   const readOnly =
     isUnlisted || isHost || newer || hasUnknownContent || trashed || !mayWrite || isJustRead;
   const onStranger = useCallback(() => setHasUnknownContent(true), []);
-  const onReady = useCallback((focus: () => void) => {
+  const onReady = useCallback((focus: (typed?: string) => void) => {
     focusText.current = focus;
-    if (wantsText.current) focus();
-    wantsText.current = false;
+    const typed = typedAhead.current;
+    typedAhead.current = undefined;
+    if (typed !== undefined) focus(typed);
   }, []);
   const onTitle = useCallback((focus: () => void) => {
     focusTitle.current = focus;
@@ -482,11 +483,16 @@ function Opened({ note, row, me }: OpenedProps) {
         title={row?.title ?? ""}
         readOnly={readOnly || isGuest}
         onEnter={() => {
-          if (focusText.current === undefined) wantsText.current = true;
-          else focusText.current();
+          if (focusText.current !== undefined) focusText.current();
+          else if (!readOnly) typedAhead.current = typedAhead.current?.concat("\n") ?? "";
+        }}
+        onType={(text) => {
+          if (typedAhead.current === undefined) return false;
+          typedAhead.current += text;
+          return true;
         }}
         onLeave={() => {
-          wantsText.current = false;
+          if (typedAhead.current === "") typedAhead.current = undefined;
         }}
       />
       <Meanwhile fallback={<Skeleton />}>

@@ -26,7 +26,7 @@ export interface EditorViewProps {
   /** Called when the note turns out to have content from a newer version of the app. */
   readonly onStranger: () => void;
   /** Receives a function that focuses the editor. */
-  readonly onReady: (focus: () => void) => void;
+  readonly onReady: (focus: (typed?: string) => void) => void;
   /** Called when the caret moves up out of the first line. */
   readonly onUp: () => void;
 }
@@ -85,7 +85,15 @@ function OpenEditor({ note, me, readOnly, onStranger, onReady, onUp }: EditorVie
     const stopHolding = holdWhileComposing(made.view.dom, note);
     setSession(attached);
     setEditor(made);
-    latest.current.onReady(() => made.commands.focus());
+    latest.current.onReady((typed = "") => {
+      // The command alone waits for the next frame, and a key can come sooner.
+      made.view.focus();
+      made.commands.focus();
+      for (const [at, line] of typed.split("\n").entries()) {
+        if (at > 0) made.commands.splitBlock();
+        if (line !== "") made.view.dispatch(made.state.tr.insertText(line));
+      }
+    });
     return () => {
       stopHolding();
       attached.detach();
