@@ -119,6 +119,17 @@ test("Chats, Unread and search cover a family and a club", async ({ browser, rel
   await chatsTab.click();
   await expect(switcher).toContainText("Rowing club");
 
+  // The app starts in the space that was used last, also from a link that it cannot open.
+  for (const name of ["Family", "Rowing club"]) {
+    await switcher.click();
+    await page.getByRole("menuitem", { name }).click();
+    await expect(switcher).toContainText(name);
+    await page.goto(relay.origin);
+    await expect(switcher).toContainText(name);
+  }
+  await page.goto(`${relay.origin}/#/s/${"a".repeat(32)}/n/${"b".repeat(16)}`);
+  await expect(page.getByText("That note or chat is not shared with you").first()).toBeVisible();
+
   await tab.setPassphrase("correct horse battery");
   await tab.lock();
   await expect(page.getByLabel("Device passphrase")).toBeVisible();

@@ -16,6 +16,7 @@ import {
   type Place,
 } from "../model/places/place.ts";
 import { useJoinRequestOutcomes } from "../features/invites/use-join-request-outcomes.ts";
+import { lastUsedSpace, noteSpaceUsed } from "./last-space.ts";
 import { sideAfter } from "./side-after.ts";
 import { SpaceView } from "./space-view.tsx";
 import { TypedAhead } from "../features/find/typed-ahead.tsx";
@@ -31,7 +32,7 @@ import { afterFrames } from "../ui/frames.ts";
 import { hasMod, isComposing, isInOverlay, isTyping, letterOf } from "../ui/keys.ts";
 import { later, Meanwhile } from "../ui/later.tsx";
 import { useNarrow } from "../ui/media.ts";
-import { Notices } from "../ui/notices.tsx";
+import { Notices, showNotice } from "../ui/notices.tsx";
 import { useMaybeObservable, useObservable } from "../ui/observable.ts";
 import { pageNavigation, pastedInvite } from "../ui/page-navigation.ts";
 import { showTheme, themeOf, themeSetting } from "../ui/theme.ts";
@@ -125,12 +126,28 @@ export function AppView({ app, invite, shared }: AppViewProps) {
     // An open dialog would otherwise act on the space that is shown next.
     if (isGone) setOverlay(undefined);
   }
+  /** The latest space or conversation that was on the screen. */
+  const lastOpen = useRef<SpaceTag>(undefined);
+  useEffect(() => {
+    if (space === undefined || isGone) return;
+    lastOpen.current = open?.tag;
+    noteSpaceUsed(space.tag);
+  }, [space, open, isGone]);
+  const wanted =
+    (place.kind === "note" || place.kind === "channel") && place.message === undefined
+      ? place.space
+      : undefined;
   useEffect(() => {
     if (isLab || isOnboarding || home === undefined || !isMissing) return;
     // The route may name a conversation that has not loaded yet.
     if (!isStart && !isWhole) return;
-    navigation.go(pathOf({ kind: "space", space: home, list: undefined }), true);
-  }, [isLab, isOnboarding, home, isMissing, isStart, isWhole, navigation]);
+    if (wanted !== undefined && wanted !== lastOpen.current)
+      showNotice(
+        t("That note or chat is not shared with you, or has not arrived on this device yet."),
+      );
+    const last = lastUsedSpace(app.spaces.get()) ?? home;
+    navigation.go(pathOf({ kind: "space", space: last, list: undefined }), true);
+  }, [app, isLab, isOnboarding, home, isMissing, isStart, isWhole, wanted, navigation]);
   useRestoreFocus(overlay === undefined);
   const enter = useCallback(
     (tag: SpaceTag) =>

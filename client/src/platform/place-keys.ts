@@ -6,6 +6,7 @@ import type { SpaceTag } from "@skein/shared/id/id.ts";
 
 export const placeKeysOf = (space: SpaceTag) => ({
   lastPlace: `skein.place.${space}`,
+  usedAtMs: `skein.used.${space}`,
   openFolders: `skein.folders.${space}`,
   collapsedSections: `skein.sections.${space}`,
 });
@@ -13,4 +14,4 @@ export const placeKeysOf = (space: SpaceTag) => ({
 export const justReadKey = "skein.just-read";
 
 export const isPlaceKey = (key: string): boolean =>
-  key === justReadKey || /^skein\.(place|folders|sections)\./.test(key);
+  key === justReadKey || /^skein\.(place|used|folders|sections)\./.test(key);
