@@ -367,11 +367,12 @@ it("an old thread is complete despite many later replies to other messages", asy
 });
 
 it.each([
-  ["here", 0],
-  ["not here", 1],
+  ["here", 0, 0],
+  ["gone", 0, 1],
+  ["not here", 1_000, 0],
 ])(
   "a new reply's quote shows as loading until the quoted message is looked up and found to be %s",
-  async (state, index) => {
+  async (state, seq, index) => {
     const [ana] = await talking(world, "Ana");
     const { id, lamport } = await farApart(ana);
     const { channel } = await another(ana);
@@ -380,7 +381,7 @@ it.each([
       const last = channel.messages.get().at(-1);
       if (last?.text === "Late") states.add(last.answers?.state);
     });
-    await say(ana, "Late", { id: { ...id, index: id.index + index }, lamport });
+    await say(ana, "Late", { id: { ...id, seq: id.seq + seq, index: id.index + index }, lamport });
     await expect.poll(() => [...states], eventually).toEqual(["awaited", state]);
   },
 );

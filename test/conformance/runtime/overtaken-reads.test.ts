@@ -102,14 +102,14 @@ it("a reply does not quote an older message that is cancelled while the quote lo
   await postTogether(ana, aPage);
   await written(ana.channel.post("about that", keyOf("regretted")));
   const channel = await overtaken("message", open, () => takeBack(seq));
-  expect(channel.messages.get().at(-1)?.answers).toMatchObject({ state: "not here", text: "" });
+  expect(channel.messages.get().at(-1)?.answers).toMatchObject({ state: "gone", text: "" });
 });
 
 it("a reply does not quote a nearby message that is cancelled while the channel loads", async () => {
   const seq = await written(ana.channel.post("regretted"));
   await written(ana.channel.post("about that", keyOf("regretted")));
   const channel = await overtaken("messagesBefore", open, () => takeBack(seq));
-  expect(channel.messages.get().at(-1)?.answers).toMatchObject({ state: "not here", text: "" });
+  expect(channel.messages.get().at(-1)?.answers).toMatchObject({ state: "gone", text: "" });
 });
 
 it("a channel shows earlier messages if all the newest ones are cancelled while it loads", async () => {

@@ -15,8 +15,16 @@ export function useChannelRetention(channel: DocumentId): ChannelStays | undefin
 }
 
 /** Stands in for a missing parent message, which may have expired or not have synced yet. */
-export function MissingMessageText({ channel }: { readonly channel: DocumentId }) {
-  return useChannelRetention(channel) === undefined
+export function MissingMessageText({
+  channel,
+  isGone,
+}: {
+  readonly channel: DocumentId;
+  readonly isGone?: boolean;
+}) {
+  const isKept = useChannelRetention(channel) === undefined;
+  if (isGone) return isKept ? t("Message deleted") : t("A message that has disappeared");
+  return isKept
     ? t("A message that has not arrived yet")
     : t("A message that has disappeared, or has not arrived yet");
 }

@@ -32,7 +32,7 @@ export function MessageQuote({
       className="quote"
       excludeFromTabOrder={!isStop}
       onPress={() => seek(quote.message)}
-      isDisabled={quote.state === "not here"}
+      isDisabled={quote.state === "not here" || quote.state === "gone"}
     >
       <span className="visually-hidden">{t("Reply to")} </span>
       {quote.authorName !== "" && <bdi className="truncated quote-author">{quote.authorName}</bdi>}
@@ -49,8 +49,9 @@ function quotedText({ state, text }: Quote, channel: DocumentId): ReactNode {
       return t("Message deleted");
     case "awaited":
       return "…";
+    case "gone":
     case "not here":
-      return <MissingMessageText channel={channel} />;
+      return <MissingMessageText channel={channel} isGone={state === "gone"} />;
   }
 }
 

@@ -308,8 +308,11 @@ export interface Reaction {
 export interface Quote {
   /** The message reference to pass to `reach`. */
   readonly message: string;
-  /** `awaited` while the database lookup is in progress. */
-  readonly state: "here" | "deleted" | "not here" | "awaited";
+  /**
+   * `awaited` while the database lookup is in progress. `not here` may still arrive. `gone` left no
+   * trace: it was cancelled, refused, or has expired.
+   */
+  readonly state: "here" | "deleted" | "gone" | "not here" | "awaited";
   readonly authorName: string;
   readonly text: string;
 }

@@ -28,7 +28,7 @@ import { replyRowOf, type ReplyRow } from "@skein/shared/read-models/reply-rows.
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { findMessage } from "./find-message.ts";
-import { ChannelReads } from "./channel-reads.ts";
+import { ChannelReads, keyOfEntry } from "./channel-reads.ts";
 import { Cell } from "../../platform/observable.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 
@@ -92,6 +92,8 @@ export class ChannelAmendments {
   readonly #named = new Map<string, Message | undefined>();
   /** Names whose first lookup is in progress. */
   readonly #awaited = new Set<string>();
+  /** Entries that are here without their content, as `replica:seq`. */
+  readonly #erased = new Set<string>();
 
   constructor(core: SpaceCore, channel: DocumentId) {
     this.#core = core;
@@ -164,6 +166,11 @@ export class ChannelAmendments {
   /** Whether the lookup of this message is still in progress. */
   isAwaited(stamp: Stamp): boolean {
     return this.#awaited.has(nameOfStamp(stamp));
+  }
+
+  /** Whether a message that is not on this device never will be: it was cancelled or erased. */
+  isErased({ id }: Stamp): boolean {
+    return this.#erased.has(keyOfEntry(id));
   }
 
   /** Caches a message that the view has already loaded, so that quoting it needs no read. */
@@ -279,7 +286,10 @@ export class ChannelAmendments {
    * @param shown must be consecutive in the channel.
    */
   keep(shown: readonly Message[], needed: readonly Stamp[]): void {
-    const kept = new Set([...this.#quotedBy(shown), ...this.pinned, ...needed].map(nameOfStamp));
+    const stamps = [...this.#quotedBy(shown), ...this.pinned, ...needed];
+    const kept = new Set(stamps.map(nameOfStamp));
+    const entries = new Set(stamps.map(({ id }) => keyOfEntry(id)));
+    for (const entry of this.#erased) if (!entries.has(entry)) this.#erased.delete(entry);
     for (const name of this.#named.keys()) if (!kept.has(name)) this.#named.delete(name);
     const [first = 0, last = Infinity] = [shown[0]?.lamport, shown.at(-1)?.lamport];
     const named = new Set([...this.#named.values()].map((message) => message?.lamport));
@@ -328,7 +338,7 @@ export class ChannelAmendments {
       await Promise.all([...sought.values()].map((stamp) => this.#readByName(stamp)));
     } finally {
       for (const name of awaited) this.#awaited.delete(name);
-      const isFound = missing.some((stamp) => this.named(stamp) !== undefined);
+      const isFound = missing.some((stamp) => this.named(stamp) ?? this.isErased(stamp));
       if (isFound || awaited.length > 0) this.#changed();
     }
   }
@@ -338,6 +348,7 @@ export class ChannelAmendments {
     const isOf = ({ id }: Stamp) => id.replica === replica && id.seq === seq;
     const isNameOf = (name: string) => name.startsWith(`${replica}:${seq}:`);
     this.reads.remove({ replica, seq });
+    this.#erased.add(keyOfEntry({ replica, seq }));
     for (const name of this.#files.keys()) if (isNameOf(name)) this.#files.delete(name);
     for (const { replies } of this.#replies.values()) {
       for (const name of replies.keys()) if (isNameOf(name)) replies.delete(name);
@@ -359,6 +370,7 @@ export class ChannelAmendments {
     this.#replies.clear();
     this.#pins.clear();
     this.#named.clear();
+    this.#erased.clear();
     this.#folded = undefined;
     this.#changed();
   }
@@ -376,7 +388,16 @@ export class ChannelAmendments {
     return this.reads.run(async ({ stands }) => {
       const message = await this.find(stamp);
       if (message !== undefined) await this.#readTimes(message.lamport, message.lamport);
+      // Only a quote shows the difference.
+      const isErased =
+        !message &&
+        this.#replies.has(nameOfStamp(stamp)) &&
+        (await import("./erased-message.ts").then(
+          ({ isErasedMessage }) => isErasedMessage(this.#core, this.#channel, stamp),
+          () => false,
+        ));
       if (!stands(message ?? stamp)) return;
+      if (isErased) this.#erased.add(keyOfEntry(stamp.id));
       // The message may have been applied during the read.
       this.#named.set(nameOfStamp(stamp), message ?? this.named(stamp));
     });

@@ -53,4 +53,4 @@ class OpenRead implements Read {
   readonly stands = ({ id }: Stamp): boolean => !this.isVoid && !this.gone.has(keyOfEntry(id));
 }
 
-const keyOfEntry = ({ replica, seq }: EntryId): string => `${replica}:${seq}`;
+export const keyOfEntry = ({ replica, seq }: EntryId): string => `${replica}:${seq}`;

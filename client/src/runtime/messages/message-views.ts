@@ -11,7 +11,7 @@ import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts"
 import { expiresAtMs, ownExpiresAtMs } from "@skein/shared/crdt/op/expiry.ts";
 import type { MessageRecord } from "@skein/shared/read-models/message-rows.ts";
 import { t } from "../../language/t.ts";
-import { plainName } from "../../model/files/file-label.ts";
+import { fileLabel } from "../../model/files/file-label.ts";
 import { wordStatement } from "../../model/chat/statements.ts";
 import type { Message, Quote, Reaction } from "../chat/api.ts";
 import { authorsIn, type ChannelAmendments } from "./channel-amendments.ts";
@@ -104,13 +104,14 @@ export class MessageViews {
     const message = this.nameOf(stamp);
     const stored = this.#amendments.named(stamp);
     if (stored === undefined) {
-      const state = this.#amendments.isAwaited(stamp) ? "awaited" : "not here";
+      const absent = this.#amendments.isErased(stamp) ? "gone" : "not here";
+      const state = this.#amendments.isAwaited(stamp) ? "awaited" : absent;
       return { message, state, authorName: "", text: "" };
     }
     const amended = this.#amendments.of(stored);
     const isExpired = (expiresMs(core, amended) ?? Infinity) <= core.device.env.clock.now();
     if (isExpired || this.#amendments.isRefused(stored)) {
-      return { message, state: "not here", authorName: "", text: "" };
+      return { message, state: "gone", authorName: "", text: "" };
     }
     const author = core.memberOf(stored.id.replica);
     const authorName = this.#nameOfAuthor(author);
@@ -124,7 +125,7 @@ export class MessageViews {
       amended.versions.length - 1,
       this.#amendments.filesOf(stored),
     );
-    return { message, state: "here", authorName, text: shownText || plainName(text) };
+    return { message, state: "here", authorName, text: shownText || fileLabel(text) };
   }
 
   /** The fields of a view that come from the message's amendments. */

@@ -9,6 +9,8 @@ import { postKind } from "@skein/shared/chat/post.ts";
 import { type AmendedMessage, textChangedAt, signedId } from "@skein/shared/crdt/op/amendment.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { fileLabel } from "../../model/files/file-label.ts";
+import { isVoice } from "../../model/files/voice-name.ts";
 import { messagePlainText } from "../../model/chat/markdown.ts";
 import { LocalIndex, type RemoteIndex } from "./local-index.ts";
 import { foundMax, type TextQuery } from "../../model/search/text-query.ts";
@@ -284,6 +286,7 @@ export class SpaceSearch {
     const author = core.memberOf(message.id.replica);
     if (core.rules.isBlocked(author)) return undefined;
     const signed = { id: signedId(authorsIn(core), message.id), lamport: message.lamport };
+    const { text } = currentText(core, amended);
     return {
       kind: "message",
       document,
@@ -291,7 +294,7 @@ export class SpaceSearch {
       authorName: author === undefined ? "" : core.nameOf(author),
       atMs: shownMs(message.timeMs),
       excerpt: excerptAround(
-        messagePlainText(translateMarkers(currentText(core, amended).text)),
+        isVoice(text) ? fileLabel(text) : messagePlainText(translateMarkers(text)),
         words,
       ),
     };
