@@ -110,7 +110,7 @@ export default defineConfig({
             { name: "note", test: /runtime[\\/]notes[\\/]note\.ts$|spaces[\\/]welcome-note\.ts$/ },
             {
               name: "leading",
-              test: /(?:engine|runtime)[\\/](?:\w+[\\/])?(?:leader|notifier|browser-notifications|invites|first-setup|outbox)\.ts$/,
+              test: /(?:engine|runtime)[\\/](?:\w+[\\/])?(?:leader|notifier|browser-notifications|invites|first-setup|outbox|member-notices)\.ts$/,
             },
             {
               name: "panels",

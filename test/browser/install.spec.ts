@@ -1,5 +1,6 @@
 /** Installing on a phone, and sharing to the installed app. Chromium stands in for Safari by its user agent. */
 import { devices, expect } from "@playwright/test";
+import { wordsOf } from "@skein/shared/space/linking-secret.ts";
 import { openTab } from "./harness/device.ts";
 import { arrive, keepsApp } from "./harness/people.ts";
 import { test } from "./harness/test.ts";
@@ -36,6 +37,13 @@ test("Safari users see a warning and instructions for installing the app", async
   await homeScreen.addInitScript(() => Object.assign(navigator, { standalone: true }));
   const { page: installed } = await openTab(homeScreen, relay.origin);
   await expect(installed.getByText("has its own storage")).toBeVisible();
+  // Valid words that this relay does not know.
+  await installed.getByRole("button", { name: "I use Skein on another device" }).tap();
+  await installed.getByRole("button", { name: "Use recovery words" }).tap();
+  await installed.getByLabel("Your recovery words").fill(wordsOf(new Uint8Array(16).fill(7)));
+  await installed.keyboard.press("Enter");
+  await expect(installed.getByText("This relay has none of your spaces")).toBeVisible();
+  await installed.getByRole("button", { name: "Enter words or a link again" }).tap();
   await installed.getByRole("button", { name: "I use Skein on another device" }).tap();
   await installed.getByRole("textbox").fill(copy);
   await installed.keyboard.press("Enter");

@@ -80,6 +80,7 @@ test("a read-only member cannot write or forge entries, and reads nothing new af
   // Positive control: the message is available once Ben is a member again.
   await letIn.click();
   await expect(page.getByRole("dialog")).toContainText("“Not sent”, will be delivered");
+  await expect(page.getByRole("dialog")).toContainText("does not restore their private channels");
   await page.getByRole("button", { name: "Restore access", exact: true }).click();
   await expect(page.getByRole("dialog")).toBeHidden();
   await expect(letIn).toHaveCount(0);
@@ -87,6 +88,10 @@ test("a read-only member cannot write or forge entries, and reads nothing new af
   await back.page.reload();
   await expect(back.message("While Ben is away")).toBeVisible();
   await expect(told).toHaveCount(0);
+  await expect(page.locator(".log-event")).toContainText(["Ana removed Ben", "Ben is back"]);
+  const returned = back.page.locator(".trouble", { hasText: "You are a member of Garden again." });
+  await returned.getByRole("button", { name: "Close" }).click();
+  await expect(returned).toHaveCount(0);
   // The first link predates the removal and could not readmit Ben, so the dialog creates another.
   await page.getByRole("button", { name: "Invite", exact: true }).first().click();
   await page.getByRole("button", { name: "Options", exact: true }).click();

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { readUnsentMarker } from "@skein/shared/device/unsent-marker.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import { lastSeq } from "@skein/shared/log/entry.ts";
-import { handingLock } from "@skein/client/runtime/outbox/handing.ts";
+import { handingLock } from "@skein/client/runtime/outbox/sending-lock.ts";
 import {
   another,
   eventually,
@@ -104,6 +104,46 @@ it("the outbox lists changes in the order written, with their displayed text", a
   await channel.pin(plums, true);
   await waitsFor(ana, ["first", "Plums", "Pears", "See the plan", "__bees__gpj.exe", ""]);
   expect(space.outbox.items.get().at(-1)).toMatchObject({ kind: "amendment", does: "pin" });
+});
+
+it.each(["is down", "hangs"])(
+  "a message that is written straight after a start can be cancelled if the relay %s",
+  async (state) => {
+    const [before] = await talking(world, "Ana");
+    before.tab.close();
+    if (state === "is down") relay.stop();
+    else relay.accept = () => ({ receive() {}, wireClosed() {} }) as never;
+    const ana = await another(before);
+    await Promise.all([ana.channel.post("one"), ana.channel.post("two")]);
+    await waitsFor(ana, ["one", "two"]);
+    expect(ana.space.outbox.items.get().map(({ canTakeBack }) => canTakeBack)).toEqual([
+      true,
+      true,
+    ]);
+    expect(await ana.space.outbox.takeBack(itemOf(ana, "one").key)).toMatchObject({ text: "one" });
+    await shows(ana, ["two"]);
+  },
+);
+
+it("a reply to a cancelled message shows its parent as gone to everyone, also after a reload", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  relay.stop();
+  await untilAlone(ana);
+  await ana.channel.post("regretted");
+  await waitsFor(ana, ["regretted"]);
+  await ana.channel.post(
+    "about that",
+    ana.channel.nameOf(ana.channel.messages.get()[0]?.key ?? ""),
+  );
+  await waitsFor(ana, ["regretted", "about that"]);
+  await ana.space.outbox.takeBack(itemOf(ana, "regretted").key);
+  relay.start();
+  const quotesGone = ({ channel }: Talker) =>
+    expect
+      .poll(() => channel.messages.get().map(({ answers }) => answers?.state), eventually)
+      .toEqual(["gone"]);
+  for (const person of [ana, ben]) await quotesGone(person);
+  await quotesGone(await another(ben));
 });
 
 it("cancelling an unsent message removes it from every tab, and the rest are sent in order", async () => {

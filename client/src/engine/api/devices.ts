@@ -11,8 +11,8 @@ export type Arrival =
   | { readonly kind: "looking"; readonly isConnected: boolean }
   /** The spaces were found and are being opened. */
   | { readonly kind: "coming"; readonly names: readonly string[] }
-  /** A relay or device has replied and knows of no spaces. */
-  | { readonly kind: "nothing" };
+  /** A relay or device has replied and knows of no spaces. `isUnknown`: nor of any former ones. */
+  | { readonly kind: "nothing"; readonly isUnknown: boolean };
 
 export type LinkingView =
   | LinkingState

@@ -45,6 +45,7 @@ export interface MemberEvent {
   readonly lamport: number;
   /** By the acting device's clock. Undefined if unknown. */
   readonly atMs: number | undefined;
+  readonly member: MemberId;
   readonly name: string;
   readonly by: string | undefined;
   readonly role: Role | undefined;

@@ -87,6 +87,8 @@ export interface SyncState {
   readonly unknownDevices: number;
   /** The history parts still downloading, on a device that is new or was long offline. */
   readonly coming: number;
+  /** Some history or conversations are still on their way, so what is absent may yet appear. */
+  readonly isArriving?: boolean;
   /** Set once the space has used four fifths of `limits.logsMax`. */
   readonly logsUsed?: number;
 }

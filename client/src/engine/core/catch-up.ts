@@ -87,6 +87,17 @@ export class CatchUp {
     return this.historyEnd > 0 || [...vector.get().keys()].some((each) => each !== log);
   }
 
+  /** Whether this device is still receiving the space for the first time, or after an absence. */
+  get isArriving(): boolean {
+    if (this.#wasInSync || this.isInSync.get()) return false;
+    const { record, vector, log } = this.#core;
+    const { admission, removed } = record.get();
+    if (removed !== undefined) return false;
+    const isNew = admission.kind !== "founder";
+    const hasNothing = [...vector.get().keys()].every((each) => each === log);
+    return this.historyEnd > 0 || (isNew && hasNothing);
+  }
+
   /** Waits up to `listingMsMax` for a connecting relay or peer to report which entries it has. */
   async untilListed(): Promise<void> {
     const isListed = (): boolean => !this.#isOnline || this.knowsHistory;

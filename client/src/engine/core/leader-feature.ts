@@ -16,8 +16,8 @@ export interface LeaderFeature extends LeaderService, Partial<ReplicaEvents> {
   onCommand?(command: LeaderCommand): void;
   /** Called when a relay or peer connects. */
   connected?(): void;
-  /** Called with each status update while no relay is connected or connecting. */
-  whileDisconnected?(): void;
+  /** Called with each status update while no relay is connected. */
+  whileDisconnected?(isConnecting: boolean): void;
   /** A peer has requested a chunk of a file. */
   onChunkRequested?(chunk: BlobId): void;
   /** Another device has requested or sent the digests of its documents. */

@@ -28,6 +28,8 @@ const retryMs = 3_000;
 const introducePollMs = 20;
 
 export class OwnLog {
+  /** A feature's step that an append waits for. Overlapping appends must get the same promise. */
+  beforeAppend: ((document: DocumentId) => Promise<void> | undefined) | undefined;
   readonly #core: SpaceCore;
   readonly #writer: Writer;
   #log: ReplicaId;
@@ -39,6 +41,8 @@ export class OwnLog {
   #isLoaded = false;
   /** The number of appends that are waiting for this device's introduction entry. */
   #awaitingIntroduction = 0;
+  /** The appends that wait for `beforeAppend`. */
+  #delayed = 0;
   #closed = false;
 
   /** @param lamportSeen the highest Lamport time among messages that are shown but not stored yet. */
@@ -65,7 +69,7 @@ export class OwnLog {
   }
 
   get pending(): number {
-    return this.#writer.pending;
+    return this.#writer.pending + this.#delayed;
   }
 
   get nonce(): Uint8Array<ArrayBuffer> {
@@ -100,9 +104,14 @@ export class OwnLog {
     try {
       // If the device is introduced and no earlier append is waiting, start synchronously, before
       // the next render.
-      if (!this.#isLoaded || !this.#core.isIntroduced || this.#awaitingIntroduction > 0) {
+      const before = this.beforeAppend?.(document);
+      if (before || !this.#isLoaded || !this.#core.isIntroduced || this.#awaitingIntroduction > 0) {
         this.#awaitingIntroduction++;
         try {
+          if (before) {
+            this.#delayed++;
+            await before.finally(() => this.#delayed--);
+          }
           await this.#core.introduce();
         } finally {
           this.#awaitingIntroduction--;

@@ -21,6 +21,8 @@ export interface LeaderStatus {
    * an owner.
    */
   readonly desks: ReadonlyMap<SpaceTag, readonly DeskFact[]>;
+  /** The device is still joining spaces and conversations that the user's other devices are in. */
+  readonly isEntering?: boolean;
 }
 
 export interface SpaceStatus {
@@ -36,6 +38,8 @@ export interface SpaceStatus {
   readonly surelySentTo?: number | undefined;
   /** The space is new here and names this relay, which this page cannot use. */
   readonly elsewhere?: string | undefined;
+  /** The keys exclude the user because they left, on this device or another. */
+  readonly hasLeft?: boolean;
   readonly sent: SentMarks;
   /** The number of known entries that have not been received or applied yet. */
   readonly missing: number;

@@ -26,10 +26,11 @@ export const arrivalOf = (
       }
       if (names.length > 0) return { kind: "coming", names };
       const here = spaces.get(tag);
+      const isUnknown = ![...personal.bytes.keys()].some((key) => tagOfOwnSpace(key));
       // The personal space lists the user's spaces. A private relay refuses it if it has never
       // stored it, so none will arrive.
-      if (here?.network.kind === "refused") return { kind: "nothing" };
-      if (here?.equal === true && here.missing === 0) return { kind: "nothing" };
+      if (here?.network.kind === "refused") return { kind: "nothing", isUnknown };
+      if (here?.equal === true && here.missing === 0) return { kind: "nothing", isUnknown };
       return { kind: "looking", isConnected: here?.network.kind === "connected" };
     },
     sameValue,

@@ -9,6 +9,7 @@ import { custodyOf } from "../core/identity.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import { custodyKey, forgetKey, hasErasedItself } from "./device-requests.ts";
+import { reportedSeenMs } from "./last-seen.ts";
 import { authorOf } from "./signed-settings.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { LeaderStatus } from "../core/status.ts";
@@ -43,14 +44,18 @@ export function ownDevices(
   status: Observable<LeaderStatus>,
 ): Observable<readonly OwnDevice[]> {
   return derived(
-    [core.membership, personal.all, status],
+    [core.membership, personal.all, status, core.registersVersion],
     ({ members }, settings, { spaces }) => {
       const facts = spaces.get(core.tag)?.presence ?? [];
       const own = new Map<DeviceId, OwnDevice>();
       for (const { device, replica } of members.get(core.me)?.replicas ?? []) {
         if (hasErasedItself(personal, device)) continue;
         const presenceFact = facts.find((fact) => fact.replica === replica);
-        const times = [Number(settings.get(seenKey(device)) ?? 0), presenceFact?.heardAtMs ?? 0];
+        const times = [
+          Number(settings.get(seenKey(device)) ?? 0),
+          presenceFact?.heardAtMs ?? 0,
+          reportedSeenMs(core, replica),
+        ];
         const custody = reportedCustody(personal, device);
         own.set(device, {
           device,

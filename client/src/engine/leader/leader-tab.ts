@@ -57,6 +57,7 @@ export class LeaderTab {
   readonly handlers = new Map<string, Handler<never, unknown>>();
   /** Set by a feature. */
   readonly frontDesk: JoinRequestInbox | undefined;
+  readonly ownSpaces: { readonly isEntering: boolean } | undefined;
   isClosed = false;
 
   constructor({ engine, parts, epoch, durable, onDeposed }: LeaderOptions) {

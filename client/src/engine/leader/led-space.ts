@@ -137,9 +137,9 @@ export class LedSpace implements ReplicaHost, Sleeper {
     this.services.met(present, true);
   }
 
-  /** Called with each status update while no relay is connected or connecting. */
-  whileDisconnected(): void {
-    for (const feature of this.services.features) feature.whileDisconnected?.();
+  /** Called with each status update while no relay is connected. */
+  whileDisconnected(isConnecting: boolean): void {
+    for (const feature of this.services.features) feature.whileDisconnected?.(isConnecting);
   }
 
   // Commands from any tab

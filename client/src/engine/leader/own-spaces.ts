@@ -49,6 +49,8 @@ export interface OwnSpacesHost {
   keepIfUnsent?(tag: SpaceTag): Promise<boolean>;
   /** Keeps private notes whose parent space was left on a device that did not have them. */
   keepLeftNotes?(tag: SpaceTag): Promise<void>;
+  /** Called when `isEntering` may have changed. */
+  onEntering?(): void;
 
   /** Erases this device, after another device has signed it out. */
   forget(): Promise<void>;
@@ -69,6 +71,7 @@ export class OwnSpaces {
   readonly #withheld = new Set<SpaceTag>();
   #unfollowSettings: () => void = () => {};
   #isFinishingRecovery = false;
+  #isEntering = false;
   #closed = false;
 
   constructor(engine: Engine, host: OwnSpacesHost) {
@@ -86,6 +89,11 @@ export class OwnSpaces {
       held.personal.subscribe(() => this.#follow()),
     );
     this.#follow();
+  }
+
+  /** Whether the list is still arriving, or has spaces that this device is joining now. */
+  get isEntering(): boolean {
+    return this.#isEntering || (this.#engine.held.personal.get()?.core.catchUp.historyEnd ?? 0) > 0;
   }
 
   close(): void {
@@ -135,6 +143,13 @@ export class OwnSpaces {
     } catch (error) {
       troubles.storage("own spaces", error);
     }
+    this.#setEntering(false);
+  }
+
+  #setEntering(isEntering: boolean): void {
+    if (isEntering === this.#isEntering) return;
+    this.#isEntering = isEntering;
+    this.#host.onEntering?.();
   }
 
   async #compare(personal: PersonalSettings): Promise<void> {
@@ -276,8 +291,9 @@ export class OwnSpaces {
   }
 
   async #enter(tag: SpaceTag, space: Extract<OwnSpace, { state: "in" }>): Promise<void> {
-    if (await opensSpace(this.#device, space.keys, tag))
-      await this.#host.enter(tag, recordOf(this.#device, space));
+    if (!(await opensSpace(this.#device, space.keys, tag))) return;
+    this.#setEntering(true);
+    await this.#host.enter(tag, recordOf(this.#device, space));
   }
 
   /** Syncs the keys between the local record and the list, in favour of whichever is newer. */

@@ -5,6 +5,7 @@ import { relayName } from "../../transport/address.ts";
 import type { Network } from "../api/sync.ts";
 import type { LeaderStatus, SpaceStatus } from "../core/status.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
+import { hasUserLeft } from "../members/own-departure.ts";
 import type { LeaderTab } from "./leader-tab.ts";
 
 const publishEveryMs = 50;
@@ -58,14 +59,14 @@ export class StatusPublisher {
   }
 
   #compute(): LeaderStatus {
-    const { spaces: led, tokens, relays, frontDesk } = this.#sources;
+    const { spaces: led, tokens, relays, frontDesk, ownSpaces } = this.#sources;
     const { transport, peers } = this.#sources.network;
     const spaces = new Map<SpaceTag, SpaceStatus>();
     for (const [tag, space] of led.all) {
       const mesh = peers.mesh(tag);
       const direct = [...(mesh?.links() ?? [])].map(([replica]) => replica);
       const network = space.keys.seen(tokens.seen(tag, transport.stateOf(tag)));
-      if (network.kind !== "connected" && network.kind !== "connecting") space.whileDisconnected();
+      if (network.kind !== "connected") space.whileDisconnected(network.kind === "connecting");
       const status = space.status(tokens.needsToken(tag) ?? network, {
         direct,
         dropped: mesh?.dropped ?? [],
@@ -75,10 +76,16 @@ export class StatusPublisher {
         movedTo: relays.movedTo(tag),
         surelySentTo: relays.surelySentTo(tag),
         elsewhere: relays.elsewhere(tag),
+        ...(hasUserLeft(space.core, this.#sources.engine.held.personal.get()) && { hasLeft: true }),
       });
     }
     const desks = new Map([...led.all.keys()].map((tag) => [tag, frontDesk?.facts(tag) ?? []]));
-    return { network: this.#network(spaces), spaces, desks };
+    return {
+      network: this.#network(spaces),
+      spaces,
+      desks,
+      ...(ownSpaces?.isEntering && { isEntering: true }),
+    };
   }
 
   /** The device's network state: the best state among its spaces. */

@@ -30,7 +30,7 @@ export function describeSpace(core: SpaceCore, settings?: Settings): SpaceDescri
   });
   const names = [
     ...others.map(({ called }) => called),
-    ...gone.map((id) => withoutIsolates(t("{name} (left)", { name: core.nameOf(id) }))),
+    ...gone.map((id) => withoutIsolates(formerLabel(core, id))),
   ];
   return {
     ...common,
@@ -50,6 +50,21 @@ export function describeSpace(core: SpaceCore, settings?: Settings): SpaceDescri
     }),
   };
 }
+
+function formerLabel(core: SpaceCore, member: MemberId): string {
+  const name = core.nameOf(member);
+  if (hasLeftByChoice(core, member)) return t("{name} (left)", { name });
+  return core.outer?.()?.membership.get().members.get(member)?.hasLeft === false
+    ? t("{name} (not in this chat)", { name })
+    : t("{name} (removed)", { name });
+}
+
+/** A conversation removes a member who has left its space without telling it. */
+export const hasLeftByChoice = (core: SpaceCore, member: MemberId): boolean =>
+  [core, core.outer?.()].some((space) => {
+    const { hasLeft, removedBy } = space?.membership.get().members.get(member) ?? {};
+    return hasLeft === true && removedBy === undefined;
+  });
 
 export const descriptionOf = (
   core: SpaceCore,

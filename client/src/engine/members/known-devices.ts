@@ -41,12 +41,18 @@ export const devicesOf = (member: Member | undefined): readonly DeviceId[] => [
   ...new Set(member?.replicas.map(({ device }) => device)),
 ];
 
-/** In the order of their introductions, including revoked ones. */
+/**
+ * Includes revoked ones. The device that joined comes first, although a linked one can have an
+ * earlier introduction. The others are in the order of theirs.
+ */
 export function everyDeviceOf(
   { membership }: SpaceCore,
   { id, replicas }: Member,
 ): readonly DeviceId[] {
   const revoked = revokedDevices(membership.get()).filter(({ member }) => member === id);
   const all = [...replicas, ...revoked.flatMap((each) => each.replicas)];
-  return [...new Set(all.sort((a, b) => compareStamps(a.since, b.since)).map((one) => one.device))];
+  all.sort((a, b) => compareStamps(a.since, b.since));
+  const join = all.length > 1 && membership.get().events.find(({ member }) => member === id);
+  const first = all.filter(({ replica }) => join && replica === join.id.replica);
+  return [...new Set([...first, ...all].map((one) => one.device))];
 }

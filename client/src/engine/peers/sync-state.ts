@@ -17,12 +17,20 @@ export function syncStateOf(
   );
   return derived(
     [status, core.head, core.sent, outbox, core.outgoing, ignored, core.record],
-    ({ network: ofDevice, spaces }, head, _sent, { silent }, files, hasIgnoredChanges) => {
+    (
+      { network: ofDevice, spaces, isEntering },
+      head,
+      _sent,
+      { silent },
+      files,
+      hasIgnoredChanges,
+    ) => {
       const space = spaces.get(core.tag);
       const network = space?.network ?? notYet(ofDevice);
       const sendsFiles = files.size > 0;
       const unsent = Math.max(0, head - availableTo(core));
       const online = space?.presence.filter(({ presence }) => presence !== "offline") ?? [];
+      const coming = space?.snapshots.coming ?? 0;
       return {
         network,
         waiting: Math.max(sendsFiles ? 1 : 0, unsent - silent),
@@ -35,7 +43,8 @@ export function syncStateOf(
         devicesOnline: online.length,
         devicesDirect: space?.peers.direct.length ?? 0,
         unknownDevices: space?.unknownDevices ?? 0,
-        coming: space?.snapshots.coming ?? 0,
+        coming,
+        ...((isEntering || coming > 0 || core.catchUp.isArriving) && { isArriving: true }),
         ...(space?.logsUsed !== undefined && { logsUsed: space.logsUsed }),
       };
     },

@@ -45,7 +45,7 @@ export function reportSpaceProblems(
     if (relay !== undefined) troubles.raise({ kind, atMs: env.clock.now(), space, relay });
   }
   reportDamage(core, status.holes);
-  reportRefusal(core, status.network, isSeen, isRevoked);
+  reportRefusal(core, status.network, isSeen && !status.hasLeft, isRevoked);
 }
 
 function reportRefusal(

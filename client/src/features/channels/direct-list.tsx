@@ -3,6 +3,7 @@ import { Plus } from "lucide-react";
 import { t } from "../../language/t.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { IconButton } from "../../ui/button.tsx";
+import { useIsArriving } from "../common/use-is-arriving.ts";
 import { ListTitle } from "../common/list-title.tsx";
 import { useMembers } from "../common/members.ts";
 import { useObservable } from "../../ui/observable.ts";
@@ -21,6 +22,7 @@ export function DirectList({ place }: { readonly place: Place }) {
   const senders = useObservable(space.requests.senders);
   const isAlone = useMembers().length < 2;
   const isRemoved = useObservable(space.isRemoved);
+  const isArriving = useIsArriving();
   if ((isAlone || isRemoved) && rows.length === 0) return null;
   return (
     <section aria-label={t("Direct messages")} className="chat-section">
@@ -40,7 +42,13 @@ export function DirectList({ place }: { readonly place: Place }) {
           </IconButton>
         )}
       </div>
-      {rows.length === 0 && <p className="list-empty">{t("Press + to start a conversation.")}</p>}
+      {rows.length === 0 && (
+        <p className="list-empty">
+          {isArriving
+            ? t("Conversations appear here as soon as they arrive.")
+            : t("Press + to start a conversation.")}
+        </p>
+      )}
       <ul>
         {rows.map((row) => (
           <ConversationItem key={row.space} row={row} place={place} />

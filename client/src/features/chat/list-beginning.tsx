@@ -24,9 +24,11 @@ export function Beginning({ name, empty, conversation }: BeginningProps): React.
       </p>
       {others !== undefined && (
         <p>
-          {others.length > 0
-            ? t("Only you and {names} can read it.", { names: formatNames(others) })
-            : t("Only you can read it.")}
+          {conversation?.isRemoved
+            ? t("You are no longer in it, and see only earlier messages.")
+            : others.length > 0
+              ? t("Only you and {names} can read it.", { names: formatNames(others) })
+              : t("Only you can read it.")}
         </p>
       )}
       <p>

@@ -4,6 +4,7 @@ import { t } from "../../language/t.ts";
 import type { MessagePlace } from "../../model/settings/bookmarks.ts";
 import type { Message, OpenThread } from "../../runtime/chat/api.ts";
 import type { Space } from "../../engine/space.ts";
+import { useIsArriving } from "../common/use-is-arriving.ts";
 import { Dialog } from "../../ui/dialog.tsx";
 import { useMaybeObservable } from "../../ui/observable.ts";
 import { useOpen } from "../../ui/use-open.ts";
@@ -38,13 +39,18 @@ export function MessageDialog({ place, onClose, title, form: MessageForm }: Prop
   const message = useMaybeObservable(thread?.messages)?.find(
     ({ key, isDeleted }) => !isDeleted && thread?.nameOf(key) === place.message,
   );
+  const isArriving = useIsArriving();
   if (opening.kind === "opening") return null;
   return (
     <Dialog title={title} onClose={onClose}>
       {from && message ? (
         <MessageForm place={place} from={from} message={message} onClose={onClose} />
       ) : (
-        <p className="dialog-content">{t("This message is no longer available.")}</p>
+        <p className="dialog-content">
+          {isArriving
+            ? t("That message has not arrived yet.")
+            : t("This message is no longer available.")}
+        </p>
       )}
     </Dialog>
   );

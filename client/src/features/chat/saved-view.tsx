@@ -2,6 +2,7 @@
 import { type ReactNode, useCallback } from "react";
 import { Bookmark, BookmarkX } from "lucide-react";
 import { t } from "../../language/t.ts";
+import { useIsArriving } from "../common/use-is-arriving.ts";
 import { MessageLine } from "../common/message-line.tsx";
 import { bookmarkKey } from "../../model/settings/bookmarks.ts";
 import type { SavedList } from "../../runtime/chat/api.ts";
@@ -27,6 +28,7 @@ export function SavedView(): ReactNode {
   const channels = useObservable(space.chat.channels);
   const conversations = useObservable(space.conversations.rows);
   const nowMs = useNow(60_000);
+  const isArriving = useIsArriving();
   const open = useCallback(async () => app.openSaved(space.tag), [app, space]);
   const list = useOpen(open, close);
   const rows = useMaybeObservable(list.kind === "open" ? list.value?.rows : undefined);
@@ -47,9 +49,11 @@ export function SavedView(): ReactNode {
       <div className="away-page">
         {rows?.length === 0 && (
           <p className="panel-quiet">
-            {t(
-              "No saved messages. Choose “Save for later” in a message’s menu. Messages that are deleted or disappear leave this list.",
-            )}
+            {isArriving
+              ? t("Messages are still arriving. Stay connected to receive them.")
+              : t(
+                  "No saved messages. Choose “Save for later” in a message’s menu. Messages that are deleted or disappear leave this list.",
+                )}
           </p>
         )}
         <ul aria-label={t("Saved messages")}>

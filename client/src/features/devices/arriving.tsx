@@ -1,10 +1,14 @@
 /** The first page on a newly linked device. It opens the first of the user's spaces to sync. */
-import { useEffect, useState } from "react";
+import { type ReactNode, useEffect, useState } from "react";
 import { isolate, t } from "../../language/t.ts";
 import type { Observable } from "../../platform/observable.ts";
 import { useAppNavigation } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { useMaybeObservable, useObservable } from "../../ui/observable.ts";
+import { TextField } from "../../ui/field.tsx";
+import { Form, FormError } from "../../ui/form.tsx";
+import { useAction } from "../../ui/use-action.ts";
+import { appAddressOf } from "./linking-text.ts";
 import type { Arrival } from "../../engine/api/devices.ts";
 
 export interface ArrivingProps {
@@ -33,11 +37,42 @@ export function Arriving({ onSkip }: ArrivingProps) {
         {arrival.kind === "nothing" ? t("No spaces found") : t("Syncing your spaces")}
       </h1>
       <output className="first-lead">{statusText(arrival)}</output>
+      {arrival.kind === "nothing" && arrival.isUnknown && <TryAgain />}
       {arrival.kind !== "coming" && (
-        <Button wide look={arrival.kind === "nothing" ? "primary" : "plain"} onPress={onSkip}>
+        <Button wide onPress={onSkip}>
           {t("Start fresh")}
         </Button>
       )}
+    </>
+  );
+}
+
+/** The device has no space and knows of none, so erasing it loses nothing. */
+function TryAgain(): ReactNode {
+  const { app } = useAppNavigation();
+  const { busy, failed, run } = useAction(() => app.lock.erase());
+  const [address, setAddress] = useState("");
+  const [problem, setProblem] = useState<string>();
+  const open = (): void => {
+    const url = appAddressOf(address);
+    if (url === undefined) setProblem(t("Enter an address such as skein.example.org."));
+    else location.assign(url);
+  };
+  return (
+    <>
+      <Button wide look="primary" isBusy={busy} onPress={run}>
+        {t("Enter words or a link again")}
+      </Button>
+      {failed && <FormError>{t("This device could not be erased. Please try again.")}</FormError>}
+      <Form className="first-form" onSubmit={open}>
+        <TextField
+          label={t("Address where you used Skein")}
+          value={address}
+          onChange={setAddress}
+          problem={problem}
+          after={<Button submits>{t("Open")}</Button>}
+        />
+      </Form>
     </>
   );
 }

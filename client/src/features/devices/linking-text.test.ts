@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { formatLinkingLink, parseCarried, wordsOf } from "@skein/shared/space/linking-secret.ts";
-import { mixUpText, oneTimeCode } from "./linking-text.ts";
+import { appAddressOf, mixUpText, oneTimeCode } from "./linking-text.ts";
 
 const secret = new Uint8Array(16).fill(0x93);
 const code = oneTimeCode(wordsOf(secret));
@@ -23,4 +23,14 @@ it("recovery words are accepted only for recovery, and a typo is not reported as
   expect(mixUpText(recoveryWords, "recovery")).toBeUndefined();
   expect(mixUpText(recoveryWords, "linking")).toMatch(/^These are recovery words/);
   expect(mixUpText(`${recoveryWords}x`, "linking")).toBeUndefined();
+});
+
+it.each([
+  [" skein.example.org/#/start ", "https://skein.example.org"],
+  ["http://skein.example.org:8080", "http://skein.example.org:8080"],
+  ["javascript://example.org", undefined],
+  ["two words", undefined],
+  ["", undefined],
+])("the typed address “%s” opens %s", (typed, address) => {
+  expect(appAddressOf(typed)).toBe(address);
 });

@@ -66,3 +66,12 @@ export function mixUpText(text: string, expected: "linking" | "recovery"): strin
         "These are recovery words, not a one-time code. Choose “Use recovery words” to continue with them.",
       );
 }
+
+/** The web origin of a typed address. Undefined if it is none. */
+export function appAddressOf(typed: string): string | undefined {
+  const text = typed.trim();
+  const address = text.includes("://") ? text : `https://${text}`;
+  if (/\s/u.test(text) || !URL.canParse(address)) return undefined;
+  const { protocol, origin } = new URL(address);
+  return protocol === "https:" || protocol === "http:" ? origin : undefined;
+}

@@ -114,6 +114,11 @@ export function RemovedMembers() {
               { name: <bdi>{chosen.name}</bdi> },
             )}
           </p>
+          <p>
+            {t(
+              "This does not restore their private channels and group conversations. Someone in each must add them again.",
+            )}
+          </p>
         </ConfirmDialog>
       )}
     </section>

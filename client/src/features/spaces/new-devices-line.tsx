@@ -5,7 +5,8 @@
 import type { ReactNode } from "react";
 import { MonitorSmartphone, X } from "lucide-react";
 import { t } from "../../language/t.ts";
-import { furtherDevicesWords } from "../../runtime/api/problem-text.ts";
+import type { FurtherDevice } from "../../engine/api/members.ts";
+import { formatNames } from "../../language/formatting.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { useObservable } from "../../ui/observable.ts";
@@ -37,4 +38,29 @@ export function NewDevicesLine(): ReactNode {
       </IconButton>
     </BarLine>
   );
+}
+
+/**
+ * The notice for new devices. It is usually a linked phone, but is the only sign of stolen keys.
+ */
+function furtherDevicesWords(members: readonly FurtherDevice[]) {
+  const isMine = members.some(({ isMe }) => isMe);
+  const names = [
+    ...(isMine ? [t("You")] : []),
+    ...members.flatMap(({ name, isMe }) => (isMe ? [] : name)),
+  ];
+  return {
+    title:
+      isMine && names.length === 1
+        ? t("You are using a new device.")
+        : t("{count, plural, =1 {{names} is} other {{names} are}} using a new device.", {
+            names: formatNames(names),
+            count: names.length,
+          }),
+    advice: isMine
+      ? t("If you did not add it, someone else has your keys.")
+      : t(
+          "It can read everything they can. If in doubt, ask them outside Skein whether it is theirs.",
+        ),
+  };
 }

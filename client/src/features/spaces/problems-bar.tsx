@@ -1,6 +1,8 @@
 /** The bar above the main content that shows errors and notices, which are never pop-ups. */
-import { useEffect, useState, type ReactNode } from "react";
+import { useEffect, type ReactNode } from "react";
 import { X } from "lucide-react";
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { Cell } from "../../platform/observable.ts";
 import { t } from "../../language/t.ts";
 import type { Trouble } from "../../engine/api/trouble.ts";
 import type { Space } from "../../engine/space.ts";
@@ -19,6 +21,9 @@ import "./troubles-bar.css";
 
 /** The maximum number of problems shown at once. Only the newest of each kind is considered. */
 const shownMax = 2;
+
+/** Outlives the bar, which each space and screen mounts anew. */
+const closedProblems = new Cell<ReadonlySet<string>>(new Set());
 
 /** The bar inside a space. It adds that space's notices, and can open the sync panel. */
 export function ProblemsBar({
@@ -39,13 +44,21 @@ export function ProblemsBar({
   const isOpenLeft = useMaybeObservable(open?.isLeftElsewhere);
   const left = isLeft ? space : isOpenLeft ? open : undefined;
   const hasNewDevices = useObservable(space.people.furtherDevices).length > 0;
+  const isBack = useObservable(space.people.isBack);
+  const onScreen = [space.tag, open?.tag];
   const ending = useObservable(space.ending);
   const departure = <Meanwhile>{(left || ending) && <DepartureLine left={left} />}</Meanwhile>;
   // The other notices are for members, and would crowd the one that says who removed the user.
-  if (isRemoved) return <ProblemList hasDetails>{departure}</ProblemList>;
+  if (isRemoved)
+    return (
+      <ProblemList hasDetails onScreen={onScreen}>
+        {departure}
+      </ProblemList>
+    );
   return (
-    <ProblemList hasDetails>
+    <ProblemList hasDetails onScreen={onScreen}>
       {departure}
+      <Meanwhile>{isBack && <ReturnLine />}</Meanwhile>
       <ElsewhereLine />
       <Meanwhile>{open && hasRevoked && <RevocationLine space={open} />}</Meanwhile>
       <Meanwhile>{isTalking && hasNewDevices && <NewDevicesLine />}</Meanwhile>
@@ -86,6 +99,7 @@ const StorageActions = later<{ readonly isErased: boolean }>(() =>
 );
 const StrandedActions = later(async () => (await import("./stranded-actions.tsx")).StrandedActions);
 const DepartureLine = later(async () => (await import("./departure-line.tsx")).DepartureLine);
+const ReturnLine = later(async () => (await import("./return-line.tsx")).ReturnLine);
 const stopsSaving = ({ kind }: Trouble): boolean =>
   kind.startsWith("storage") || kind === "update needed";
 const DataLossWarning = later(() =>
@@ -172,24 +186,27 @@ const NewDevicesLine = later(async () => (await import("./new-devices-line.tsx")
 
 export interface ProblemListProps {
   readonly hasDetails: boolean;
+  /** The open space and conversation. A removal is shown only in the place that it concerns. */
+  readonly onScreen?: readonly (SpaceTag | undefined)[];
   /** Additional notices, shown before the problems. */
   readonly children?: ReactNode;
 }
 
-export function ProblemList({ hasDetails, children }: ProblemListProps) {
+export function ProblemList({ hasDetails, onScreen = [], children }: ProblemListProps) {
   const { app } = useAppNavigation();
   const update = useObservable(waitingUpdate);
   const troubles = useObservable(app.troubles);
   const storage = useObservable(app.storage);
   const isUnsaved = useObservable(app.unsaved);
   const mustStay = (trouble: Trouble): boolean => isUnsaved && stopsSaving(trouble);
-  const [closed, setClosed] = useState<ReadonlySet<string>>(new Set());
-  const close = (key: string) => setClosed(new Set([...closed, key]));
+  const closed = useObservable(closedProblems);
+  const close = (key: string) => closedProblems.set(new Set([...closed, key]));
 
   const newestByKind = new Map<string, Trouble>();
   for (const trouble of troubles) {
     // The end of a guest link is announced above its note.
     const isRemoval = trouble.kind === "access ended" && trouble.why === "removed";
+    if (isRemoval && !onScreen.includes(trouble.space)) continue;
     if (isRemoval && app.space(trouble.space)?.guestNote.get() !== undefined) continue;
     // Removal from a space also ends its private channels. Only the first is announced.
     const within = isRemoval ? app.space(trouble.space)?.within : undefined;

@@ -192,3 +192,8 @@ it.each([
   expect(pillLabel(withWaitingElsewhere(state, 2), 0)).toBe(waiting);
   expect(isCalm(withWaitingElsewhere(state, 2))).toBe(false);
 });
+
+it("counts the unsent changes of other spaces while the relay cannot be reached", () => {
+  const state = withWaitingElsewhere({ kind: "retrying", retryAtMs: 1_000, waiting: 1 }, 2);
+  expect(pillAside(state)).toBe("3 changes saved on this device");
+});

@@ -25,7 +25,10 @@ export function pillState(
     "network" | "waiting" | "missing" | "equal" | "devicesOnline" | "devicesDirect" | "coming"
   > &
     Partial<
-      Pick<SyncState, "filesStand" | "mayOnlyRead" | "hasIgnoredChanges" | "isLeftElsewhere">
+      Pick<
+        SyncState,
+        "filesStand" | "mayOnlyRead" | "hasIgnoredChanges" | "isLeftElsewhere" | "isArriving"
+      >
     >,
   troubles: readonly Trouble[],
   /** The browser's `navigator.onLine` state. */
@@ -57,7 +60,8 @@ export function pillState(
     return { kind: "trouble", what: t("a file cannot be sent") };
   }
   const [left, devices] = [waiting + sync.missing, sync.devicesOnline];
-  if (left > 0 || sync.coming > 0 || !sync.equal) return { kind: "syncing", left, devices };
+  if (left > 0 || sync.coming > 0 || sync.isArriving || !sync.equal)
+    return { kind: "syncing", left, devices };
   return devices > 0 ? { kind: "equal", devices } : { kind: "alone" };
 }
 
@@ -68,7 +72,8 @@ export const mayClaimAllSent = ({ kind }: PillState): boolean =>
 /** Adds the unsent changes of other spaces, whose chats are in the list below the pill. */
 export function withWaitingElsewhere(state: PillState, count: number): PillState {
   if (count === 0) return state;
-  if (state.kind === "offline") return { ...state, waiting: state.waiting + count };
+  if (state.kind === "offline" || state.kind === "retrying")
+    return { ...state, waiting: state.waiting + count };
   return state.kind === "equal" || state.kind === "alone" ? { ...state, elsewhere: count } : state;
 }
 

@@ -3,7 +3,7 @@ import { useMemo } from "react";
 import { derived, sameValue } from "../../platform/observable.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { online } from "../../ui/media.ts";
-import { useObservable } from "../../ui/observable.ts";
+import { useLate, useObservable } from "../../ui/observable.ts";
 import { heldSteady } from "../common/held-steady.ts";
 import { useInboxSpaces } from "../common/use-inbox.ts";
 import {
@@ -32,8 +32,9 @@ export function usePill(): PillState {
     [app, space],
   );
   const state = useObservable(pill);
-  // Not while connecting, so that the other spaces' status does not delay the first paint.
-  const countsOthers = mayClaimAllSent(state);
+  // Not at once while connecting, so that the other spaces' status does not delay the first paint.
+  const isLate = useLate(1_000);
+  const countsOthers = mayClaimAllSent(state) || (isLate && state.kind === "retrying");
   const spaces = useInboxSpaces();
   const waitingElsewhere = useObservable(
     useMemo(() => {

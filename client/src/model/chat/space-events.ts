@@ -1,11 +1,16 @@
-/** Places the joins and renames of a space between the messages of its first channel. */
+/** Places the membership changes and renames of a space between the messages of its first channel. */
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 
 export interface SpaceEvent {
   readonly lamport: number;
   readonly atMs: number | undefined;
-  /** The member who joined, or who renamed the space. */
+  /** A member who joins again after a removal or departure has `returned`. */
+  readonly kind: "joined" | "returned" | "left" | "removed" | "renamed";
+  /** The affected member, or the one who renamed the space. */
   readonly name: string;
+  readonly isMe?: boolean;
+  /** The owner who removed the member. */
+  readonly by?: string | undefined;
   readonly renamedTo?: string;
 }
 
@@ -20,12 +25,12 @@ interface PlacedMessage {
  * Groups events by the key of the message or separator that they follow, or undefined before the
  * first. Lamport time decides, because clocks differ and a reader's join has no time.
  */
-export function placeEvents(
-  events: readonly SpaceEvent[],
+export function placeEvents<Event extends Pick<SpaceEvent, "lamport" | "atMs">>(
+  events: readonly Event[],
   messages: readonly PlacedMessage[],
   hasNewer: boolean,
-): ReadonlyMap<string | undefined, readonly SpaceEvent[]> {
-  const placed = new Map<string | undefined, SpaceEvent[]>();
+): ReadonlyMap<string | undefined, readonly Event[]> {
+  const placed = new Map<string | undefined, Event[]>();
   let next = 0;
   for (const event of events.toSorted((a, b) => a.lamport - b.lamport)) {
     while ((messages[next]?.lamport ?? Infinity) <= event.lamport) next++;

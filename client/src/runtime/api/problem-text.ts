@@ -5,8 +5,6 @@ import { locale, t } from "../../language/t.ts";
 import type { KindOfSpace } from "../../engine/api/space-kind.ts";
 import type { Trouble } from "../../engine/api/trouble.ts";
 import type { SendingFault } from "../chat/api.ts";
-import type { FurtherDevice } from "../../engine/api/members.ts";
-import { formatNames } from "../../language/formatting.ts";
 
 export interface TroubleWords {
   readonly title: string;
@@ -366,29 +364,4 @@ export function storageCaution(storage: {
   if (!storage.persistent)
     return t("The browser may erase this device’s data when storage is low.");
   return undefined;
-}
-
-/**
- * The notice for new devices. It is usually a linked phone, but is the only sign of stolen keys.
- */
-export function furtherDevicesWords(members: readonly FurtherDevice[]) {
-  const isMine = members.some(({ isMe }) => isMe);
-  const names = [
-    ...(isMine ? [t("You")] : []),
-    ...members.flatMap(({ name, isMe }) => (isMe ? [] : name)),
-  ];
-  return {
-    title:
-      isMine && names.length === 1
-        ? t("You are using a new device.")
-        : t("{count, plural, =1 {{names} is} other {{names} are}} using a new device.", {
-            names: formatNames(names),
-            count: names.length,
-          }),
-    advice: isMine
-      ? t("If you did not add it, someone else has your keys.")
-      : t(
-          "It can read everything they can. If in doubt, ask them outside Skein whether it is theirs.",
-        ),
-  };
 }

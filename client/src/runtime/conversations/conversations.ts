@@ -154,8 +154,13 @@ export class Conversations {
    */
   sync(own: Observable<SyncState>): Observable<SyncState> {
     return derived(
-      [own, each(this.#all, syncOf), each(this.#all, ({ core }) => core.record)],
-      (state, all, records) => {
+      [
+        own,
+        each(this.#all, syncOf),
+        each(this.#all, ({ core }) => core.record),
+        each(this.#all, isOnItsWay),
+      ],
+      (state, all, records, arriving) => {
         const inner = all.flatMap((one, at) => (one && !records[at]?.removed ? one : []));
         const hasStrandedChanges = all.some((one, at) => one?.waiting && records[at]?.removed);
         const waiting = inner.reduce((sum, one) => sum + one.waiting, state.waiting);
@@ -173,6 +178,7 @@ export class Conversations {
           equal,
           isLeftElsewhere,
           ...(hasStrandedChanges && { hasStrandedChanges }),
+          ...(arriving.includes(true) && { isArriving: true }),
         };
       },
       sameValue,
@@ -209,7 +215,7 @@ export class Conversations {
 
   outbox(own: Observable<readonly OutboxItem[]>): Observable<readonly OutboxItem[]> {
     return derived(
-      [own, each(this.#all, ({ outbox: { items: outbox } }) => outbox)],
+      [own, each(this.#all, outboxOf)],
       (items, inner) => [...items, ...inner.flat()].toSorted((a, b) => a.sinceMs - b.sinceMs),
       sameValue,
     );
@@ -338,15 +344,23 @@ const compareRows = (a: ConversationRow, b: ConversationRow): number =>
   a.name.localeCompare(b.name, locale) ||
   (a.space < b.space ? -1 : 1);
 
-/** Undefined for a conversation whose keys were received but that is not shown to the user yet. */
-const syncOf = (space: Space): Observable<SyncState | undefined> =>
+/** True for a conversation whose keys were received but that is not shown to the user yet. */
+const isUnseen = (space: Space): Observable<boolean> =>
   derived(
-    [space.sync, space.conversation, space.description, space.core.record],
-    (state, row, { kind, isBlocked }, { left }) =>
-      kind === "conversation" && row === undefined && !isBlocked && left === undefined
-        ? undefined
-        : state,
+    [space.conversation, space.description, space.core.record],
+    (row, { kind, isBlocked }, { left }) =>
+      kind === "conversation" && row === undefined && !isBlocked && left === undefined,
   );
+
+const syncOf = (space: Space): Observable<SyncState | undefined> =>
+  derived([space.sync, isUnseen(space)], (state, unseen) => (unseen ? undefined : state));
+
+const outboxOf = (space: Space): Observable<readonly OutboxItem[]> =>
+  derived([space.outbox.items, isUnseen(space)], (items, unseen) => (unseen ? [] : items));
+
+/** A conversation that the relay refuses may never arrive. */
+const isOnItsWay = ({ sync }: Space): Observable<boolean> =>
+  derived([sync], ({ isArriving = false, network }) => isArriving && network.kind !== "refused");
 
 const tagged = (
   news: Observable<readonly ChannelNews[]>,

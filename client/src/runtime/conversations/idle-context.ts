@@ -6,6 +6,7 @@
  */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
+import { locale } from "../../language/t.ts";
 import { deviceKey } from "../../model/settings/notify-settings.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { Space } from "../../engine/space.ts";
@@ -52,6 +53,7 @@ export class IdleContext {
           sharing,
           notifies,
           usesPush,
+          locale,
           ...revoked,
         ]);
       },

@@ -5,7 +5,7 @@ import type { Revocations } from "../../engine/api/revocation.ts";
 import type { WorkJournal } from "../../engine/api/work.ts";
 import type { Feature } from "../../engine/feature.ts";
 import { lazily } from "../../platform/lazy.ts";
-import type { Observable } from "../../platform/observable.ts";
+import { type Observable, until } from "../../platform/observable.ts";
 
 declare module "../../engine/engine.ts" {
   interface Engine {
@@ -49,6 +49,9 @@ export const devicesFeature: Feature = {
       },
       async arrival() {
         const { arrivalOf } = await import("../../engine/devices/arrival.ts");
+        // After recovery, the user is known before their personal space is open.
+        const { personal } = engine.held;
+        await until(personal, () => personal.get() !== undefined);
         return arrivalOf(...engine.held.personalSpace(), engine.link.status);
       },
       workJournal: lazily(async () => {

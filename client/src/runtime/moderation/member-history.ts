@@ -37,6 +37,7 @@ export async function memberHistory(core: SpaceCore): Promise<MemberHistory> {
         kind: wasLetIn ? "let in" : event.kind,
         lamport: event.lamport,
         atMs: timeOf(event),
+        member: event.member,
         name: core.nameOf(event.member),
         by: "by" in event ? core.nameOf(event.by) : undefined,
         role: "role" in event ? event.role : undefined,

@@ -23,24 +23,7 @@ import type { Session } from "@skein/shared/sync/session.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { untilNoHold } from "./deletion-hold.ts";
 import { moveEarlyPosts } from "./early-posts.ts";
-
-export const handingLock = ({ device, tag }: SpaceCore): string => `${device.name}/handing/${tag}`;
-
-/**
- * Runs `body` while no tab of this device is sending or can start to. Resolves with undefined if
- * one may be sending. Concurrent callers queue, so that one cancellation is not mistaken for
- * sending by another.
- */
-export const whileNotSending = <T>(
-  core: SpaceCore,
-  body: () => Promise<T>,
-): Promise<T | undefined> => {
-  const { locks } = core.device.platform;
-  const name = handingLock(core);
-  return locks.request(`${name}/away`, () =>
-    locks.request(name, { ifAvailable: true }, (lock) => (lock === null ? undefined : body())),
-  );
-};
+import { handingLock, whileNotSending } from "./sending-lock.ts";
 
 interface HeldLock {
   readonly release: () => void;
@@ -94,8 +77,12 @@ export class Handing {
     return readAlreadySentRange(device.kv, tag);
   }
 
-  /** Called when a peer disconnects or cannot be reached. */
-  look(): void {
+  /**
+   * Called when a peer disconnects or cannot be reached. Every start begins by connecting, which is
+   * not worth a write: a tab writes the row when it needs it (first-posts.ts).
+   */
+  look(isConnecting = false): void {
+    if (isConnecting && this.#held === undefined) return;
     const [someone] = this.#sessions();
     this.#needsRecheck = this.#ending || this.#held?.isReady === false;
     const isOver = this.#held !== undefined || !this.#isAway;

@@ -19,8 +19,8 @@ export class LeaderOutbox implements LeaderFeature {
     return this.#handing.begin();
   }
 
-  whileDisconnected(): void {
-    this.#handing.look();
+  whileDisconnected(isConnecting: boolean): void {
+    this.#handing.look(isConnecting);
   }
 
   /** Requests entries that were cancelled here but had already been sent: see erasure.ts. */

@@ -17,10 +17,12 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { DamagedEntries } from "@skein/shared/log/damage.ts";
 import { clockKind } from "@skein/shared/log/plain.ts";
 import { messagePlainText } from "../../model/chat/markdown.ts";
-import { plainName } from "../../model/files/file-label.ts";
+import { fileLabel } from "../../model/files/file-label.ts";
 import type { OutboxItem } from "./api.ts";
 import { updateKind } from "@skein/shared/device/placement.ts";
 import type { Cell } from "../../platform/observable.ts";
+import type { Space } from "../../engine/space.ts";
+import { markBeforePosting } from "./first-posts.ts";
 import { openOwn } from "./own-entries.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
@@ -68,7 +70,8 @@ export class Outbox {
   /** Entries up to this seq were not just written: they predate this tab, or were read before. */
   #oldTo = Number.POSITIVE_INFINITY;
 
-  constructor(core: SpaceCore, waiting: Cell<Waiting>) {
+  constructor(space: Space, waiting: Cell<Waiting>) {
+    const { core } = space;
     this.#core = core;
     this.#waiting = waiting;
     this.#look = core.device.scheduler.coalesce(lookAfterMs, () => this.#read(), "outbox");
@@ -79,6 +82,7 @@ export class Outbox {
     let { storedTo } = core.sent.get();
     let { keptAfter } = core.record.get();
     this.#cleanups = [
+      markBeforePosting(space),
       core.head.subscribe(ask),
       core.sent.subscribe(() => {
         const before = storedTo;
@@ -88,7 +92,7 @@ export class Outbox {
         ask();
       }),
       core.record.subscribe(() => {
-        if (core.undoesOwnEntries) this.#publish();
+        if (core.undoesOwnEntries || core.record.get().removed) this.#publish();
         if (keptAfter === core.record.get().keptAfter) return;
         ({ keptAfter } = core.record.get());
         this.#oldTo = core.head.get();
@@ -220,7 +224,10 @@ export class Outbox {
     // Keep times monotonic. Most entries have none, and lists sort by age, so an edit could precede
     // its message.
     let sinceMs = 0;
+    // A removed device's introduction, its first entry, holds nothing that the user did.
+    const isRemoved = this.#core.record.get().removed !== undefined;
     const items = seqs
+      .filter((seq) => !(isRemoved && seq === 1 && this.#known.get(seq)?.kind === "membership"))
       .flatMap((seq) => this.#known.get(seq) ?? [])
       .map((item) => {
         sinceMs = Math.max(sinceMs, item.sinceMs);
@@ -254,7 +261,7 @@ export class Outbox {
       if (operation.kind === fileKind) {
         const file = fileOf(operation);
         // File names are not Markdown.
-        if (file?.standsIn === true) names.push(plainName(file.name));
+        if (file?.standsIn === true) names.push(fileLabel(file.name));
         label ||= file?.name ?? "";
         isFile = true;
       }

@@ -15,12 +15,13 @@ export class SpaceOutbox {
   readonly #undo: (() => void)[] = [];
   #closed = false;
 
-  constructor({ core, link, catalog, conversations }: Space) {
+  constructor(space: Space) {
+    const { core, link, catalog, conversations } = space;
     const { tag, device } = core;
     const { within } = core.record.get();
     this.#core = core;
     void Promise.all([core.ready, device.shown]).then(() =>
-      device.scheduler.track("outbox", this.#watchOutbox()),
+      device.scheduler.track("outbox", this.#watchOutbox(space)),
     );
     const readOutgoing = () => {
       void device.troubles.attempt(`files ${tag}`, core.unsentFiles.readOutgoing());
@@ -55,12 +56,12 @@ export class SpaceOutbox {
     for (const undo of this.#undo) undo();
   }
 
-  async #watchOutbox(): Promise<void> {
+  async #watchOutbox(space: Space): Promise<void> {
     const { troubles } = this.#core.device;
     try {
       const { Outbox } = await import("./outbox.ts");
       if (this.#closed) return;
-      const outbox = new Outbox(this.#core, this.waiting);
+      const outbox = new Outbox(space, this.waiting);
       this.#undo.push(() => outbox.close());
       troubles.storage("outbox", undefined);
     } catch (error) {

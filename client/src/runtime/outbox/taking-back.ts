@@ -10,7 +10,7 @@ import { DamagedEntries } from "@skein/shared/log/damage.ts";
 import { clockKind } from "@skein/shared/log/plain.ts";
 import type { TakenBack } from "./api.ts";
 import { ChannelAmendments } from "../messages/channel-amendments.ts";
-import { whileNotSending } from "./handing.ts";
+import { whileNotSending } from "./sending-lock.ts";
 import { announceErased } from "./erased-entries.ts";
 import { nameOfStamp } from "../messages/message-views.ts";
 import { openOwn } from "./own-entries.ts";

@@ -10,12 +10,13 @@ import type {
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { Engine } from "../../engine/engine.ts";
 import type { Feature } from "../../engine/feature.ts";
-import { acknowledgeDevices } from "../../engine/members/known-devices.ts";
 import { removedMembers, removers } from "../../engine/members/members.ts";
 import { verifiedKey, verifiedValue } from "../../engine/members/safety.ts";
 import type { Space } from "../../engine/space.ts";
-import { derived, type Observable } from "../../platform/observable.ts";
-import { furtherDevices, hasRevokedDevices } from "./further-devices.ts";
+import type { SpaceEvent } from "../../model/chat/space-events.ts";
+import { Cell, derived, nested, type Observable, sameValue } from "../../platform/observable.ts";
+import { lazily } from "../../platform/lazy.ts";
+import type { MemberNotices } from "./member-notices.ts";
 
 declare module "../../engine/space.ts" {
   interface Space {
@@ -34,21 +35,48 @@ class SpacePeople {
   /** Members who added a device since the last `knowDevices` call, or since this device joined. */
   readonly furtherDevices: Observable<readonly FurtherDevice[]>;
   readonly hasRevokedDevices: Observable<boolean>;
+  /** The user has left by choice, here or on another device. */
+  readonly hasLeft: Observable<boolean>;
+  /** Set once an owner has restored the user's access, until `acknowledgeReturn` on any device. */
+  readonly isBack: Observable<boolean>;
   /** The members that the user has blocked, in any space. */
   readonly blocked: Observable<ReadonlyMap<MemberId, unknown>>;
   /** Whether read receipts are on in this space, for both sending and seeing them. */
   readonly sharesReads: Observable<boolean>;
   readonly #core: SpaceCore;
   readonly #engine: Engine;
+  readonly #space: Space;
+  readonly #notices: () => Promise<MemberNotices>;
 
-  constructor({ core, engine }: Space) {
+  constructor(space: Space) {
+    const { core, engine } = space;
+    this.#space = space;
     const { privacy } = core.device;
     this.#core = core;
     this.#engine = engine;
     this.removed = removedMembers(core);
     this.removers = removers(core);
-    this.furtherDevices = furtherDevices(core);
-    this.hasRevokedDevices = hasRevokedDevices(core);
+    const notices = new Cell<MemberNotices | undefined>(undefined);
+    this.#notices = lazily(async () => {
+      const loaded = new (await import("./member-notices.ts")).MemberNotices(space);
+      notices.set(loaded);
+      return loaded;
+    });
+    // If the code fails to load, the notices wait for the next start.
+    core.device.shown
+      .then(() => core.device.scheduler.track("member notices", this.#notices()))
+      .catch(() => {});
+    this.furtherDevices = derived(
+      [nested(notices, (all) => all?.furtherDevices)],
+      (members = []) => members,
+      sameValue,
+    );
+    this.isBack = derived([nested(notices, (all) => all?.isBack)], Boolean);
+    this.hasRevokedDevices = derived([core.membership], ({ revoked = [] }) => revoked.length > 0);
+    this.hasLeft = derived(
+      [space.link.status],
+      ({ spaces }) => spaces.get(core.tag)?.hasLeft === true,
+    );
     this.blocked = privacy.blocks;
     this.sharesReads = derived([privacy.sharing(core.tag)], (sharing) => sharing?.shares ?? true);
   }
@@ -85,12 +113,21 @@ class SpacePeople {
     return (await import("../moderation/member-history.ts")).memberHistory(this.#core);
   }
 
+  /** The membership changes and renames that the first channel shows between its messages. */
+  async events(): Promise<readonly SpaceEvent[]> {
+    return (await import("./space-events.ts")).readSpaceEvents(this.#space);
+  }
+
   async deviceTrace(replica: ReplicaId): Promise<DeviceTrace> {
     return (await import("../moderation/device-trace.ts")).deviceTrace(this.#core, replica);
   }
 
-  knowDevices(): Promise<void> {
-    return acknowledgeDevices(this.#core);
+  async acknowledgeReturn(): Promise<void> {
+    return (await this.#notices()).acknowledgeReturn();
+  }
+
+  async knowDevices(): Promise<void> {
+    return (await this.#notices()).knowDevices();
   }
 
   /**

@@ -39,6 +39,3 @@ const isSignedOut = ({ board }: SpaceCore, { replicas }: Member, device: DeviceI
     const register = other.device === device ? undefined : board.pushes.get(other.replica);
     return register && decodePreferences(register.plain)?.signedOut.includes(device);
   });
-
-export const hasRevokedDevices = ({ membership }: SpaceCore): Observable<boolean> =>
-  derived([membership], ({ revoked = [] }) => revoked.length > 0);

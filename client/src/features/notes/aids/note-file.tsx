@@ -22,6 +22,7 @@ import type { FileAttributes } from "../../../model/note/note-file.ts";
 import type { NoteFiles, SpaceFiles } from "../../../runtime/files/api.ts";
 import { Form } from "../../../ui/form.tsx";
 import { useFormDraft } from "../../../ui/form-draft.ts";
+import { useIsArriving } from "../../common/use-is-arriving.ts";
 import { SubmitAction } from "../../../ui/dialog-actions.tsx";
 
 const PictureDialog = later(
@@ -32,6 +33,7 @@ const PictureDialog = later(
 const autoDownloadBytesMax = 5_000_000;
 
 const lacks = {
+  arriving: (name: string): string => t("{name} has not arrived yet.", { name }),
   missing: (name: string): string => t("{name} was not found in this space.", { name }),
   unread: (name: string): string =>
     t("{name} could not be read on this device. Reopen the note to try again.", { name }),
@@ -48,6 +50,7 @@ export function NoteFile({ editor, island, attached, readOnly }: NoteFileProps) 
   const attributes = useObservable(island.node).attrs as FileAttributes;
   const files = useSpaceFiles(useSpace());
   const found = useAttached(files, attached, attributes.file);
+  const isArriving = useIsArriving();
   const file = typeof found === "string" ? undefined : found;
   const [isDescribing, setDescribing] = useState(false);
   /** The width during a resize drag. It is written to the note on release. */
@@ -81,7 +84,11 @@ export function NoteFile({ editor, island, attached, readOnly }: NoteFileProps) 
       className="note-file"
       style={{ width: isPicture ? `${draggedWidth ?? widthOf(attributes.width)}%` : undefined }}
     >
-      {typeof found === "string" && <p className="note-file-missing">{lacks[found](name)}</p>}
+      {typeof found === "string" && (
+        <p className="note-file-missing">
+          {lacks[found === "missing" && isArriving ? "arriving" : found](name)}
+        </p>
+      )}
       {file?.preview !== undefined && (
         <Picture files={files} file={file} preview={file.preview} alt={attributes.alt} />
       )}

@@ -22,6 +22,7 @@ import { SpaceContext, useSpace, useAppNavigation } from "../../common/app-conte
 import { BareButton } from "../../../ui/bare-button.tsx";
 import { IconButton } from "../../../ui/button.tsx";
 import { focusWhenFree } from "../../../ui/focus-when-free.ts";
+import { useIsArriving } from "../../common/use-is-arriving.ts";
 import { useMayWrite } from "../../common/may-write.ts";
 import { useObservable, useShown } from "../../../ui/observable.ts";
 import { useNewNote } from "./new-note.ts";
@@ -372,7 +373,7 @@ const NoteRow = memo(function NoteRow({ note, suffix, isCurrent, isExpanded }: N
 });
 
 function NoNotes({ mayWrite }: { readonly mayWrite: boolean }): ReactNode {
-  const isLoading = useObservable(useSpace().sync).coming > 0;
+  const isLoading = useIsArriving();
   const none = mayWrite ? t("No notes yet. Press + to create one.") : t("No notes yet.");
   return (
     <p className="list-empty">
