@@ -325,13 +325,15 @@ it("tells those who are going when a file or a program moves, trashes or restore
   writeLater(path, read(path).replace("03-04T20", "03-05T20"));
   await sync();
   const [, ...notices] = await space.messages("general");
-  const told = /^\*Event (\w+).*? 2127-(\S+ \S+).*\n@/u;
-  expect(notices.map((notice) => told.exec(notice.text)?.slice(1).join(" "))).toEqual([
-    "moved 03-04 20:00",
-    "cancelled 03-04 20:00",
-    "restored 03-04 20:00",
-    "cancelled 03-04 20:00",
-    "restored 03-04 20:00",
-    "moved 03-05 20:00",
+  const told = (news: string, day: string): unknown => {
+    const local = new Date(`2127-03-${day}T20:00Z`);
+    const hour = `(${local.getHours()}|${local.getHours() % 12 || 12})`;
+    return expect.stringMatching(
+      `^Event ${news} · [^·]+ · [^:]*\\b${local.getDate()}\\b[^:]* 0?${hour}:.*\n@`,
+    );
+  };
+  expect(notices.map((notice) => notice.text)).toEqual([
+    ...["moved", "cancelled", "restored", "cancelled", "restored"].map((news) => told(news, "04")),
+    told("moved", "05"),
   ]);
 });
