@@ -21,9 +21,7 @@ export function SwitchCallDialog({ calls, onConfirm, onClose }: SwitchCallDialog
       onConfirm={async () => onConfirm()}
       onClose={onClose}
     >
-      {name && (
-        <p>{t("You are in a call in {name}, and can be in only one at a time.", { name })}</p>
-      )}
+      {name && <p>{t("Current call: {name}. You can be in only one at a time.", { name })}</p>}
     </ConfirmDialog>
   );
 }

@@ -36,6 +36,7 @@ it("in the list of unsent items, an edit is captioned “Message edit”, while 
 it("labels a change without text by its type", () => {
   const change = item("amendment", "general");
   expect(labelOf({ ...change, does: "delete" })).toBe("Message deletion");
+  expect(labelOf({ ...change, does: "attest" })).toBe("Call outcome");
   expect(asideOf({ ...change, does: "delete" }, 0)).toBe("just now");
   expect(asideOf({ ...change, does: "unreact", label: "👍" }, 0)).toMatch(/^Reaction removed, /);
 });

@@ -20,6 +20,7 @@ const kindLabels: Readonly<Record<OutboxItem["kind"], string>> = {
 
 /** Labels for edits, deletions, reactions and the like, to show what the user is cancelling. */
 const amendmentLabels: Readonly<Partial<Record<NonNullable<OutboxItem["does"]>, string>>> = {
+  attest: t("Call outcome"),
   edit: t("Edit", { context: "noun" }),
   delete: t("Message deletion"),
   react: t("Reaction"),

@@ -1,4 +1,5 @@
 /** A member starts a call, which only the channel's readers see, and one of them joins. */
+import { topics } from "@skein/client/model/chat/statements.ts";
 import type { Calls } from "@skein/client/runtime/calls/api.ts";
 import type { Device } from "../device.ts";
 import { reads } from "../model/rules.ts";
@@ -53,6 +54,11 @@ async function call(turn: Turn): Promise<void> {
   await sim.kernel.sleep(spreadsWithinMs);
   for (const device of callsOn.keys())
     if (lists(device) || device.browser.calls.isCapturing) sim.fail("a call stays on", device.name);
+  const open = await turn.space(channel.audience).chat.open(channel.id);
+  const line = open.messages.get().findLast(({ statement }) => statement?.topic === topics.call);
+  open.close();
+  if (line?.isMine && line.rewordsAtMs !== undefined && !caller.browser.full)
+    sim.fail("a call has no outcome", caller.name);
 }
 
 export const calls: Feature = { call: { weight: 4, run: call } };
