@@ -65,6 +65,7 @@ export const encodeCallReport = ({ kind, seconds }: CallReport): Uint8Array =>
 export const decodeCallReport = (bytes: Uint8Array): CallReport | Malformed =>
   decode(bytes, (reader) => {
     const kind = reportKinds[reader.u8() - 1];
+    // Untranslated: an error for programs.
     if (kind === undefined) throw new Malformed("The call report's kind is unknown.");
     return { kind, seconds: reader.varint() };
   });
