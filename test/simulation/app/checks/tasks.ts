@@ -17,13 +17,15 @@ export async function checkAssignment(sim: Simulation, survey: Survey, line: Lin
     const isAssignee =
       assignment.isTold &&
       space.members.get().some(({ id, isMe }) => isMe && id === assignment.member);
-    const others = note.lineage.flatMap(({ labels }) => labels).length;
-    if (unread > Number(isAssignee) || count > mentions.length + others)
-      sim.fail("a task is announced twice or to the wrong member", where);
-    if (!isAssignee || unread === 1 || lineCounts(sim.model, line) !== "yes") continue;
     const comments = await space.comments.open(note.place.note);
     const shown = comments.channel.messages.get();
     comments.close();
+    // An event's notices are comments too, where only owners can post in its chat.
+    const notices = shown.filter(({ statement }) => statement !== undefined);
+    const others = note.lineage.flatMap(({ labels }) => labels).length + notices.length;
+    if (unread > Number(isAssignee) || count > mentions.length + others)
+      sim.fail("a task is announced twice or to the wrong member", where);
+    if (!isAssignee || unread === 1 || lineCounts(sim.model, line) !== "yes") continue;
     if (!shown.some(({ text }) => text.endsWith(token))) {
       const isPurged = mayBePurged(sim.model, line) && shown.some(({ isDeleted }) => isDeleted);
       if (!isPurged) sim.fail("a task is not announced", where);
