@@ -34,9 +34,9 @@ const eraseFileKind = 0x3b;
 export const isAmendment = (kind: number): boolean =>
   (kind >= kinds.edit && kind <= kinds.unpin) || (kind >= kinds.expire && kind <= kinds.attest);
 
-export const factBytesMax = 2_048;
+const factBytesMax = 2_048;
 /** Small, because an attestation outlives the deletion of its message, as a reaction does. */
-export const attestationBytesMax = 64;
+const attestationBytesMax = 64;
 
 /** The most additions of one emoji that a removal can list: one per device, with a margin. */
 export const observedMax = 64;
