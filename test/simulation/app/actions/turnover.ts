@@ -32,6 +32,7 @@ function mayLoseGroups(model: Model, person: Person, act: Act): void {
 /** A host's device that receives a ruling before the one that voids it closes their guest links. */
 function mayHaveApplied({ model, sim }: Turn, { target, role }: Ruling, act: Act): void {
   if (role === "editor") return;
+  model.voidRulings.push(act);
   for (const { created, isRevoked } of model.links) {
     if (created.device.person !== target) continue;
     sim.excuse("a guest link's host may have received a void ruling before the one that voids it");

@@ -162,6 +162,8 @@ export class Model {
   readonly revocations = new Map<Device, Act>();
   /** Membership changes. Each sees all earlier ones, except the pairs of `ruleConcurrently`. */
   readonly rulings: Act[] = [];
+  /** Rulings by an owner who lost that role concurrently. Their keys may still reach the relay first. */
+  readonly voidRulings: Act[] = [];
 
   get workspace(): Audience {
     const [first] = this.audiences;

@@ -113,7 +113,9 @@ export function isUnrevoked(model: Model, invite: Invite): Verdict {
     return surelyIf(isShared && act.sees.has(created) && !act.mayBeLost);
   });
   const closes = [...model.revocations].map(([{ person }, act]): Verdict => {
-    if (created.sees.has(act)) return rotatesAtOnce(model, act) ? "no" : "maybe";
+    // Nothing valid shows that the keys of a void ruling left the revoked device out.
+    const mayRepeat = model.voidRulings.some((ruling) => !created.sees.has(ruling));
+    if (created.sees.has(act)) return rotatesAtOnce(model, act) && !mayRepeat ? "no" : "maybe";
     const isOwn = person === created.device.person;
     const staysMember = !model.workspace.roleOf(person).since(act.sees).includes(undefined);
     return surelyIf(
