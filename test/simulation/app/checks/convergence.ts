@@ -64,7 +64,9 @@ const sharedState = ({ channels, messages, notes }: View, edited: readonly strin
     messages.flatMap(({ text, isPinned, poll, isRefused, receipt }) => {
       const reason = receipt?.reason?.kind;
       if (isRefused || reason === "does not count" || reason === "read only") return [];
-      return [[edited.includes(tokenOf(text)) ? tokenOf(text) : text, isPinned, poll]];
+      // Closing a poll is an edit too.
+      if (edited.includes(tokenOf(text))) return [[tokenOf(text), isPinned, poll?.votes]];
+      return [[text, isPinned, poll]];
     }),
     notes.map(({ title, trashed, text }) => [title, trashed, text]),
   ]);
