@@ -16,7 +16,7 @@ it("a device that is in sync needs no timer to confirm a send", async () => {
   await channel.post("Hello");
   await sent;
 
-  const isCaughtUp = vi.fn();
+  const isCaughtUp = vi.fn<() => void>();
   void untilCaughtUp(space).then(isCaughtUp);
   await new Promise((next) => setImmediate(next));
   expect(isCaughtUp).toHaveBeenCalled();
