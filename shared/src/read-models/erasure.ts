@@ -61,12 +61,13 @@ const isOfMessages = (kind: number): boolean =>
 /**
  * Whether an entry's content allows cancelling it on its own. A deletion does not, because the
  * message would return without its files. Nor does a file without a message, because a note's text
- * still refers to it.
+ * still refers to it. Nor do imported messages that share an entry, because all of them would go.
  */
 export function isCancellableEntry(entry: Pick<OpenedEntry, "plain">): boolean {
   const operations = entry.plain?.operations ?? [];
   return (
     isErasableEntry(entry) &&
+    operations.filter(({ kind }) => kind === postKind).length <= 1 &&
     operations.some(({ kind }) => kind === postKind || isAmendment(kind)) &&
     !operations.some((operation) => amendmentOf(operation)?.kind === "delete")
   );
