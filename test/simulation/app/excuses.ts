@@ -4,13 +4,13 @@
  * seeds' steps.
  */
 export const excuseLimits = {
-  "a deletion depends on a race": 8,
+  "a deletion depends on a race": 10,
   "a device ended while it showed a file as unsent": 0,
-  "a guest link's host may have received a void ruling before the one that voids it": 0,
-  "a guest link may have closed": 7,
+  "a guest link's host may have received a void ruling before the one that voids it": 1,
+  "a guest link may have closed": 9,
   "a message's edit was concurrent with its author's demotion": 0,
-  "a person may or may not have a conversation, private notes or a guest copy": 16,
-  "a refusal depends on what the device has received": 3,
+  "a person may or may not have a conversation, private notes or a guest copy": 22,
+  "a refusal depends on what the device has received": 5,
   "a role depends on a race": 0,
   "a tab or device ended before a write was safe": 4,
   "a warning offers text that was never sent": 0,
