@@ -44,6 +44,8 @@ it("a device revoked while its user was removed reads nothing new, and the revoc
   await ana.space.removeMember(ben.space.core.me);
   await vi.waitUntil(() => ben.space.isRemoved.get(), eventually);
   await revoke(ben.tab, phone);
+  // Only the revoked phone is to ask for the keys at first.
+  ben.tab.active.set(false);
   await outlastRequests();
 
   await ana.space.setRole(ben.space.core.me, "editor");

@@ -37,8 +37,19 @@ const revocations = (viewer: Person, author: Person): boolean[] =>
     .get()
     .invites.flatMap(({ by, revoked }) => (by === author.space.core.me ? revoked : []));
 
-it("a readmitted member's running app regains access within an hour, without a restart or a retry", async () => {
+it("a readmitted member's app regains access within a minute while it is in use", async () => {
   const [ana, { space }] = await talking(world, "Ana", "Ben");
+  await ana.space.removeMember(space.core.me);
+  await vi.waitUntil(() => space.isRemoved.get(), eventually);
+  await sleep(60_000);
+  await ana.space.setRole(space.core.me, "editor");
+  await sleep(60_000);
+  expect([space.isRemoved.get(), space.sync.get().network.kind]).toEqual([false, "connected"]);
+}, 600_000);
+
+it("a readmitted member's unattended app regains access within an hour, without a restart or a retry", async () => {
+  const [ana, { space, tab }] = await talking(world, "Ana", "Ben");
+  tab.active.set(false);
   await ana.space.removeMember(space.core.me);
   await vi.waitUntil(() => space.isRemoved.get(), eventually);
   await sleep(60_000);

@@ -140,6 +140,7 @@ export class LeaderKeys {
       options.parent?.membership.subscribe(look) ?? (() => {}),
       core.onApplied.on((entries) => this.#onApplied(entries)),
       core.onNewKeys.on(() => this.expectKeys()),
+      core.device.platform.page.active.subscribe(() => options.onDue()),
       core.onMissed.on(() => {
         this.#epochs = undefined;
         look();
@@ -393,7 +394,9 @@ export class LeaderKeys {
   }
 
   #failed(error: unknown): void {
-    const { device, tag } = this.#options.core;
+    const { device, tag, record } = this.#options.core;
+    // Leaving a space deletes its keys, and nothing would clear a warning afterwards.
+    if (this.#closed || isDeletedLocally(record.get())) return;
     device.troubles.storage(`keys ${tag}`, error);
   }
 

@@ -19,6 +19,8 @@ const firstKeyRequestMs = 1_000;
 const removedKeyRequestsMax = 3;
 /** A removal can be undone or turn out to be void, and a program may never be restarted. */
 const removedPauseMs = 3_600_000;
+/** Nobody can tell a removed device that it is back, so it asks more often while it is in use. */
+const activePauseMs = 30_000;
 /** The most key rotations that a recovering device derives before a relay first admits it. */
 const recoveryStepsMax = 1_000;
 const showRefusalAfterMs = 5_000;
@@ -31,8 +33,8 @@ export class RelayReentry {
   #isRefusalHidden = false;
   pleas = 0;
   #reenterAtMs = never;
-  /** When a removed member's device may make its few requests again. */
-  #resumeAtMs = never;
+  /** When a removed member's device used up its few requests. */
+  #pausedAtMs = never;
   /** The keys that were presented when the relay refused. */
   #refused = "";
   #isOutdated = false;
@@ -58,9 +60,9 @@ export class RelayReentry {
           : backoffMs({ first: firstKeyRequestMs, max: keyRequestMsMax }, this.pleas));
       this.#options.onDue();
     }
-    if (!this.#isPaused) this.#resumeAtMs = never;
-    else if (this.#resumeAtMs === never) {
-      this.#resumeAtMs = this.#now + removedPauseMs;
+    if (!this.#isPaused) this.#pausedAtMs = never;
+    else if (this.#pausedAtMs === never) {
+      this.#pausedAtMs = this.#now;
       this.#options.onDue();
     }
     if (network.kind === "connected") this.#outSinceMs = never;
@@ -93,11 +95,16 @@ export class RelayReentry {
       this.#options.onChanged();
     }
     if (this.#now >= this.#resumeAtMs) {
-      this.#resumeAtMs = never;
+      this.#pausedAtMs = never;
       this.pleas = 0;
       this.#options.onChanged();
     }
     if (isDue) await this.#reenter(taking);
+  }
+
+  get #resumeAtMs(): number {
+    const { active } = this.#options.core.device.platform.page;
+    return this.#pausedAtMs + (active.get() ? activePauseMs : removedPauseMs);
   }
 
   /** When the user is told that this device is locked out. */
