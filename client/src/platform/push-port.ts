@@ -13,7 +13,7 @@ export interface PushKeys {
 
 /** The parts of a notice about an event. Some have `{placeholders}`. */
 export interface NoticePhrases extends Readonly<
-  Record<"moved" | "changed" | "cancelled" | "restored" | "confirmed", string>
+  Record<"moved" | "changed" | "cancelled" | "restored" | "confirmed" | "on" | "off", string>
 > {
   /** The locale of dates. */
   readonly locale: string;

@@ -7,6 +7,7 @@ import { taskTargets } from "@skein/client/features/tasks/message-task.ts";
 import { translateMarkers } from "@skein/client/model/chat/markers.ts";
 import { noticeIn } from "@skein/client/model/chat/statements.ts";
 import { Element, plainText } from "@skein/client/model/content/content.ts";
+import { attendance } from "@skein/client/model/events/attendance.ts";
 import type { EventChange } from "@skein/client/model/events/event.ts";
 import { plainLine } from "@skein/client/model/events/event-content.ts";
 import { announceEdit } from "@skein/client/runtime/events/announce-edits.ts";
@@ -134,6 +135,14 @@ async function going() {
   return { ana, ben, cleo, ...rest };
 }
 
+it("does not count a former member as going", async () => {
+  const { ana, ben } = await going();
+  const names = () => attendance(ana.channel.messages.get()[0], ana.space.members.get())[0].names;
+  expect(names().toSorted()).toEqual(["Ben", "Cleo"]);
+  await ana.space.removeMember(ben.space.core.me);
+  await expect.poll(names, eventually).toEqual(["Cleo"]);
+});
+
 const corrected = { timeout: 60_000 };
 
 it("names the first date that changes, also if only a later one has a card", async () => {
@@ -190,7 +199,7 @@ it.each([0, 1])(
     await synced();
     const values = (await eventOf(ana, note)).conflicts.when;
     expect(noticesIn(cleo).slice(2)).toEqual([
-      expect.stringMatching(`^moved ${utc(values[0])} .*was ${utc(values[1])} .*@Cleo`),
+      expect.stringMatching(`^on ${utc(values[0])} .*was ${utc(values[1])} .*@Cleo`),
     ]);
     await change(ana, note, { kind: "choose", property: "when", value: values[choice] });
     await synced();
@@ -214,9 +223,23 @@ it.each(["cancels", "trashes"])(
     await ben.tab.app.setOffline(false);
     await expect.poll(() => noticesIn(cleo), corrected).toHaveLength(4);
     await synced();
-    expect(noticesIn(cleo).slice(3)).toEqual(["cancelled 07-01T08:00Z on @Ben, @Cleo"]);
+    expect(noticesIn(cleo).slice(3)).toEqual(["off 07-01T08:00Z on @Ben, @Cleo"]);
   },
 );
+
+it("says what holds after a rival cancellation and move, and names no action", async () => {
+  const { ana, ben, cleo, note, synced } = await going();
+  await ben.tab.app.setOffline(true);
+  await change(ana, note, { kind: "cancel", scope: "one", key });
+  await change(ben, note, moveAll({ scope: "one", when: at("07-04T19:00") }));
+  await ben.tab.app.setOffline(false);
+  await expect.poll(() => noticesIn(cleo), corrected).toHaveLength(3);
+  await synced();
+  const isOff = (await eventOf(ana, note)).exceptions[key] === "cancelled";
+  expect(textsIn(cleo.channel)[3].split(" · ")[0]).toBe(
+    isOff ? "Event does not take place" : "Event takes place",
+  );
+});
 
 it("tells those who answered a card that a concurrent move did not know", async () => {
   const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
@@ -230,7 +253,7 @@ it("tells those who answered a card that a concurrent move did not know", async 
   await ben.tab.app.setOffline(false);
   await expect
     .poll(() => noticesIn(cleo), corrected)
-    .toEqual(["moved 07-01T08:00Z was 07-01T17:00Z @Cleo"]);
+    .toEqual(["on 07-01T08:00Z was 07-01T17:00Z @Cleo"]);
 });
 
 it("repeats a notice as a comment if its channel had become announcement-only", async () => {

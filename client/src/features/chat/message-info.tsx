@@ -13,6 +13,7 @@ import { Avatar } from "../../ui/avatar.tsx";
 import { formatNames } from "../../language/formatting.ts";
 import { eventMessageOf } from "../../model/chat/event-messages.ts";
 import { answerLabels } from "../../model/events/answers.ts";
+import { attendance } from "../../model/events/attendance.ts";
 import { pollResults } from "../../model/chat/poll-results.ts";
 import { reactionsBesideVotes } from "../../model/chat/reactions.ts";
 import { useMembers } from "../common/members.ts";
@@ -97,13 +98,16 @@ function Details({
 }
 
 function Votes({ message }: { readonly message: Message }) {
+  const members = useMembers();
+  const isCard = eventMessageOf(message.text) !== undefined;
+  const results = isCard ? attendance(message, members) : pollResults(message);
   return (
     <section className="panel-section" aria-label={t("Votes")}>
       <h3 className="panel-heading info-heading">{t("Votes")}</h3>
       <ul className="stack">
-        {pollResults(message).map(({ emoji, text, names }, at) => (
+        {results.map(({ emoji, text, names }, at) => (
           <li key={emoji} className="sync-words">
-            <bdi>{eventMessageOf(message.text) ? answerLabels[at] : text}</bdi>
+            <bdi>{isCard ? answerLabels[at] : text}</bdi>
             <bdi className="sync-aside">{formatNames(names, Infinity) || t("No votes")}</bdi>
           </li>
         ))}

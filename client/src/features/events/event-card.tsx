@@ -4,7 +4,7 @@ import { CalendarDays, Check } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { type EventMessage, startText } from "../../model/chat/event-messages.ts";
-import { pollResults } from "../../model/chat/poll-results.ts";
+import { attendance } from "../../model/events/attendance.ts";
 import { ownZone } from "../../model/events/event-time.ts";
 import { answerLabels, answers } from "../../model/events/answers.ts";
 import {
@@ -24,6 +24,7 @@ import { showNotice } from "../../ui/notices.tsx";
 import { useNow } from "../../ui/observable.ts";
 import { useAppNavigation, useSpace } from "../common/app-context.ts";
 import { useMayWrite } from "../common/may-write.ts";
+import { useMembers } from "../common/members.ts";
 import { useMayPost } from "../common/moderating.tsx";
 import { remindAfterAnswer } from "../reminders/event-answer.ts";
 import {
@@ -62,7 +63,7 @@ export function EventCard({ id, channel, message, card, isStop }: EventCardProps
   const next =
     event && !(isOn && occurrence.endMs > nowMs) ? nextOccurrence(event, nowMs, zone) : undefined;
   const title = shownTitle(target?.row.title ?? card.title);
-  const results = pollResults(message);
+  const results = attendance(message, useMembers());
 
   const answer = async (at: number, emoji: string, isGiven: boolean): Promise<void> => {
     await channel.react(message.key, emoji, isGiven);

@@ -7,7 +7,16 @@ import { decode, type Reader } from "@skein/shared/bytes/reader.ts";
 import { documentId, type DocumentId, idBytes } from "@skein/shared/id/id.ts";
 import type { NoticePhrases } from "../../platform/push-port.ts";
 
-export const eventNews = ["moved", "changed", "cancelled", "restored", "confirmed"] as const;
+/** `on` and `off` are automatic corrections. The others are what the author did. */
+export const eventNews = [
+  "moved",
+  "changed",
+  "cancelled",
+  "restored",
+  "confirmed",
+  "on",
+  "off",
+] as const;
 export type EventNews = (typeof eventNews)[number];
 
 /** Each time is a day, a clock time without a zone, or an instant that ends in `Z`. */

@@ -10,6 +10,8 @@ export const noticePhrases = (): NoticePhrases => ({
   cancelled: t("Event cancelled"),
   restored: t("Event restored"),
   confirmed: t("Event confirmed"),
+  on: t("Event takes place"),
+  off: t("Event does not take place"),
   untitled: t("Untitled"),
   ongoing: t("{date} and later dates", { date: "{date}" }),
   former: t("{date} (was {former})", { date: "{date}", former: "{former}" }),

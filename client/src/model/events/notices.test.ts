@@ -1,8 +1,10 @@
 import { expect, it } from "vitest";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { changeEvent } from "./change-event.ts";
 import type { CalendarEvent } from "./event.ts";
 import { readEvent } from "./event-properties.ts";
-import { changeSince, noticesOf } from "./notices.ts";
+import { changeSince, isInConflict } from "./notice-status.ts";
+import { noticesOf } from "./notices.ts";
 
 const reader = { nowMs: Date.parse("2027-01-13T12:00Z"), zone: "UTC" };
 const at = (start: string, minutes = 60) => ({ start: `2027-${start}`, minutes, zone: "UTC" });
@@ -99,5 +101,98 @@ it("says what holds below a notice only once its date has changed again", () => 
     undefined,
     { time: at("02-03T19:00") },
     "cancelled",
+  ]);
+});
+
+/** Makes changes to a weekly event whose card is for 16 February, and keeps their notices. */
+function history(...changes: Parameters<typeof changeEvent>[1][]) {
+  let event: CalendarEvent = { ...tuesdays, invitations: [{ ...card, keys: ["2027-02-16"] }] };
+  const notices = changes.flatMap((change) => {
+    const before = event;
+    event = changeEvent(before, change) as CalendarEvent;
+    return noticesOf({ before, after: event }, reader).map((notice) => ({
+      ...notice,
+      note: card.channel,
+      title: "",
+      card: notice.told && card,
+    }));
+  });
+  const updates = notices.map((notice) => {
+    const change = changeSince(notice, event, "UTC");
+    return typeof change === "object" ? change.time.start.slice(5, 10) : change;
+  });
+  return { event, notices, updates };
+}
+
+const move = (scope: "one" | "following", from: string, to: string, place?: string) =>
+  ({
+    kind: "move",
+    scope,
+    key: `2027-${from}`,
+    when: at(`${to}T19:00`),
+    repeat: "FREQ=WEEKLY",
+    place,
+  }) as const;
+const cancel = (scope: "one" | "following", day: string) =>
+  ({ kind: "cancel", scope, key: `2027-${day}` }) as const;
+const restore = (day: string) => ({ kind: "restore", key: `2027-${day}` }) as const;
+const thursdays = move("following", "02-02", "02-04");
+const church = move("following", "02-02", "02-02", "Church");
+
+it.each([
+  [
+    "an undone cancellation of the series, then one of the card's date",
+    [thursdays, cancel("following", "01-26"), restore("01-26"), cancel("one", "02-18")],
+    [undefined, "01-26", undefined, undefined],
+  ],
+  [
+    "a cancellation of the series",
+    [thursdays, cancel("following", "01-26")],
+    ["cancelled", undefined],
+  ],
+  [
+    "a move of the series' first date",
+    [thursdays, move("one", "02-04", "02-05")],
+    [undefined, undefined],
+  ],
+  [
+    "a second move of the series",
+    [thursdays, move("following", "02-04", "02-05")],
+    ["02-05", undefined],
+  ],
+  [
+    "a new place, then a move of one date",
+    [church, move("one", "02-16", "02-19", "Church")],
+    [undefined, undefined],
+  ],
+  [
+    "a new place for one date, then its move",
+    [move("one", "02-16", "02-16", "Church"), move("one", "02-16", "02-19", "Church")],
+    [undefined, undefined],
+  ],
+  ["a second new place", [church, { ...church, place: "Barn" }], ["02-02", undefined]],
+  [
+    "a restored date without a card",
+    [cancel("one", "01-26"), restore("01-26")],
+    ["01-26", undefined],
+  ],
+  [
+    "two moves of a date without a card",
+    [move("one", "01-26", "01-27"), move("one", "01-26", "01-28")],
+    ["01-28", undefined],
+  ],
+])("judges each notice by what it states after %s", (_, changes, updates) => {
+  expect(history(...changes).updates).toEqual(updates);
+});
+
+it("marks only the notices about a date that is in conflict", () => {
+  const { event, notices } = history(cancel("one", "01-26"), cancel("one", "02-16"));
+  const marks = (conflicts?: CalendarEvent["conflicts"]) =>
+    notices.map((notice) => isInConflict(notice, { ...event, conflicts }, "UTC"));
+  const rivals = ["cancelled", "2027-02-19T19:00/PT1H UTC"];
+  expect([marks(), marks({ "except 2027-02-16": rivals }), marks({ when: rivals })]).toEqual([
+    [false, false],
+    [false, true],
+    [true, true],
   ]);
 });

@@ -3,7 +3,7 @@
  * were last told.
  */
 import { sameValue } from "../../platform/observable.ts";
-import type { EventNews, EventNotice, NoticeDate } from "../chat/event-notice.ts";
+import type { EventNews, NoticeDate } from "../chat/event-notice.ts";
 import {
   type CalendarEvent,
   type EventTime,
@@ -57,7 +57,7 @@ const comparedMs = 800 * dayMs;
 const singleDatesMax = 10;
 
 /** The start and the end as a notice stores them. */
-function timesOf(time: EventTime): readonly [start: string, end: string] {
+export function timesOf(time: EventTime): readonly [start: string, end: string] {
   if (isAllDay(time)) return [time.start, addDays(time.start, time.days - 1)];
   const { startMs, endMs } = spanOf(time, "UTC");
   const text = (atMs: number): string =>
@@ -140,7 +140,7 @@ function seriesNews({ before, after }: Revision, reader: Reader): News | undefin
 
 const keyIn = (property: string): string => /\d[\dT:-]+/u.exec(property)?.[0] ?? "";
 const isSeriesProperty = (name: string): boolean => keyIn(name) === "" || name.includes("from ");
-const appliesTo = (property: string, key: string): boolean =>
+export const appliesTo = (property: string, key: string): boolean =>
   isSeriesProperty(property) ? key >= keyIn(property) : key === keyIn(property);
 
 /** What changed in a series, whether or not the dates have cards. */
@@ -205,24 +205,10 @@ export function noticesOf(revision: Revision, reader: Reader): PlannedNotice[] {
   return [...others, ...replies];
 }
 
-/** What holds for a notice's card, if that is no longer what the notice says. */
-export function changeSince(
-  { news, dates, place, card }: EventNotice,
-  event: CalendarEvent | undefined,
-  zone: string,
-): Plan | "cancelled" | undefined {
-  const isCancellation = news === "cancelled";
-  if (event === undefined || event.isCancelled) return isCancellation ? undefined : "cancelled";
-  const invitation = event.invitations?.find(({ message }) => message === card?.message);
-  if (invitation === undefined) return undefined;
-  const plan = planOf(invitedOccurrence(event, invitation, zone));
-  if (plan === undefined) return isCancellation ? undefined : "cancelled";
-  // A long place is cut in the notice.
-  const isSamePlace =
-    place === undefined ||
-    (place.endsWith("…")
-      ? plan.place?.startsWith(place.slice(0, -1))
-      : place === (plan.place ?? ""));
-  const isSame = !isCancellation && isSamePlace && dates.at(-1)?.start === noticeStartOf(plan.time);
-  return isSame ? undefined : plan;
-}
+export const saysOff = (news: EventNews): boolean => news === "cancelled" || news === "off";
+
+/** Says what holds without naming an action, because the member who posts it has taken none. */
+export const asCorrection = (notice: PlannedNotice): PlannedNotice => ({
+  ...notice,
+  news: saysOff(notice.news) ? "off" : "on",
+});

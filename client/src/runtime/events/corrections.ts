@@ -5,7 +5,13 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { noticeIn } from "../../model/chat/statements.ts";
 import type { CalendarEvent } from "../../model/events/event.ts";
-import { changeSince, noticesOf, type PlannedNotice } from "../../model/events/notices.ts";
+import { changeSince } from "../../model/events/notice-status.ts";
+import {
+  asCorrection,
+  noticesOf,
+  type PlannedNotice,
+  saysOff,
+} from "../../model/events/notices.ts";
 import { ownZone } from "../../model/events/event-time.ts";
 import { sameValue } from "../../platform/observable.ts";
 import type { Space } from "../../engine/space.ts";
@@ -16,6 +22,10 @@ const settleMs = 5_000;
 const pollMs = 1_000;
 /** The further wait is between one and two times this. */
 const turnsMs = { author: 1_000, involved: 8_000, other: 20_000 } as const;
+
+/** What a notice says about its card's date. */
+const cardWord = ({ news, dates }: Pick<PlannedNotice, "news" | "dates">): string | undefined =>
+  saysOff(news) ? "off" : dates.at(-1)?.start;
 
 async function correctionsOf(
   space: Space,
@@ -29,13 +39,15 @@ async function correctionsOf(
   const now = { ...event, invitations, ...(isTrashed && { isCancelled: true }) };
   const reader = { nowMs: space.core.device.env.clock.now(), zone: ownZone() };
   const differences = noticesOf({ before: now, after: now }, reader);
-  if (differences.length > 0) return differences;
+  if (differences.length > 0) return differences.map(asCorrection);
   const repeats: PlannedNotice[] = [];
   // Choosing the whole series gives a notice for each coming card.
   for (const confirmation of noticesOf({ before: now, after: now, chosen: "when" }, reader)) {
     const refused = await refusedNotice(space, note, confirmation.invitation);
     if (refused === undefined) continue;
-    const { news, dates, place } = changeSince(refused, now, reader.zone) ? confirmation : refused;
+    const isTrue =
+      cardWord(refused) === cardWord(confirmation) && !changeSince(refused, now, reader.zone);
+    const { news, dates, place } = isTrue ? refused : asCorrection(confirmation);
     repeats.push({ ...confirmation, news, dates, place });
   }
   return repeats;
@@ -62,10 +74,7 @@ async function turnMs(
     const card = await findCard(open, message);
     if (card === undefined || !isCardOf(card, note)) return undefined;
     if (own === undefined) return card.isMine ? turnsMs.involved : turnsMs.other;
-    const [said, holds] = [own, notice].map(
-      ({ news, dates }) => news === "cancelled" || dates.at(-1)?.start,
-    );
-    return said === holds ? turnsMs.author : turnsMs.involved;
+    return cardWord(own) === cardWord(notice) ? turnsMs.author : turnsMs.involved;
   } finally {
     open.close();
   }

@@ -1,6 +1,7 @@
 /** The last word about a card is the time that holds, and it alerts exactly those who may come. */
 import { noticeIn } from "@skein/client/model/chat/statements.ts";
 import type { CalendarEvent } from "@skein/client/model/events/event.ts";
+import { saysOff } from "@skein/client/model/events/notices.ts";
 import { invitedOccurrence } from "@skein/client/model/events/occurrences.ts";
 import { type Message, type OpenChannel, stampOfName } from "@skein/client/runtime/chat/api.ts";
 import { concernsMe } from "@skein/client/runtime/unread/event-attendance.ts";
@@ -52,7 +53,7 @@ export async function checkTold(
   const notice = noticeIn(last?.statement);
   const [, day, clock, offset] = /· (\S+) (\S+) UTC(\S+)/u.exec(row.text) ?? [];
   const start = notice?.dates.at(-1)?.start ?? `${day}T${clock}${offset}`;
-  const told = notice?.news === "cancelled" ? "cancelled" : new Date(start).toJSON();
+  const told = notice && saysOff(notice.news) ? "cancelled" : new Date(start).toJSON();
   const expected = holds?.isCancelled === false ? new Date(holds.startMs).toJSON() : "cancelled";
   if (told !== expected)
     sim.fail(
