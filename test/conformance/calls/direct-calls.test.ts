@@ -20,6 +20,7 @@ import {
   inviteFrom,
   joined,
   type Person,
+  spaceOf,
   textsIn,
   together,
 } from "../../support/app-people.ts";
@@ -130,7 +131,8 @@ describe("a direct call", () => {
 
     await connect(ana, ben);
     await sleep(5_000);
-    expect(ben.unread()).toBe(2);
+    // The missed call stays unread, and the answered one after it does not count.
+    expect(ben.unread()).toBe(1);
   });
 
   it("stops ringing when the caller's tab crashes, and is missed before the next page cancels it", async () => {
@@ -287,9 +289,11 @@ describe("a direct call", () => {
   it("is read by the member who answered, however short it is", async () => {
     const [ana, ben] = await direct(...(await together(world, "Ana", "Ben")));
     await connect(ana, ben);
-    expect(ben.unread()).toBe(1);
+    const { reads } = spaceOf(ben.tab, ben.place.space);
+    const marked = () => reads.mark(ben.place.channel).size;
+    expect([ben.unread(), marked()]).toEqual([0, 0]);
     ana.controls.hangUp();
-    await expectSoon(ben.unread).toBe(0);
+    await expectSoon(() => [ben.unread(), marked()]).toEqual([0, 1]);
   });
 
   it("keeps ringing for a third member, and goes on without its starter", async () => {

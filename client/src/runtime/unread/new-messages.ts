@@ -3,12 +3,14 @@
  * unread counts and mention lists all rely on this. A message is new if someone else wrote it and
  * `mark` does not cover it. `mark` is a version vector of what was read or already notified.
  */
+import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { mergeVectors, type VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { OpId } from "@skein/shared/crdt/crdt.ts";
-import { signedId } from "@skein/shared/crdt/op/amendment.ts";
+import { signedId, type Statement } from "@skein/shared/crdt/op/amendment.ts";
 import type { MessageRecord } from "@skein/shared/read-models/message-rows.ts";
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import { isOthersTask } from "../../model/chat/assignment.ts";
+import { decodeCallReport } from "../../model/chat/call-facts.ts";
 import { isImported } from "../../model/chat/imported.ts";
 import { alerted } from "../../model/chat/member-mentions.ts";
 import { topics } from "../../model/chat/statements.ts";
@@ -51,6 +53,16 @@ export interface News {
   readonly before: VersionVector;
 }
 
+/** Whether the user joined or declined it. The read mark cannot pass earlier unread messages. */
+function isAnsweredCall({ me }: SpaceCore, statement: Statement | undefined): boolean {
+  if (statement?.topic !== topics.call) return false;
+  return statement.attestations.some(({ member, data }) => {
+    if (member !== me) return false;
+    const report = decodeCallReport(data);
+    return !isMalformed(report) && ["joined", "left", "ended", "declined"].includes(report.kind);
+  });
+}
+
 export async function newsIn(
   core: SpaceCore,
   channel: DocumentId,
@@ -77,7 +89,7 @@ export async function newsIn(
   const messages = amended
     .filter((each) => !each.isDeleted && !isImported(each.message.text))
     .filter((each) => !core.rules.isBlocked(core.memberOf(each.message.id.replica)))
-    .filter((each) => !callStateOf(core, each).isMerged)
+    .filter((each) => !callStateOf(core, each).isMerged && !isAnsweredCall(core, each.statement))
     .map((each): NewMessage => {
       const stored = each.message as MessageRecord;
       const { id, lamport } = stored;
