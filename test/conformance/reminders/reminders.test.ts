@@ -16,6 +16,7 @@ import {
 } from "@skein/client/model/reminders/reminder-settings.ts";
 import { deviceKey, deviceValue } from "@skein/client/model/settings/notify-settings.ts";
 import type { Space } from "@skein/client/engine/space.ts";
+import { agendaAudiences } from "@skein/client/runtime/events/agenda-audiences.ts";
 import { rosterOf } from "@skein/client/runtime/messages/member-roster.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import {
@@ -344,6 +345,33 @@ it("reminds a removed member of private events while the app is open, but not of
   expect(ben.browser.tray.lines).toEqual([expect.stringMatching(/^Reminder: Run/u)]);
   await expectDelivery().toBe("removed");
   await expectBodies().toEqual([]);
+});
+
+it("leaves a lost private channel out of the agenda and the reminders of a member who is back", async () => {
+  const { me } = ben.space.core;
+  const board = { kind: "private", name: "board", others: [me] } as const;
+  const tag = await ana.tab.app.conversations.start(ana.space.tag, board);
+  const events = await spaceOf(ana.tab, tag).events();
+  const note = await events.create({ title: "Budget", when: evening });
+  const audiences = () => agendaAudiences([ben.space]).get();
+  const expectKinds = () => expect.poll(() => audiences().map(({ kind }) => kind), patiently);
+  await expectKinds().toEqual(["space", "private"]);
+  await remindAfterAnswer(ben.tab.app, spaceOf(ben.tab, tag), note, "2025-06-10", "going");
+  await expectBodies().toEqual([expect.stringContaining("Budget")]);
+
+  await ana.space.removeMember(me);
+  await expect.poll(() => spaceOf(ben.tab, tag).isRemoved.get(), patiently).toBe(true);
+  await settle();
+  await expectKinds().toEqual(["space", "private"]);
+  await ana.space.setRole(me, "editor");
+  await settle();
+  ben.tab.close();
+  ben = await another(ben);
+  await expect.poll(() => ben.space.isRemoved.get(), patiently).toBe(false);
+  await expect.poll(() => ben.space.audiences.get(), patiently).toHaveLength(2);
+  await expectKinds().toEqual(["space"]);
+  await goingTo({ when: evening });
+  await expectBodies().toEqual([expect.stringContaining("Choir")]);
 });
 
 it("closes a shown reminder when its message is deleted", async () => {

@@ -5,8 +5,9 @@ import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { ownZone } from "../../model/events/event-time.ts";
 import { readableDay } from "../../model/text/date-text.ts";
-import { Cell, derived } from "../../platform/observable.ts";
+import { Cell } from "../../platform/observable.ts";
 import type { Space } from "../../engine/space.ts";
+import { agendaAudiences } from "../../runtime/events/agenda-audiences.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { Button } from "../../ui/button.tsx";
 import { later, Meanwhile } from "../../ui/later.tsx";
@@ -43,14 +44,7 @@ function useSources(
   only: Space | undefined,
 ): readonly AgendaSource[] | undefined {
   const audiences = useObservable(
-    useMemo(
-      () =>
-        derived(
-          (only ? [only] : spaces).map((one) => one.audiences),
-          (...all) => all.flat(),
-        ),
-      [spaces, only],
-    ),
+    useMemo(() => agendaAudiences(only ? [only] : spaces), [spaces, only]),
   );
   const opening = useOpen(
     useCallback(() => agendaSources(audiences), [audiences]),

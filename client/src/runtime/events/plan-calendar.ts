@@ -9,6 +9,7 @@ import { readCalendar } from "../../model/events/ics/read-calendar.ts";
 import { eventFolderTitle } from "../../model/note/note-labels.ts";
 import type { NotePlan } from "../catalog/catalog.ts";
 import { EarlierNotes } from "../import/earlier-notes.ts";
+import { agendaAudiences } from "./agenda-audiences.ts";
 import type { CalendarImportOptions } from "./api.ts";
 import { eventFolderId } from "./event-folder.ts";
 
@@ -81,8 +82,8 @@ async function heldElsewhere(
   space: Space,
   { agenda = [] }: CalendarImportOptions,
 ): Promise<HeldEvent[]> {
-  const others = agenda
-    .flatMap(({ audiences }) => audiences.get())
+  const others = agendaAudiences(agenda)
+    .get()
     .filter((each) => each.space !== space);
   const held = await Promise.all(
     others.map(async ({ space: other }) =>
