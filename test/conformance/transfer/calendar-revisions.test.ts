@@ -5,9 +5,13 @@ import { agendaEntries } from "@skein/client/features/events/calendar-export.ts"
 import { writeCalendar } from "@skein/client/model/events/ics/write-calendar.ts";
 import { occurrencesIn } from "@skein/client/model/events/occurrences.ts";
 import type { CalendarImportOptions } from "@skein/client/runtime/events/api.ts";
+import { calendarHome } from "@skein/client/runtime/events/calendar-home.ts";
 import type { Space } from "@skein/client/engine/space.ts";
 import {
+  arrive,
   eventually,
+  inviteFrom,
+  joined,
   openGeneral,
   type Person,
   spaceOf,
@@ -281,6 +285,34 @@ it("shares private events only on request, and adds nothing that the agenda show
   expect(await privately(text)).toMatchObject({ added: 1, known: 1, private: 0 });
   expect(await privately(file("", moved))).toMatchObject({ failed: [{ title: "Choir" }] });
   expect(await agenda(own)).toEqual(["03-20 Fair"]);
+});
+
+it("proposes the audience that has a file's events, if the user can write there", async () => {
+  const [{ space, tab }] = await together(world, "Ana");
+  const own = spaceOf(tab, await tab.app.conversations.onlyMe(space.tag));
+  const homeOf = async (text: string, within = space) =>
+    (await calendarHome([within], text, range))?.kind;
+  const [art, law] = [row("art", "Art", "0202"), row("law", "Law", "0203")];
+  const first = file("NAME:Club", `${choir}|RRULE:FREQ=WEEKLY`);
+  expect(await homeOf(first)).toBeUndefined();
+  await load(space, first);
+  const split = [
+    `${choir}|RRULE:FREQ=WEEKLY;UNTIL=20900312`,
+    `${row("next", "Choir", "0323")}|RRULE:FREQ=WEEKLY`,
+  ];
+  expect(await homeOf(file("", ...split))).toBe("space");
+  expect(await homeOf(file("NAME:Club", ...split, art, law))).toBe("space");
+  expect(await homeOf(file("METHOD:CANCEL", "UID:choir|SEQUENCE:1"))).toBe("space");
+  expect(await homeOf(file("NAME:Club", fair))).toBeUndefined();
+
+  const personal = file("NAME:Ana", choir, art, law);
+  expect(await homeOf(personal)).toBeUndefined();
+  await load(own, personal, { agenda: [space] });
+  expect(await homeOf(personal)).toBe("me");
+
+  const reader = await joined((await arrive(world, "Ben")).tab, await inviteFrom(space, "reader"));
+  await expect.poll(() => agenda(reader), eventually).toContain("03-06T09:00 Choir");
+  expect(await homeOf(first, reader)).toBeUndefined();
 });
 
 it("adds nothing twice when two devices import one file while apart", async () => {

@@ -11,24 +11,25 @@ import {
 import { encodingRemark, fileRemark } from "../../model/import/file-remarks.ts";
 import { clock } from "../../platform/clock.ts";
 import type { CalendarImport, CalendarPreview } from "../../runtime/events/api.ts";
+import { calendarHome } from "../../runtime/events/calendar-home.ts";
 import { Button } from "../../ui/button.tsx";
 import { DoneAction } from "../../ui/dialog-actions.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Choice, Switch } from "../../ui/field.tsx";
 import { FormError } from "../../ui/form.tsx";
 import { pickFiles } from "../../ui/pick-files.ts";
-import { useOpen } from "../../ui/use-open.ts";
+import { type Opening, useOpen } from "../../ui/use-open.ts";
 import { useApp, useSpace } from "../common/app-context.ts";
 import { useInboxSpaces } from "../common/use-inbox.ts";
 import { notSaved } from "../events/event-actions.ts";
 import { type EventTarget, Readers, spaceOf } from "../events/event-target.tsx";
 import { EventGroup } from "./event-group.tsx";
 import { failedGroup, previewGroups } from "./import-text.ts";
-import { audienceTargets } from "./targets.ts";
+import { audienceTargets, targetOf } from "./targets.ts";
 
 interface Choices {
   readonly file?: File | undefined;
-  readonly target: EventTarget | undefined;
+  readonly target?: EventTarget | undefined;
   readonly includesPast?: boolean | undefined;
   readonly includesPrivate?: boolean;
   readonly cancelsMissing?: boolean;
@@ -38,17 +39,36 @@ const leaveOpen = (): void => {};
 const problemOf = (error: unknown): string =>
   error instanceof CalendarError ? error.message : notSaved;
 
+const todayMs = (): number => new Date(clock.now()).setHours(0, 0, 0, 0);
+
+async function readFile(file: File): ReturnType<typeof decodeCalendar> {
+  if (file.size > calendarBytesMax) throw calendarTooLarge();
+  return decodeCalendar(new Uint8Array(await file.arrayBuffer()));
+}
+
+/** Resolves with the target that already has the file's events, if there is one. */
+function useHome(file: File | undefined): Opening<EventTarget | undefined> {
+  const [app, space] = [useApp(), useSpace()];
+  const [agenda] = useState(useInboxSpaces());
+  const find = useCallback(async () => {
+    if (file === undefined) return undefined;
+    const { text } = await readFile(file);
+    const home = await calendarHome(agenda, text, { fromMs: todayMs(), zone: ownZone() });
+    return home && targetOf(app, space, home);
+  }, [app, space, agenda, file]);
+  return useOpen(find, leaveOpen);
+}
+
 /** Resolves with the preview, and a function that imports with the same options. */
 function usePreview({ file, target, includesPast, includesPrivate, cancelsMissing }: Choices) {
   const [app, spaces] = [useApp(), useInboxSpaces()];
   const [agenda] = useState(spaces);
   const prepare = useCallback(async () => {
     if (file === undefined || target === undefined) return undefined;
-    if (file.size > calendarBytesMax) throw calendarTooLarge();
-    const { text, guessed } = await decodeCalendar(new Uint8Array(await file.arrayBuffer()));
+    const { text, guessed } = await readFile(file);
     const events = await (await spaceOf(app, target)).events();
     const options = {
-      fromMs: includesPast ? -Infinity : new Date(clock.now()).setHours(0, 0, 0, 0),
+      fromMs: includesPast ? -Infinity : todayMs(),
       zone: ownZone(),
       includesPrivate,
       cancelsMissing,
@@ -67,26 +87,32 @@ function usePreview({ file, target, includesPast, includesPrivate, cancelsMissin
 
 export function ImportDialog({ onClose }: { readonly onClose: () => void }): ReactNode {
   const [app, space] = [useApp(), useSpace()];
-  const [targets] = useState(() => audienceTargets(app, space));
-  const [choices, setChoices] = useState<Choices>({ target: targets[0] });
+  const [usual] = useState(() => audienceTargets(app, space));
+  const [choices, setChoices] = useState<Choices>({});
+  const { file, includesPast } = choices;
+  const finding = useHome(file);
+  const home = finding.kind === "open" ? finding.value : undefined;
+  const isListed = home === undefined || usual.some(({ value }) => value === home.value);
+  const targets = isListed ? usual : [...usual, home];
+  const target = choices.target ?? home ?? usual[0];
   const [progress, setProgress] = useState<number>();
   const [problem, setProblem] = useState<string>();
   const [report, setReport] = useState<CalendarImport>();
   // It stays while the next one is prepared, so that a switch keeps its place and the focus.
   const [shown, setShown] = useState<CalendarPreview>();
-  const opening = usePreview(choices);
+  const opening = usePreview(finding.kind === "opening" ? {} : { ...choices, target });
   const ready = opening.kind === "open" ? opening.value : undefined;
   if (opening.kind !== "opening" && shown !== ready?.preview) setShown(ready?.preview);
-  const { file, target, includesPast } = choices;
   if (target === undefined) return null;
-  const isBusy = progress !== undefined || (file !== undefined && opening.kind === "opening");
+  const isReading = finding.kind === "opening" || opening.kind === "opening";
+  const isBusy = progress !== undefined || (file !== undefined && isReading);
   const choose = (next: Choices): void => {
     if (progress !== undefined) return;
     setProblem(undefined);
     setChoices(next);
   };
   const pick = (): void =>
-    pickFiles(false, ([picked]) => picked && choose({ target, file: picked }), {
+    pickFiles(false, ([picked]) => picked && choose({ target: choices.target, file: picked }), {
       accept: ".ics,.ical,text/calendar",
       multiple: false,
     });

@@ -2,6 +2,8 @@
 import { t } from "../../language/t.ts";
 import type { Engine } from "../../engine/engine.ts";
 import type { Space } from "../../engine/space.ts";
+import { spaceOfNotes } from "../../runtime/api/note-links.ts";
+import type { NoteAudience } from "../../runtime/audiences/api.ts";
 import { destinationsIn } from "../chat/destinations.ts";
 import type { EventTarget } from "../events/event-target.tsx";
 
@@ -32,4 +34,12 @@ export function audienceTargets(app: Engine, current: Space): EventTarget[] {
         [space, { value: space, label: names.get(space) ?? label, space }] as const,
     );
   return [...onlyMe(app, current), ...new Map(shared).values()];
+}
+
+/** Has the `value` that `audienceTargets` gives the same audience. */
+export function targetOf(app: Engine, current: Space, audience: NoteAudience): EventTarget {
+  const { kind, name, space } = audience;
+  const [own] = kind === "me" && space.within === current.tag ? onlyMe(app, current) : [];
+  const label = kind === "space" ? name : `${spaceOfNotes(app, space).name.get()} · ${name}`;
+  return own ?? { value: space.tag, label, space: space.tag };
 }

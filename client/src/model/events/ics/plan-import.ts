@@ -79,6 +79,8 @@ export class ImportPlan {
   /** The ids and lineages under which the agenda's own events are exported. */
   readonly #exported: ReadonlySet<string>;
   readonly #matched = new Set<Held>();
+  /** The events that the file has a revision of, new or not. */
+  readonly #covered = new Set<Held>();
   /** The events of earlier exports that the file replaces. It cancels upcoming ones by omission. */
   readonly #listed: ReadonlySet<Held>;
   readonly #isOutdated: boolean;
@@ -117,6 +119,16 @@ export class ImportPlan {
     this.#listed = new Set(isLater ? all : []);
   }
 
+  /**
+   * How many of the file's events were imported here. Zero if it is mostly another calendar: a
+   * personal one can have an event that was also shared.
+   */
+  get importedCount(): number {
+    const { size } = this.#covered;
+    const isSameCalendar = [...this.#covered].some((held) => this.#isOfCalendar(held));
+    return isSameCalendar || size >= this.added.length ? size : 0;
+  }
+
   take(read: FileEvent | FailedEvent): void {
     if ("reason" in read) return void this.failed.push(read);
     const { event, source } = read;
@@ -126,6 +138,7 @@ export class ImportPlan {
     const isOwn = this.#exported.has(source.lineage ?? (all.length === 0 ? event.uid : ""));
     for (const each of all) this.#matched.add(each);
     if (isOwn) return void this.skipped.known.push(read);
+    for (const each of here) this.#covered.add(each);
     // A cancellation reveals nothing.
     const isHarmless = event.isCancelled === true && here.length > 0;
     if (source.isPrivate && !this.#options.includesPrivate && !isHarmless)
@@ -154,6 +167,7 @@ export class ImportPlan {
       .map((held) => [held, this.#cancellation(held, this.#file.ended.get(held.uid))] as const)
       // A member has restored it since.
       .filter(([held, revision]) => isNews(held, revision));
+    for (const [held] of dropped) if (this.#isReplaced(held)) this.#covered.add(held);
     this.omitsEvents = dropped.some(([held]) => !this.#isReplaced(held));
     for (const twins of Map.groupBy(dropped, ([{ uid }]) => uid).values()) {
       const [read] = twins[0]!;

@@ -1,0 +1,26 @@
+/** Finds where a calendar file was imported before, which is where its newer export belongs. */
+import type { Space } from "../../engine/space.ts";
+import type { NoteAudience } from "../audiences/api.ts";
+import { agendaAudiences } from "./agenda-audiences.ts";
+import type { CalendarImportOptions } from "./api.ts";
+import { planCalendar } from "./plan-calendar.ts";
+
+/** The writable audience that has the most of the file's events. Private notes win a tie. */
+export async function calendarHome(
+  spaces: readonly Space[],
+  text: string,
+  { fromMs, zone }: Pick<CalendarImportOptions, "fromMs" | "zone">,
+): Promise<NoteAudience | undefined> {
+  let home: NoteAudience | undefined;
+  let most = 0;
+  for (const audience of agendaAudiences(spaces).get()) {
+    const { kind, space } = audience;
+    if (!space.core.mayWrite || space.guestNote.get() !== undefined) continue;
+    const known = await (await space.events()).readAll();
+    if ([...known.values()].every(({ uid }) => uid === undefined)) continue;
+    const count = (await planCalendar(space, known, text, { fromMs, zone })).plan.importedCount;
+    if (count > most || (count > 0 && count === most && kind === "me"))
+      [home, most] = [audience, count];
+  }
+  return home;
+}
