@@ -16,7 +16,7 @@ import {
 } from "@skein/client/model/reminders/reminder-settings.ts";
 import { deviceKey, deviceValue } from "@skein/client/model/settings/notify-settings.ts";
 import type { Space } from "@skein/client/engine/space.ts";
-import { agendaAudiences } from "@skein/client/runtime/events/agenda-audiences.ts";
+import { agendaAudiences } from "@skein/client/runtime/events/agenda-api.ts";
 import { rosterOf } from "@skein/client/runtime/messages/member-roster.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import {

@@ -5,7 +5,7 @@ import { agendaEntries } from "@skein/client/features/events/calendar-export.ts"
 import { writeCalendar } from "@skein/client/model/events/ics/write-calendar.ts";
 import { occurrencesIn } from "@skein/client/model/events/occurrences.ts";
 import type { CalendarImportOptions } from "@skein/client/runtime/events/api.ts";
-import { calendarHome } from "@skein/client/runtime/events/calendar-home.ts";
+import { calendarHome } from "@skein/client/runtime/events/import-api.ts";
 import type { Space } from "@skein/client/engine/space.ts";
 import {
   arrive,

@@ -7,7 +7,7 @@ import { ownZone } from "../../model/events/event-time.ts";
 import { readableDay } from "../../model/text/date-text.ts";
 import { Cell } from "../../platform/observable.ts";
 import type { Space } from "../../engine/space.ts";
-import { agendaAudiences } from "../../runtime/events/agenda-audiences.ts";
+import { agendaAudiences } from "../../runtime/events/agenda-api.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { Button } from "../../ui/button.tsx";
 import { later, Meanwhile } from "../../ui/later.tsx";

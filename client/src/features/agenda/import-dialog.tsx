@@ -11,7 +11,7 @@ import {
 import { encodingRemark, fileRemark } from "../../model/import/file-remarks.ts";
 import { clock } from "../../platform/clock.ts";
 import type { CalendarImport, CalendarPreview } from "../../runtime/events/api.ts";
-import { calendarHome } from "../../runtime/events/calendar-home.ts";
+import { calendarHome } from "../../runtime/events/import-api.ts";
 import { Button } from "../../ui/button.tsx";
 import { DoneAction } from "../../ui/dialog-actions.tsx";
 import { Dialog } from "../../ui/dialog.tsx";

@@ -91,6 +91,8 @@ export interface SpaceEvents {
   change(note: DocumentId, change: EventChange): Promise<EventResult>;
   /** Tells the chat what an edit of a note's properties did to its event. False if that was refused. */
   announceProperties(note: DocumentId, before: string, after: string): Promise<boolean>;
+  /** How many of a file's events were imported here, or 0 if it is mostly another calendar. */
+  countImported(text: string, options: CalendarImportOptions): Promise<number>;
   /** What `importCalendar` would do now. It writes nothing, and rejects as the import would. */
   previewCalendar(text: string, options: CalendarImportOptions): Promise<CalendarPreview>;
   /** Replies to the cards of changed events. Rejects with a `CalendarError` if the text is refused. */

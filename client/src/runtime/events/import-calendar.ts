@@ -21,6 +21,16 @@ import { reviseEvent } from "./revise-event.ts";
 /** The number of events that are committed together. */
 const batchSize = 128;
 
+export async function countImported(
+  space: Space,
+  known: ReadonlyMap<DocumentId, CalendarEvent>,
+  text: string,
+  options: CalendarImportOptions,
+): Promise<number> {
+  if ([...known.values()].every(({ uid }) => uid === undefined)) return 0;
+  return (await planCalendar(space, known, text, options)).plan.importedCount;
+}
+
 export async function previewCalendar(
   space: Space,
   known: ReadonlyMap<DocumentId, CalendarEvent>,

@@ -9,7 +9,6 @@ import { readCalendar } from "../../model/events/ics/read-calendar.ts";
 import { eventFolderTitle } from "../../model/note/note-labels.ts";
 import type { NotePlan } from "../catalog/catalog.ts";
 import { EarlierNotes } from "../import/earlier-notes.ts";
-import { agendaAudiences } from "./agenda-audiences.ts";
 import type { CalendarImportOptions } from "./api.ts";
 import { eventFolderId } from "./event-folder.ts";
 
@@ -82,8 +81,11 @@ async function heldElsewhere(
   space: Space,
   { agenda = [] }: CalendarImportOptions,
 ): Promise<HeldEvent[]> {
-  const others = agendaAudiences(agenda)
-    .get()
+  const others = agenda
+    .flatMap(({ audiences, isRemoved }) =>
+      // The agenda omits a member's lost conversations.
+      audiences.get().filter((each) => isRemoved.get() || !each.space.isRemoved.get()),
+    )
     .filter((each) => each.space !== space);
   const held = await Promise.all(
     others.map(async ({ space: other }) =>

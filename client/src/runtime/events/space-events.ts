@@ -18,6 +18,10 @@ export function spaceEvents(space: Space, index: TaskIndex): SpaceEvents {
       index.write(async () => (await edits()).applyChange(space, note, change)),
     announceProperties: async (note, ...yaml) =>
       (await import("./announce-edits.ts")).announceProperties(space, note, yaml),
+    async countImported(text, options) {
+      const { countImported } = await import("./import-calendar.ts");
+      return countImported(space, await index.readEvents(), text, options);
+    },
     // It waits for earlier writes, as the import will.
     previewCalendar: (text, options) =>
       index.write(async () => {

@@ -1,9 +1,7 @@
 /** Finds where a calendar file was imported before, which is where its newer export belongs. */
 import type { Space } from "../../engine/space.ts";
 import type { NoteAudience } from "../audiences/api.ts";
-import { agendaAudiences } from "./agenda-audiences.ts";
 import type { CalendarImportOptions } from "./api.ts";
-import { planCalendar } from "./plan-calendar.ts";
 
 /** The writable audience that has the most of the file's events. Private notes win a tie. */
 export async function calendarHome(
@@ -13,12 +11,10 @@ export async function calendarHome(
 ): Promise<NoteAudience | undefined> {
   let home: NoteAudience | undefined;
   let most = 0;
-  for (const audience of agendaAudiences(spaces).get()) {
+  for (const audience of spaces.flatMap(({ audiences }) => audiences.get())) {
     const { kind, space } = audience;
     if (!space.core.mayWrite || space.guestNote.get() !== undefined) continue;
-    const known = await (await space.events()).readAll();
-    if ([...known.values()].every(({ uid }) => uid === undefined)) continue;
-    const count = (await planCalendar(space, known, text, { fromMs, zone })).plan.importedCount;
+    const count = await (await space.events()).countImported(text, { fromMs, zone });
     if (count > most || (count > 0 && count === most && kind === "me"))
       [home, most] = [audience, count];
   }

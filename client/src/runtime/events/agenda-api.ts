@@ -1,4 +1,4 @@
-/** The audiences whose events the agenda shows, exports and compares an imported file with. */
+/** The audiences whose events the agenda shows and exports. */
 import type { Space } from "../../engine/space.ts";
 import { derived, each, type Observable } from "../../platform/observable.ts";
 import type { NoteAudience } from "../audiences/api.ts";
