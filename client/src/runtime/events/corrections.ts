@@ -112,7 +112,7 @@ export class Corrections {
   async #due(): Promise<Map<DocumentId, PlannedNotice[]>> {
     const space = this.#space;
     if (!this.#isCurrent() || !space.core.mayWrite) return new Map();
-    await space.catalog.untilCurrent();
+    await space.catalog.catchUp();
     const due = new Map<DocumentId, PlannedNotice[]>();
     for (const [note, event] of await (await space.tasks()).readEvents()) {
       const notices = event.invitations ? await correctionsOf(space, note, event) : [];
