@@ -12,11 +12,11 @@ it("the snapshot section that stores each kind of operation (timestamp, edit, po
 });
 
 it("stores message edits and attachments with their messages, and sets unknown operations aside", () => {
-  const kinds = Array.from({ length: 13 }, (_, at) => 0x31 + at);
+  const kinds = Array.from({ length: 15 }, (_, at) => 0x31 + at);
   expect(kinds.map((kind) => modelOf(kind))).toEqual([
     ...kinds.slice(0, 7).map(() => "amendment"),
     "file",
-    ...kinds.slice(8, 12).map(() => "amendment"),
+    ...kinds.slice(8, 14).map(() => "amendment"),
     "parked",
   ]);
 });

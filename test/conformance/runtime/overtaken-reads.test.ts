@@ -113,8 +113,11 @@ it("a reply does not quote a nearby message that is cancelled while the channel 
 });
 
 it("a channel shows earlier messages if all the newest ones are cancelled while it loads", async () => {
-  const seq = await written(postTogether(ana, aPage));
-  const channel = await overtaken("messagesBefore", open, () => takeBack(seq));
+  const seqs: number[] = [];
+  for (const text of aPage) seqs.push(await written(ana.channel.post(text)));
+  const channel = await overtaken("messagesBefore", open, async () => {
+    for (const seq of seqs) await takeBack(seq);
+  });
   expect(textsIn(channel)).toEqual(["question"]);
 });
 

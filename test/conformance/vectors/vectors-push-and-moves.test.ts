@@ -132,7 +132,8 @@ it("an event's notice encodes to the expected bytes and back", () => {
   );
   expect(encodeNotice(notice)).toEqual(expected);
   expect(decodeNotice(expected)).toEqual(notice);
-  expect(decodeNotice(expected.with(0, 5))).toBeUndefined();
+  const laterKinds = [5, 6, 7].map((news) => decodeNotice(expected.with(0, news))?.news);
+  expect(laterKinds).toEqual(["on", "off", undefined]);
 });
 
 it("the longest notice fits in the longest push preview", async () => {

@@ -1,5 +1,6 @@
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { expect, it, vi } from "vitest";
+import { Cell } from "../../platform/observable.ts";
 import { RelayReentry } from "./relay-reentry.ts";
 
 vi.mock("./key-requests.ts", () => ({
@@ -13,7 +14,10 @@ it("a device handles a second authentication failure at the relay without delay 
   const reentry = new RelayReentry({
     core: {
       record: { get: () => ({ certificates: [] }) },
-      device: { env: { clock: { now: () => now } } },
+      device: {
+        env: { clock: { now: () => now } },
+        platform: { page: { active: new Cell(true) } },
+      },
     },
     onAccess,
     onDue: () => {},
