@@ -508,6 +508,7 @@ export class SimKeys {
             body(this.#transaction),
         },
         platform: {
+          page: { active: new Cell(false) },
           snapshots: { retireBytes: 0 },
           locks: {
             request: (_name: string, task: () => unknown) =>
