@@ -89,6 +89,8 @@ export class RegisterIntake {
    */
   #isRivalReceipt(register: RegisterVersion): boolean {
     if (!isAddressed(register) || this.#exchange.retirement?.refuses?.(register)) return false;
+    // An own one is read back and answered with a new version, which would never end.
+    if (this.#exchange.isOwn(register.replica)) return false;
     const held = this.#exchange.holdings.register(register.replica, register.name);
     return held !== undefined && newerRegister(held, register);
   }
