@@ -113,6 +113,7 @@ const pinned: readonly (readonly [number, string, Mix])[] = [
     "an entry that was corrupted before it was applied, and then pruned, blocked its log",
     commandMix,
   ],
+  [95_003_836, "a device kept answering older versions of its own receipts", commandMix],
 ];
 
 async function expectGreen(seed: number, mix: Mix = usualMix): Promise<void> {
