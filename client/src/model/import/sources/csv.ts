@@ -1,6 +1,6 @@
 /** Imports CSV as a note with a table. Cells stay text: no number or date is interpreted. */
 // oxlint-disable-next-line typescript/triple-slash-reference -- other projects compile this file too.
-/// <reference path="./papaparse.d.ts" />
+/// <reference path="../../lists/files/papaparse.d.ts" />
 import papa from "papaparse";
 import { t } from "../../../language/t.ts";
 import type { SavedNode } from "../../export/space-file.ts";
