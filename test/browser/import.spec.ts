@@ -190,11 +190,17 @@ test("importing a WhatsApp chat asks for its date format and creates a usable pr
     await choosing
   ).setFiles({ name: "WhatsApp Chat with beds.txt", mimeType: "text/plain", buffer });
   await expect(page.getByRole("dialog")).toContainText("1 private channel");
+  const into = page.getByLabel("Import “beds” into");
+  await into.selectOption("#general");
+  await expect(page.getByRole("dialog")).toContainText(
+    "Everyone in this space will be able to read",
+  );
+  await into.selectOption("Its own private channel");
   await page.getByRole("button", { name: "Month first" }).click();
   await page.getByRole("button", { name: "Done" }).click();
   await page.getByRole("link", { name: "beds" }).click();
   await expect(page.getByRole("main")).toContainText(
-    /Mar.*Ben \(imported from WhatsApp\)\s*Rain today/su,
+    /Mar.*Ben\s*imported from WhatsApp by Ana.*Rain today/su,
   );
 
   await find(page, "Import notes");

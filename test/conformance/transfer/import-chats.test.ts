@@ -4,6 +4,11 @@
  * @module-tag slow
  */
 import { afterEach, assert, beforeEach, expect, it, vi } from "vitest";
+import {
+  destinationsIn,
+  suggestedDestinations,
+} from "@skein/client/features/import/chat-destinations.ts";
+import { searchSpaces } from "@skein/client/runtime/api/search-spaces.ts";
 import { findChats, importChats } from "@skein/client/features/import/import-chats.ts";
 import type { SpaceFile } from "@skein/client/model/export/space-file.ts";
 import { detectSource } from "@skein/client/model/import/detect-source.ts";
@@ -495,4 +500,87 @@ it("imports a chat's photo without its location, and leaves out a video that wou
   await expect
     .poll(async () => (await space.files()).largest(9))
     .toMatchObject([{ file: { name: "a.jpg", object: { size: cleanedPhoto.length } } }]);
+});
+
+const slackGeneral = (texts: readonly string[], about = {}) =>
+  found({
+    "users.json": '[{"id":"U1","real_name":"Cleo Marsh"}]',
+    "channels.json": JSON.stringify([{ id: "C1", name: "general", ...about }]),
+    "general/2024-01-01.json": JSON.stringify(
+      texts.map((text, at) => ({ ts: `${at + 1}`, user: "U1", text })),
+    ),
+  });
+
+type Person = Awaited<ReturnType<typeof together>>[number];
+
+const importAsSuggested = ({ tab, space }: Person, chats: Awaited<ReturnType<typeof found>>) =>
+  importChats(tab.app, space, chats, {
+    ...options,
+    into: suggestedDestinations(tab.app, space, chats.chats),
+  });
+
+const lastLines = async (space: Space) =>
+  Object.fromEntries(
+    (await channelsOf(space)).map(({ name, messages }) => [
+      name,
+      messages.map(({ text }) => text.split("\n").at(-1)),
+    ]),
+  );
+
+it("imports Slack's general into the existing channel once, whoever imports it again", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  await (await ana.space.chat.open(ana.space.core.documents.general)).post("Welcome");
+  await untilIdle(ana.browser, ben.browser);
+  await importAsSuggested(ana, await slackGeneral(["Dig", "Sow"]));
+  await importAsSuggested(ana, await slackGeneral(["Dig", "Sow"]));
+  await untilIdle(ana.browser, ben.browser);
+  await importAsSuggested(ben, await slackGeneral(["Dig", "Sow", "Rake"]));
+  expect(await lastLines(ben.space)).toEqual({ general: ["Welcome", "Dig", "Sow", "Rake"] });
+});
+
+it("continues a chat in the numbered channel of an earlier import, whoever imports it again", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  await importChats(ana.tab.app, ana.space, await slackGeneral(["Dig"]), options);
+  await importAsSuggested(ana, await slackGeneral(["Dig", "Sow"]));
+  await untilIdle(ana.browser, ben.browser);
+  await importAsSuggested(ben, await slackGeneral(["Dig", "Sow", "Rake"]));
+  expect(await lastLines(ben.space)).toEqual({ general: [], "general-2": ["Dig", "Sow", "Rake"] });
+});
+
+it("suggests an open channel for a private chat only after the user chose it for that chat", async () => {
+  const [ana] = await together(world, "Ana");
+  const { tab, space } = ana;
+  const suggested = ({ chats }: Awaited<ReturnType<typeof found>>) =>
+    [...suggestedDestinations(tab.app, space, chats).values()].map(({ name }) => name);
+  expect(suggested(await slackGeneral(["Secret"], { is_private: true }))).toEqual([]);
+  const first = await whatsApp(["10:00 - A: Dig"]);
+  const general = destinationsIn(tab.app, space)[0] ?? assert.fail();
+  const into = new Map(first.chats.map((chat) => [chat, general]));
+  await importChats(tab.app, space, first, { ...options, into });
+  await importAsSuggested(ana, await whatsApp(["10:00 - A: Dig", "10:01 - B: Sow"]));
+  expect(await lastLines(space)).toEqual({ general: ["Dig", "Sow"] });
+  expect(suggested(await whatsApp(["10:00 - A: Another chat with this name"]))).toEqual([]);
+});
+
+it("loses no message to another chat's message with the same time in the chosen channel", async () => {
+  const [{ tab, space }] = await together(world, "Ana");
+  const general = destinationsIn(tab.app, space)[0] ?? assert.fail();
+  for (const chats of [await slackGeneral(["Dig"]), await slackGeneral(["Sow"], { id: "C2" })]) {
+    const into = new Map(chats.chats.map((chat) => [chat, general]));
+    await importChats(tab.app, space, chats, { ...options, into });
+  }
+  expect(await lastLines(space)).toEqual({ general: ["Dig", "Sow"] });
+});
+
+it("from: finds an imported message by its author, and not by its importer", async () => {
+  const [ana] = await together(world, "Ana");
+  await (await ana.space.chat.open(ana.space.core.documents.general)).post("Sow beans");
+  await importAsSuggested(ana, await slackGeneral(["Sow peas"]));
+  const search = async (typed: string) => (await searchSpaces([ana.space], typed)).found?.texts;
+  await expect
+    .poll(() => search("from:mar sow"), eventually)
+    .toMatchObject([{ authorName: "Cleo Marsh (imported by Ana)", excerpt: "Sow peas" }]);
+  for (const typed of ["from:ana", "from:me"])
+    expect(await search(typed)).toMatchObject([{ excerpt: "Sow beans" }]);
+  expect(await search("slack")).toEqual([]);
 });

@@ -1,6 +1,7 @@
 /** The parts of a row in the phone's chat list that the sidebar does not have. */
 import type { ReactNode } from "react";
 import { t } from "../../language/t.ts";
+import { withByline } from "../../model/chat/byline.ts";
 import type { ChatRow } from "../../runtime/conversations/chat-list-api.ts";
 import type { Receipt } from "../../runtime/chat/api.ts";
 import { useObservable } from "../../ui/observable.ts";
@@ -65,7 +66,9 @@ function PreviewLine({ row }: { readonly row: ChatRow }): ReactNode {
   }
   if (last === undefined) return hasOnlyBlocked ? t("Blocked message") : <NoMessages />;
   const isPair = conversation?.kind === "direct" && conversation.others.length === 1;
-  const author = last.isMine ? t("You") : !isPair && last.authorName;
+  const shown = withByline(last);
+  const ownAuthor = last.isMine ? t("You") : !isPair && last.authorName;
+  const author = shown === last ? ownAuthor : shown.authorName;
   return (
     <>
       {author && (
@@ -73,7 +76,7 @@ function PreviewLine({ row }: { readonly row: ChatRow }): ReactNode {
           <bdi className="truncated chat-author">{author}</bdi>:{" "}
         </>
       )}
-      <MessageLine className="truncated">{previewText(last)}</MessageLine>
+      <MessageLine className="truncated">{previewText(shown)}</MessageLine>
     </>
   );
 }

@@ -2,6 +2,7 @@
 import { X } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
+import { withByline } from "../../model/chat/byline.ts";
 import { MessageLine } from "../common/message-line.tsx";
 import type { Message } from "../../runtime/chat/api.ts";
 import { rich } from "../../ui/rich.tsx";
@@ -27,10 +28,16 @@ export function ComposerContextBar({ channel, isEdit, message, onLeave }: Compos
       <span className="truncated composer-about-what">
         {isEdit
           ? t("Editing")
-          : rich("Replying to {name}", { name: message && <bdi>{message.authorName}</bdi> })}
+          : rich("Replying to {name}", {
+              name: message && <bdi>{withByline(message).authorName}</bdi>,
+            })}
       </span>
       <MessageLine className="row-label">
-        {message === undefined ? <MissingMessageText channel={channel} /> : previewText(message)}
+        {message === undefined ? (
+          <MissingMessageText channel={channel} />
+        ) : (
+          previewText(withByline(message))
+        )}
       </MessageLine>
       <IconButton
         label={isEdit ? t("Cancel edit") : t("Cancel reply")}

@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { MessageLine } from "../common/message-line.tsx";
+import { withByline } from "../../model/chat/byline.ts";
 import { fileLabel } from "../../model/files/file-label.ts";
 import type { Message, Quote } from "../../runtime/chat/api.ts";
 import { MissingMessageText } from "./channel-retention.tsx";
@@ -19,7 +20,7 @@ const readMax = 3_000;
 
 export function MessageQuote({
   channel,
-  quote,
+  quote: stored,
   isStop,
 }: {
   readonly channel: DocumentId;
@@ -27,6 +28,7 @@ export function MessageQuote({
   readonly isStop: boolean;
 }) {
   const { seek } = useConversing();
+  const quote = withByline(stored);
   return (
     <BareButton
       className="quote"

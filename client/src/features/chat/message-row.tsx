@@ -1,14 +1,16 @@
 /** One message in the list, with its quote, text, files, reactions and delivery status. */
 import { memo, useContext, useEffect, useId, useMemo, useRef, useState } from "react";
 import { t } from "../../language/t.ts";
+import { withByline } from "../../model/chat/byline.ts";
 import { isCallMessage } from "../../model/chat/call-messages.ts";
+import { importedText } from "../../model/chat/imported.ts";
 import { reactionsBesideVotes } from "../../model/chat/reactions.ts";
 import { noticeIn } from "../../model/chat/statements.ts";
 import type { Message, MessageChannel } from "../../runtime/chat/api.ts";
 import { useAppNavigation } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { BareButton } from "../../ui/bare-button.tsx";
-import { hueClass } from "../../ui/hue.ts";
+import { hueClass, hueSeed } from "../../ui/hue.ts";
 import { Failure } from "../../ui/failure.tsx";
 import { later, Meanwhile } from "../../ui/later.tsx";
 import { useMayWrite } from "../common/may-write.ts";
@@ -105,21 +107,25 @@ export const MessageRow = memo(function MessageRow({
   const isEdited = message.earlier.some(
     ({ text }) => !isCallMessage(text) || !isCallMessage(message.text),
   );
-  const unknown = author === undefined;
+  const imported = importedText(message.text);
+  // An imported author never gets a member's picture or card, even with a member's name.
+  const pictured = imported ? hueSeed(imported.author) : author;
+  const looksMine = isMine && !imported;
+  const { text, mentions, authorName: byline } = useMemo(() => withByline(message), [message]);
   const namesake = author && namesakes[author];
   return (
     // Focus events tell the list which message is active.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
     <article
       ref={element}
-      className={`message${opensRun ? " message-opens" : ""}${isMine ? " message-mine" : ""}${
+      className={`message${opensRun ? " message-opens" : ""}${looksMine ? " message-mine" : ""}${
         isSought ? " message-sought" : ""
       }`}
       translate="no"
       data-message={key}
-      aria-label={`${isFirstUnread ? `${t("First unread")}. ` : ""}${isMine ? t("You") : authorName}, ${time}`}
-      {...(message.text === "" && !message.isDeleted && message.isBlocked !== true
-        ? { "aria-description": textOrFileNames(message) }
+      aria-label={`${isFirstUnread ? `${t("First unread")}. ` : ""}${looksMine ? t("You") : byline}, ${time}`}
+      {...(text === "" && !message.isDeleted && message.isBlocked !== true
+        ? { "aria-description": textOrFileNames({ ...message, text }) }
         : { "aria-describedby": textId })}
       // The row is focusable, as in the ARIA feed pattern.
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
@@ -151,8 +157,13 @@ export const MessageRow = memo(function MessageRow({
       }}
     >
       {opensRun && (
-        <AuthorButton member={author} className="message-picture" aria-hidden excludeFromTabOrder>
-          <Avatar id={author} name={authorName} size={36} />
+        <AuthorButton
+          member={imported ? undefined : author}
+          className="message-picture"
+          aria-hidden
+          excludeFromTabOrder
+        >
+          <Avatar id={pictured} name={imported?.author ?? authorName} size={36} />
         </AuthorButton>
       )}
       {!opensRun && isHoveredOrFocused && (
@@ -165,9 +176,21 @@ export const MessageRow = memo(function MessageRow({
         </time>
       )}
       {opensRun && (
-        <p className={`message-head${unknown ? "" : ` ${hueClass(author)}`}`}>
-          <AuthorButton member={author} className="message-author" excludeFromTabOrder={!isStop}>
-            <bdi className="truncated">{authorName || t("Somebody")}</bdi>
+        <p className={`message-head${pictured === undefined ? "" : ` ${hueClass(pictured)}`}`}>
+          {imported && <bdi className="message-author">{imported.author}</bdi>}
+          <AuthorButton
+            member={author}
+            className={imported ? "message-importer" : "message-author"}
+            excludeFromTabOrder={!isStop}
+          >
+            {imported ? (
+              t("imported from {app} by {name}", {
+                app: imported.source,
+                name: authorName || t("Somebody"),
+              })
+            ) : (
+              <bdi className="truncated">{authorName || t("Somebody")}</bdi>
+            )}
           </AuthorButton>
           {namesake !== undefined && (
             <BareButton
@@ -186,7 +209,7 @@ export const MessageRow = memo(function MessageRow({
       )}
       <div className="message-body">
         <UnlessBlocked message={message} id={textId} isStop={isStop}>
-          {(message.answers || message.isDeleted || message.text !== "") && (
+          {(message.answers || message.isDeleted || text !== "") && (
             <div className="message-bubble">
               {message.answers && (
                 <MessageQuote channel={channel.id} quote={message.answers} isStop={isStop} />
@@ -209,11 +232,11 @@ export const MessageRow = memo(function MessageRow({
                   </Meanwhile>
                 </Failure>
               ) : (
-                message.text !== "" && (
+                text !== "" && (
                   <MessageText
                     id={textId}
-                    text={message.text}
-                    mentions={message.mentions}
+                    text={text}
+                    mentions={mentions}
                     mayMentionEveryone={message.mayMentionEveryone}
                   />
                 )
@@ -296,7 +319,7 @@ export const MessageRow = memo(function MessageRow({
             />
           )}
         </UnlessBlocked>
-        {isMine && (
+        {(looksMine || isNewestOwn) && (
           <TickButton channel={channel} message={key} isStop={isStop} hasWords={isNewestOwn} />
         )}
       </div>

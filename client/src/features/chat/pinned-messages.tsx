@@ -1,6 +1,7 @@
 /** The header button that lists a channel's pinned messages. */
 import { Pin } from "lucide-react";
 import { t } from "../../language/t.ts";
+import { withByline } from "../../model/chat/byline.ts";
 import { MessageLine } from "../common/message-line.tsx";
 import type { OpenChannel } from "../../runtime/chat/api.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
@@ -24,7 +25,7 @@ export function PinnedMessages({ channel, seek }: PinnedMessagesProps) {
       label={t("Pinned messages")}
       content={(close) => (
         <ul className="pinned">
-          {pinned.map((message) => (
+          {pinned.map(withByline).map((message) => (
             <li key={message.key}>
               <BareButton
                 className="pinned-message"

@@ -3,6 +3,7 @@
  * consecutive messages by one author, which show the name only once. Messages stay in causal order.
  * Authors' clocks affect only the separators.
  */
+import { importedText } from "../../model/chat/imported.ts";
 import type { Message } from "../../runtime/chat/api.ts";
 import { sameDay } from "../../ui/time-text.ts";
 
@@ -74,6 +75,8 @@ function placeOf(
 
 function continues(before: Message, message: Message): boolean {
   if (before.author !== message.author || before.authorName !== message.authorName) return false;
+  const [earlier, later] = [importedText(before.text), importedText(message.text)];
+  if (earlier?.author !== later?.author || earlier?.source !== later?.source) return false;
   // A group's header says whether its messages expire, so they must all agree. A pending message's
   // expiry is not known yet.
   const isAlike = (before.expiresMs === undefined) === (message.expiresMs === undefined);

@@ -2,6 +2,7 @@
 import { type ReactNode, useCallback } from "react";
 import { Bookmark, BookmarkX } from "lucide-react";
 import { t } from "../../language/t.ts";
+import { withByline } from "../../model/chat/byline.ts";
 import { useIsArriving } from "../common/use-is-arriving.ts";
 import { MessageLine } from "../common/message-line.tsx";
 import { bookmarkKey } from "../../model/settings/bookmarks.ts";
@@ -63,11 +64,11 @@ export function SavedView(): ReactNode {
                 <Avatar id={message.author} name={message.authorName} size={24} />
                 <span className="away-words">
                   <span className="text-aside">
-                    <bdi className="away-name">{message.authorName}</bdi>{" "}
+                    <bdi className="away-name">{withByline(message).authorName}</bdi>{" "}
                     <bdi>{where(place.channel)}</bdi>, {formatDateTime(message.atMs, nowMs)}
                   </span>
                   <MessageLine className="away-excerpt">
-                    {excerpt(textOrFileNames(message))}
+                    {excerpt(textOrFileNames(withByline(message)))}
                   </MessageLine>
                   <ReminderTime place={place} nowMs={nowMs} />
                 </span>

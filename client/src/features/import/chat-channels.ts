@@ -1,32 +1,32 @@
 /** Finds the channels that an earlier import of a chat may have created, and creates new ones. */
-import { toHex } from "@skein/shared/bytes/bytes.ts";
-import { sha256 } from "@skein/shared/crypto/sha256.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import type { SavedMessage } from "../../model/export/space-file.ts";
 import type { ImportedChat } from "../../model/import/chats/chat-export.ts";
+import { Unreadable } from "../../model/import/vault-file.ts";
 import type { Engine } from "../../engine/engine.ts";
 import type { Space } from "../../engine/space.ts";
+import { addressOf, type Destination, destinationsIn, settingKey } from "./chat-destinations.ts";
 
 export interface ChatChannel {
   /** The space that holds the channel. A private channel has its own. */
   readonly space: Space;
   readonly channel: DocumentId;
-  /** Whether the channel is known to hold this chat. If not, its messages must be compared. */
-  readonly isCertain: boolean;
+  /** "own" was created for this chat. "alike" may hold it, so its messages must be compared. */
+  readonly reason: "own" | "chosen" | "alike";
 }
 
 /**
- * Yields candidate channels. Stop at the first that holds the chat, because requesting the last
- * candidate creates a new channel.
+ * Yields candidate channels. Stop at the first that holds the chat, because the last candidate is
+ * the chosen channel, or else a new one that is created on request.
  */
 export async function* channelsFor(
   app: Engine,
   space: Space,
   chat: ImportedChat,
   messages: readonly SavedMessage[],
+  chosen: Destination | undefined,
 ): AsyncGenerator<ChatChannel> {
-  // The mapping is stored in personal settings, so it survives renaming the channel or the chat.
   const start = messages.slice(0, 5);
   // Only a match on the first identity is certain. If the chat has no id, that requires an
   // identical export.
@@ -37,28 +37,38 @@ export async function* channelsFor(
         chat.name,
         start.map(({ text }) => text),
       ];
-  const keys = identities.map((identity) => {
-    const hash = sha256(
-      new TextEncoder().encode(JSON.stringify([space.tag, chat.source, identity])),
-    );
-    return `imported/${toHex(hash).slice(0, 32)}`;
-  });
+  const keys = identities.map((identity) => settingKey(space, chat, identity));
   const remembered = keys.map((key) => app.setting(key).get());
   const base = chat.name.slice(0, 60).toWellFormed().trim() || chat.source;
-  const open = space.chat.channels
-    .get()
-    .map(({ id, name }) => ({ space: space.tag, channel: id, name }));
-  const closed = space.conversations.rows.get().filter(({ kind }) => kind === "private");
-  for (const { space: tag, channel, name } of chat.isPrivate ? closed : open) {
-    const target = app.space(tag);
-    if (target === undefined || target.myRole.get() === "reader") continue;
-    const row = target.chat.channels.get().find(({ id }) => id === channel);
-    if (row?.isAnnouncementOnly && target.myRole.get() !== "owner") continue;
-    const isRemembered = remembered.includes(`${tag}/${channel}`);
-    if (isRemembered || name === base || name.replace(/-\d+$| \(\d+\)$/u, "") === base)
-      yield { space: target, channel, isCertain: remembered[0] === `${tag}/${channel}` };
+  // Another member may have imported the chat beside the channel with its name.
+  const looksForEarlier =
+    chosen === undefined || (chosen.name === base && !remembered[0] && !chat.isPrivate);
+  for (const destination of looksForEarlier ? destinationsIn(app, space) : []) {
+    const { channel, name, isPrivate } = destination;
+    const target = app.space(destination.space);
+    if (target === undefined || isPrivate !== (chosen ?? chat).isPrivate) continue;
+    const address = addressOf(destination);
+    if (
+      remembered.includes(address) ||
+      name === base ||
+      name.replace(/-\d+$| \(\d+\)$/u, "") === base
+    )
+      yield { space: target, channel, reason: remembered[0] === address ? "own" : "alike" };
   }
-  const taken = new Set([...open, ...closed].map(({ name }) => name));
+  if (chosen !== undefined) {
+    const isOpen = destinationsIn(app, space).some(
+      (each) => each.isOffered && addressOf(each) === addressOf(chosen),
+    );
+    const target = app.space(chosen.space);
+    if (!isOpen || target === undefined)
+      throw new Unreadable(
+        t("Messages can no longer be imported into {channel}.", { channel: chosen.name }),
+      );
+    yield { space: target, channel: chosen.channel, reason: "chosen" };
+    return;
+  }
+  const closed = space.conversations.rows.get().filter(({ kind }) => kind === "private");
+  const taken = new Set([...space.chat.channels.get(), ...closed].map(({ name }) => name));
   let name = base;
   for (let number = 2; taken.has(name); number++) name = `${base}-${number}`;
   const [target, channel] = chat.isPrivate
@@ -66,7 +76,7 @@ export async function* channelsFor(
     : [space, await space.catalog.createChannel(name)];
   for (const key of keys) await app.setSetting(key, `${target.tag}/${channel}`);
   if (chat.topic) await target.chat.describe(channel, { topic: chat.topic });
-  yield { space: target, channel, isCertain: true };
+  yield { space: target, channel, reason: "own" };
 }
 
 async function privateChannel(

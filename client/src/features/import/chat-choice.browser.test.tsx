@@ -11,7 +11,15 @@ it("importing a chat with ambiguous dates such as 17/5/24 assumes the year comes
   const root = createRoot(document.body.appendChild(document.createElement("div")));
   onTestFinished(() => root.unmount());
   const onImport = vi.fn<(order: string) => void>();
-  root.render(<ChatChoice found={found} onImport={onImport} onNotes={() => {}} />);
+  root.render(
+    <ChatChoice
+      found={found}
+      offered={[]}
+      suggested={new Map()}
+      onImport={(order) => onImport(order)}
+      onNotes={() => {}}
+    />,
+  );
   await expect
     .element(page.getByText("17/5/24 ends with the year", { exact: false }))
     .toBeVisible();

@@ -1,16 +1,21 @@
 /**
- * The confirmation step of a chat import. It says who will see the chats, and asks for the date
- * order if that is ambiguous.
+ * The confirmation step of a chat import. It asks where the chats go, says who will see them, and
+ * asks for the date order if that is ambiguous.
  */
+import { useState } from "react";
 import { formatList } from "../../language/format.ts";
 import { t } from "../../language/t.ts";
 import type { DateOrder } from "../../model/import/chats/chat-export.ts";
 import { Button } from "../../ui/button.tsx";
+import type { ChosenDestinations, Destination } from "./chat-destinations.ts";
+import { DestinationFields } from "./destination-fields.tsx";
 import type { FoundChats } from "./import-chats.ts";
 
 interface ChatChoiceProps {
   readonly found: FoundChats;
-  readonly onImport: (order: DateOrder) => void;
+  readonly offered: readonly Destination[];
+  readonly suggested: ChosenDestinations;
+  readonly onImport: (order: DateOrder, into: ChosenDestinations) => void;
   readonly onNotes: () => void;
   readonly onBack?: () => void;
 }
@@ -21,9 +26,18 @@ const orderNames: Readonly<Record<DateOrder, string>> = {
   "year first": t("Year first"),
 };
 
-export function ChatChoice({ found, onImport, onNotes, onBack }: ChatChoiceProps) {
+export function ChatChoice({
+  found,
+  offered,
+  suggested,
+  onImport,
+  onNotes,
+  onBack,
+}: ChatChoiceProps) {
   const { chats, warnings } = found;
-  const hidden = chats.filter(({ isPrivate }) => isPrivate).length;
+  const [into, setInto] = useState(suggested);
+  const apart = chats.filter((chat) => !into.has(chat));
+  const hidden = apart.filter(({ isPrivate }) => isPrivate).length;
   const unclear = chats.filter(({ ambiguousDate }) => ambiguousDate);
   const assumed = chats.find(({ assumedDate }) => assumedDate)?.assumedDate;
   const orders = new Set(
@@ -43,8 +57,8 @@ export function ChatChoice({ found, onImport, onNotes, onBack }: ChatChoiceProps
             {t("This is a {apps} export.", {
               apps: formatList([...new Set(chats.map(({ source }) => source))]),
             })}
-            {hidden < chats.length &&
-              ` ${t("It adds {count, plural, one {# channel} other {# channels}} that everyone in this space can read.", { count: chats.length - hidden })}`}
+            {hidden < apart.length &&
+              ` ${t("It adds {count, plural, one {# channel} other {# channels}} that everyone in this space can read.", { count: apart.length - hidden })}`}
             {hidden > 0 &&
               ` ${t("It adds {count, plural, one {# private channel} other {# private channels}} that only you can read until you add people.", { count: hidden })}`}
           </p>
@@ -53,6 +67,7 @@ export function ChatChoice({ found, onImport, onNotes, onBack }: ChatChoiceProps
               "If you imported a chat before, its new messages go to the same channel, where everyone in that channel can read them.",
             )}
           </p>
+          <DestinationFields chats={chats} offered={offered} chosen={into} onChange={setInto} />
         </>
       )}
       <Warnings warnings={warnings} />
@@ -63,18 +78,20 @@ export function ChatChoice({ found, onImport, onNotes, onBack }: ChatChoiceProps
       {assumed && orders.size === 0 && (
         <>
           <p>{t("Skein assumes that the date {date} ends with the year.", { date: assumed })}</p>
-          <Button onPress={() => onImport("year first")}>{t("Import with the year first")}</Button>
+          <Button onPress={() => onImport("year first", into)}>
+            {t("Import with the year first")}
+          </Button>
         </>
       )}
       <div className="dialog-actions">
         {onBack && orders.size === 0 && <Button onPress={onBack}>{t("Back")}</Button>}
         {chats.length > 0 && orders.size === 0 && (
-          <Button look="primary" onPress={() => onImport("day first")}>
+          <Button look="primary" onPress={() => onImport("day first", into)}>
             {t("Import messages")}
           </Button>
         )}
         {Array.from(orders, (order) => (
-          <Button key={order} look="primary" onPress={() => onImport(order)}>
+          <Button key={order} look="primary" onPress={() => onImport(order, into)}>
             {orderNames[order]}
           </Button>
         ))}

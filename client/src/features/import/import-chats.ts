@@ -10,6 +10,7 @@ import type { Engine } from "../../engine/engine.ts";
 import type { Space } from "../../engine/space.ts";
 import type { ImportOptions } from "../../runtime/api/transfer.ts";
 import { channelsFor } from "./chat-channels.ts";
+import { type ChosenDestinations, rememberChoice } from "./chat-destinations.ts";
 
 export interface FoundChats {
   readonly vault: Vault;
@@ -30,18 +31,18 @@ export interface ChatReport {
   readonly warnings: readonly string[];
 }
 
+interface ChatOptions extends ImportOptions {
+  readonly order: DateOrder;
+  /** Only the user's choice can put a private chat where others read it. */
+  readonly into?: ChosenDestinations;
+}
+
 /** If cancelled, rejects with the signal's reason. Messages that were already imported remain. */
 export async function importChats(
   app: Engine,
   space: Space,
   { vault, chats }: FoundChats,
-  {
-    signal,
-    onProgress,
-    fileBytesMax,
-    keepsLocation,
-    order,
-  }: ImportOptions & { readonly order: DateOrder },
+  { signal, onProgress, fileBytesMax, keepsLocation, order, into }: ChatOptions,
 ): Promise<ChatReport> {
   const files = new Map(vault.files.map((file) => [file.path, file]));
   const warnings: string[] = [];
@@ -66,30 +67,35 @@ export async function importChats(
   for (const chat of chats) {
     signal.throwIfAborted();
     const messages = chat.messages(order);
-    for await (const { space: target, channel, isCertain } of channelsFor(
+    for await (const { space: target, channel, reason } of channelsFor(
       app,
       space,
       chat,
       messages,
+      into?.get(chat),
     )) {
+      if (reason !== "alike") await rememberChoice(app, space, chat, into?.get(chat));
       let added: number | undefined;
+      let mayArchive = false;
       await target.importMessages({
         channel,
         messages,
         signal,
         open,
         source: chat.source,
+        isContinued: reason === "own",
         onProgress: (done, total) => onProgress({ done, total, name: chat.name }),
         confirm(overlap) {
           // A private chat is continued only from the user's own import. Another member could
           // otherwise prepare a channel to receive the rest of it.
-          if (isCertain || (overlap.isSameChat && (overlap.isOwn || !chat.isPrivate)))
+          if (reason !== "alike" || (overlap.isSameChat && (overlap.isOwn || !chat.isPrivate)))
             added = overlap.added;
+          mayArchive = !overlap.isInUse && !into?.has(chat);
           return added !== undefined;
         },
       });
       if (added === undefined) continue;
-      if (chat.isArchived && added > 0) await target.chat.archive(channel, true);
+      if (chat.isArchived && mayArchive && added > 0) await target.chat.archive(channel, true);
       count += added;
       skipped += messages.length - added;
       break;

@@ -65,9 +65,11 @@ export function ImportDialog({ onClose }: { readonly onClose: () => void }) {
         {state.kind === "chats" && (
           <ChatChoice
             found={state.found}
+            offered={state.offered}
+            suggested={state.suggested}
             onBack={() => job.chooseAgain()}
             onNotes={() => void job.importAsNotes(state.found)}
-            onImport={(order) => void job.importAsChats(state.found, order)}
+            onImport={(order, into) => void job.importAsChats(state.found, order, into)}
           />
         )}
         {state.kind === "chats done" && (

@@ -20,13 +20,24 @@ import { showNotice } from "../../ui/notices.tsx";
 import { beginWork } from "../common/work.ts";
 import { largestOf, largestSetting } from "../files/sizes.ts";
 import { setOpen } from "../notes/tree/open-folders.ts";
+import {
+  type ChosenDestinations,
+  type Destination,
+  destinationsIn,
+  suggestedDestinations,
+} from "./chat-destinations.ts";
 import { type ChatReport, findChats, type FoundChats, importChats } from "./import-chats.ts";
 import { NoArchive, readChosen } from "./read-archive.ts";
 
 type State =
   | { readonly kind: "asking"; readonly problem?: string }
   | { readonly kind: "reading"; readonly progress: ImportProgress | undefined }
-  | { readonly kind: "chats"; readonly found: FoundChats }
+  | {
+      readonly kind: "chats";
+      readonly found: FoundChats;
+      readonly offered: readonly Destination[];
+      readonly suggested: ChosenDestinations;
+    }
   | { readonly kind: "chats done"; readonly report: ChatReport; readonly found: FoundChats }
   | { readonly kind: "done"; readonly report: ImportReport; readonly privateNotes?: number };
 
@@ -92,7 +103,11 @@ export class ImportJob {
         return { kind: "asking", problem };
       }
       const found = await findChats(vault, options.signal);
-      if (found.chats.length > 0 || found.warnings.length > 0) return { kind: "chats", found };
+      if (found.chats.length > 0 || found.warnings.length > 0) {
+        const offered = destinationsIn(this.#app, this.space).filter(({ isOffered }) => isOffered);
+        const suggested = suggestedDestinations(this.#app, this.space, found.chats);
+        return { kind: "chats", found, offered, suggested };
+      }
       const source = detectSource(vault);
       if (source.kind !== "refused" || (await hasKeepNotes(vault, options.signal)))
         return this.#importNotes(vault, options);
@@ -113,11 +128,11 @@ export class ImportJob {
     this.state.set({ kind: "asking" });
   }
 
-  importAsChats(found: FoundChats, order: DateOrder): Promise<void> {
+  importAsChats(found: FoundChats, order: DateOrder, into: ChosenDestinations): Promise<void> {
     return this.#step(t("The messages imported so far stay."), async (options) => ({
       kind: "chats done",
       found,
-      report: await importChats(this.#app, this.space, found, { ...options, order }),
+      report: await importChats(this.#app, this.space, found, { ...options, order, into }),
     }));
   }
 

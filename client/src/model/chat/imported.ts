@@ -30,3 +30,17 @@ export const isImported = (text: string): boolean =>
   /^\*\*[^*\n]+\*\* \((?:imported from \w+|via guest link|before the note moved)\)(?:\n|$)/u.test(
     text,
   );
+
+export interface ImportedText {
+  /** Only the importer vouches for this name. */
+  readonly author: string;
+  readonly source: string;
+  readonly body: string;
+}
+
+/** Splits a message of an imported chat. Undefined for any other message. */
+export function importedText(text: string): ImportedText | undefined {
+  const [header, author = "", source = ""] =
+    /^\*\*([^*\n]+)\*\* \(imported from (Slack|Telegram|WhatsApp)\)(?:\n|$)/u.exec(text) ?? [];
+  return header === undefined ? undefined : { author, source, body: text.slice(header.length) };
+}

@@ -7,8 +7,15 @@
 import { orderKey } from "@skein/shared/crdt/order-key.ts";
 import type { Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
+import { importedText } from "../chat/imported.ts";
 import { writtenTags } from "../text/written-tags.ts";
-import { foundMax, isInSearchScope, containsLink, type TextQuery } from "./text-query.ts";
+import {
+  beginsName,
+  foundMax,
+  isInSearchScope,
+  containsLink,
+  type TextQuery,
+} from "./text-query.ts";
 import { matchesInside, type SoughtTerm } from "../text/sought-term.ts";
 import { indexedTermsOf, soughtTermsOf } from "../text/words.ts";
 
@@ -23,7 +30,10 @@ export interface IndexedMessage extends Stamp {
 /** A batch's search data, newest first. It is stored, so a change needs a new format version. */
 export interface MessageTerms {
   readonly form: number;
+  /** A replica is listed once for its own messages, and once for each author that it imported. */
   readonly authors: readonly ReplicaId[];
+  /** For each of `authors`: the imported author's name, or "". */
+  readonly importedNames: readonly string[];
   /** For each message: the index into `authors`, seq, index, Lamport time, `atMs`. */
   readonly numbers: readonly number[];
   /** One line per message, ending in a newline: its terms, tags and markers, each after a space. */
@@ -41,7 +51,7 @@ export interface MessageBatch {
 }
 
 /** The format version. Also raise it when `indexedTermsOf` or `writtenTags` change their output. */
-export const termsFormatVersion = 4;
+export const termsFormatVersion = 5;
 
 const messageNumbers = 5;
 /** Terms are lowercase, so none matches inside these. */
@@ -53,16 +63,24 @@ export const messageCount = ({ numbers }: MessageTerms): number => numbers.lengt
 
 /** @param messages oldest first. */
 export function wordsOf(messages: readonly IndexedMessage[]): MessageTerms {
-  const authors = [...new Set(messages.map(({ id }) => id.replica))];
-  const places = new Map(authors.map((author, place) => [author, place]));
-  const newestFirst = messages.toReversed();
-  const numbers = newestFirst.flatMap(({ id, lamport, atMs }) => {
-    return [places.get(id.replica) ?? 0, id.seq, id.index, lamport, atMs];
-  });
-  return { form: termsFormatVersion, authors, numbers, lines: newestFirst.map(lineOf).join("") };
+  const authors: ReplicaId[] = [];
+  const importedNames: string[] = [];
+  const places = new Map<string, number>();
+  const numbers: number[] = [];
+  const lines: string[] = [];
+  for (const { id, lamport, atMs, text, files } of messages.toReversed()) {
+    const { author = "", body = text } = importedText(text) ?? {};
+    const place = places.get(id.replica + author) ?? places.size;
+    places.set(id.replica + author, place);
+    authors[place] = id.replica;
+    importedNames[place] = author;
+    numbers.push(place, id.seq, id.index, lamport, atMs);
+    lines.push(lineOf(body, files));
+  }
+  return { form: termsFormatVersion, authors, importedNames, numbers, lines: lines.join("") };
 }
 
-function lineOf({ text, files }: IndexedMessage): string {
+function lineOf(text: string, files: string | undefined): string {
   const terms = new Set(indexedTermsOf(files === undefined ? text : `${text} ${files}`));
   let line = ["", ...terms].join(" ");
   if (text.includes("#")) for (const { tag } of writtenTags(text)) line += tagMark(tag);
@@ -169,10 +187,12 @@ function soughtBy(
 function foundIn(
   batch: MessageBatch,
   sought: readonly Needle[],
-  { from, beforeMs = Number.POSITIVE_INFINITY }: TextQuery,
+  query: TextQuery,
   countMax: number,
 ): Found[] {
-  const { words, members } = batch;
+  const { words } = batch;
+  const { beforeMs = Number.POSITIVE_INFINITY } = query;
+  const isFromAuthor: boolean[] = [];
   const found: Found[] = [];
   for (const line of linesWith(words.lines, sought)) {
     const at = line * messageNumbers;
@@ -180,13 +200,24 @@ function foundIn(
       at,
       at + messageNumbers,
     );
-    const [replica, member] = [words.authors[place], members[place]];
-    const isFrom = from === undefined || (member !== undefined && from.includes(member));
+    const replica = words.authors[place];
+    const isFrom = (isFromAuthor[place] ??= passesFrom(batch, place, query));
     if (replica === undefined || !isFrom || atMs >= beforeMs) continue;
     const key = orderKey({ id: { replica, seq, index }, lamport });
     if (found.push({ stretch: batch, key, lamport }) === countMax) break;
   }
   return found;
+}
+
+/** An imported message is from its original author, and not from its importer. */
+function passesFrom(
+  { words, members }: MessageBatch,
+  place: number,
+  { from, fromImported = "" }: TextQuery,
+): boolean {
+  if (from === undefined) return true;
+  const [name, member] = [words.importedNames[place], members[place]];
+  return name ? beginsName(fromImported, name) : member !== undefined && from.includes(member);
 }
 
 /** Yields the numbers of the lines that contain all the needles, ascending. */

@@ -34,9 +34,15 @@ it("accepts filters in any position, with partial names, quoted names or â€œmeâ€
     ...nothing,
     words: "ripe plums",
     from: [ben],
+    fromImported: "be",
     in: [general],
   });
-  expect(query('from:"ana lua" in:garden')).toEqual({ ...nothing, from: [ana], in: [garden] });
+  expect(query('from:"ana lua" in:garden')).toEqual({
+    ...nothing,
+    from: [ana],
+    fromImported: "ana lua",
+    in: [garden],
+  });
   expect(query("from:me")).toEqual({ ...nothing, from: [ana] });
 });
 
@@ -81,7 +87,7 @@ it("allows a space after a filter's colon if a valid value follows", () => {
 });
 
 it("a filter with an unknown name matches no member", () => {
-  expect(query("from:zoe")).toEqual({ ...nothing, from: [] });
+  expect(query("from:zoe")).toEqual({ ...nothing, from: [], fromImported: "zoe" });
 });
 
 it("date filters accept a day or year in local time", () => {

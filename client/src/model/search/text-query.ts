@@ -10,6 +10,8 @@ export interface TextQuery {
   readonly words: string;
   /** Only messages by these members. If undefined, all messages and notes. */
   readonly from: readonly MemberId[] | undefined;
+  /** With `from`: also imported messages whose original author has a word that starts with this. */
+  readonly fromImported?: string | undefined;
   readonly in: readonly DocumentId[] | undefined;
   /** Trashed documents to exclude, which would otherwise count towards `foundMax`. */
   readonly without?: ReadonlySet<DocumentId>;
@@ -50,6 +52,7 @@ const date = /^(\d{4})(?:-(\d{1,2}))?(?:-(\d{1,2}))?$/;
  */
 export function textQuery(typed: string, { members, documents }: Names): TextQuery {
   let from: readonly MemberId[] | undefined;
+  let fromImported: string | undefined;
   let within: readonly DocumentId[] | undefined;
   let beforeMs: number | undefined;
   let [hasLink, hasFile] = [false, false];
@@ -58,11 +61,13 @@ export function textQuery(typed: string, { members, documents }: Names): TextQue
   const narrow = (kind: string, value: string, mustName: boolean): boolean => {
     switch (kind) {
       case "from": {
-        const ids = /^me$/iu.test(value)
+        const meansMe = /^me$/iu.test(value);
+        const ids = meansMe
           ? members.flatMap(({ id, isMe }) => (isMe ? [id] : []))
           : called(members, value, mustName);
         if (mustName && ids.length === 0) return false;
         from = ids;
+        fromImported = meansMe ? undefined : value;
         return true;
       }
       case "in": {
@@ -103,7 +108,7 @@ export function textQuery(typed: string, { members, documents }: Names): TextQue
     },
   );
   const plain = words.replaceAll(/\s+/gu, " ").trim();
-  return { words: plain, from, in: within, beforeMs, hasLink, hasFile, tags };
+  return { words: plain, from, fromImported, in: within, beforeMs, hasLink, hasFile, tags };
 }
 
 /** `garden/beds` is within `garden`. */
@@ -127,6 +132,10 @@ const formsOf = (name: string): string[] =>
   [name, hasUmlaut(name) ? withUmlautsWrittenOut(name) : name].map((form) =>
     termsOf(form).join(" "),
   );
+
+/** Whether a word of the name starts with `typed`. */
+export const beginsName = (typed: string, name: string): boolean =>
+  called([{ id: name, name }], typed, false).length > 0;
 
 /** Returns the exact name matches, or else the names with a word that starts with `typed`. */
 function called<Id>(all: readonly Named<Id>[], typed: string, isWhole: boolean): Id[] {

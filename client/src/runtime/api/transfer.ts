@@ -99,11 +99,13 @@ export interface MessageImport {
   readonly open: (file: SavedFile) => Promise<Blob | undefined>;
   readonly signal: AbortSignal;
   readonly onProgress: (done: number, total: number) => void;
+  /** The channel is known to hold an earlier import of this chat. */
+  readonly isContinued: boolean;
   /**
-   * If given, the messages that the channel already has are skipped. It is called before anything is written, and
-   * nothing is if it returns false.
+   * Called before anything is written, and nothing is if it returns false. The messages that the
+   * channel already has are skipped.
    */
-  readonly confirm?: (overlap: MessageOverlap) => boolean;
+  readonly confirm: (overlap: MessageOverlap) => boolean;
 }
 
 interface MessageOverlap {
@@ -111,6 +113,8 @@ interface MessageOverlap {
   readonly isSameChat: boolean;
   /** This member imported all of the matching messages. */
   readonly isOwn: boolean;
+  /** Members have also written messages of their own in the channel. */
+  readonly isInUse: boolean;
   /** How many of the messages are new. */
   readonly added: number;
 }

@@ -4,7 +4,7 @@ import { untilCurrent } from "./until-current.ts";
 import { type OrderKey, orderKey } from "@skein/shared/crdt/order-key.ts";
 import { keyOfId, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { isImported } from "../../model/chat/imported.ts";
+import { type ChatSource, importedText, isImported } from "../../model/chat/imported.ts";
 import type { TimedText } from "../../model/import/chats/match-messages.ts";
 import { Unreadable } from "../../model/import/vault-file.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
@@ -14,14 +14,21 @@ export interface EarlierMessage extends TimedText {
   readonly isOwn: boolean;
 }
 
+export interface ChannelHistory {
+  /** Oldest first, as first written. Deleted ones are included, so that an import does not bring them back. */
+  readonly earlier: readonly EarlierMessage[];
+  /** Members have also written messages of their own here. */
+  readonly isInUse: boolean;
+}
+
 const pageMessages = 2_000;
 
-/** Oldest first, as first written. Deleted ones are included, so that an import does not bring them back. */
 export async function earlierMessages(
   core: SpaceCore,
   channel: DocumentId,
+  source: ChatSource,
   signal: AbortSignal,
-): Promise<EarlierMessage[]> {
+): Promise<ChannelHistory> {
   const { queries } = core.device;
   await untilCurrent(core, signal);
   const pages: EarlierMessage[][] = [];
@@ -57,8 +64,9 @@ export async function earlierMessages(
     );
     before = hasMore && first ? orderKey(first) : undefined;
   } while (before !== undefined);
-  return pages
-    .toReversed()
-    .flat()
-    .filter(({ text }) => text === "" || isImported(text));
+  const all = pages.toReversed().flat();
+  return {
+    earlier: all.filter(({ text }) => text === "" || importedText(text)?.source === source),
+    isInUse: all.some(({ text }) => text !== "" && !isImported(text)),
+  };
 }

@@ -45,7 +45,7 @@ export async function importMessages(
     return kept;
   };
   const write = async (): Promise<void> => {
-    const earlier = job.confirm ? await earlierMessages(core, job.channel, signal) : [];
+    const { earlier, isInUse } = await earlierMessages(core, job.channel, job.source, signal);
     const messages = marked(job);
     const { pairs, isSameChat } = matchMessages(
       messages.map(({ at, text, files: own = [] }) => ({
@@ -55,11 +55,12 @@ export async function importMessages(
       })),
       earlier,
       job.source === "WhatsApp",
+      job.isContinued,
     );
     const added = new Set(messages.flatMap(({ origin }, place) => (pairs.has(place) ? [] : origin)))
       .size;
     const isOwn = [...pairs.values()].every((each) => each.isOwn);
-    if (job.confirm?.({ isSameChat, isOwn, added }) === false) return;
+    if (!job.confirm({ isSameChat, isOwn, isInUse, added })) return;
     const all = [...messages, ...(await lateFiles(job, messages, pairs, earlier))];
     let reportedAtMs = -Infinity;
     await importSavedMessages(core, job.channel, {

@@ -28,6 +28,7 @@ import { shownMs } from "../../engine/core/shown-ms.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { currentText } from "../messages/mention-text.ts";
 import { lineageOf } from "../../model/note/derived-ids.ts";
+import { withByline } from "../../model/chat/byline.ts";
 import { translateMarkers } from "../../model/chat/markers.ts";
 
 /** The number of notes indexed per step. */
@@ -286,12 +287,15 @@ export class SpaceSearch {
     const author = core.memberOf(message.id.replica);
     if (core.rules.isBlocked(author)) return undefined;
     const signed = { id: signedId(authorsIn(core), message.id), lamport: message.lamport };
-    const { text } = currentText(core, amended);
+    const { text, authorName } = withByline({
+      text: currentText(core, amended).text,
+      authorName: author === undefined ? "" : core.nameOf(author),
+    });
     return {
       kind: "message",
       document,
       message: nameOfStamp(signed),
-      authorName: author === undefined ? "" : core.nameOf(author),
+      authorName,
       atMs: shownMs(message.timeMs),
       excerpt: excerptAround(
         isVoice(text) ? fileLabel(text) : messagePlainText(translateMarkers(text)),

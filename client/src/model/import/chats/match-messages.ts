@@ -32,11 +32,13 @@ const candidatesMax = 64;
 /**
  * Each earlier message matches at most one, so a repeated "OK" is still new.
  * @param isLocalTime the export's times move with the phone's time zone.
+ * @param isContinued the channel is known to hold an earlier import of this chat.
  */
 export function matchMessages<Earlier extends TimedText>(
   messages: readonly TimedText[],
   earlier: readonly Earlier[],
   isLocalTime: boolean,
+  isContinued: boolean,
 ): Matches<Earlier> {
   if (earlier.length === 0) return { pairs: new Map(), isSameChat: false };
   const [rows, oldRows] = [rowsOf(messages), rowsOf(earlier)];
@@ -69,6 +71,8 @@ export function matchMessages<Earlier extends TimedText>(
     }
   };
   pair(({ words }) => words);
+  // Otherwise the channel holds other messages, which share a time with these only by chance.
+  if (pairs.size === 0 && !isContinued) return { pairs: new Map(), isSameChat: false };
   // The author was renamed.
   pair(
     ({ body }) => body,
