@@ -3,6 +3,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import { foldedName } from "../model/chat/channel-names.ts";
 import type { Space } from "../engine/space.ts";
+import { checkUnlocked } from "../runtime/api/note-locked.ts";
 import type { Lifetime } from "./lifetime.ts";
 import { pick } from "./pick.ts";
 import { change } from "./turns.ts";
@@ -46,6 +47,7 @@ export function noteTreeFacade(space: Space, life: Lifetime): Tree {
     );
 
   async function move(note: DocumentId, path: readonly string[]): Promise<void> {
+    checkUnlocked(space.catalog.tree.get(), note);
     let parent: DocumentId | undefined;
     for (const name of path) {
       const tree = space.catalog.tree.get();

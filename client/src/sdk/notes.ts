@@ -10,6 +10,7 @@ import type { Found } from "../model/export/surroundings.ts";
 import { parseFrontMatter } from "../model/import/front-matter.ts";
 import { withPlainTasks } from "../model/import/markdown-spaces.ts";
 import { bindAssignees, bindNewAssignees } from "../model/tasks/bind-assignees.ts";
+import { checkUnlocked } from "../runtime/api/note-locked.ts";
 import { rosterOf } from "../runtime/api/roster.ts";
 import type { Space } from "../engine/space.ts";
 import { announceEdit } from "../runtime/events/announce-edits.ts";
@@ -112,6 +113,7 @@ export function notesFacade(space: Space, life: Lifetime): Notes {
         const id = await find(note);
         const known = await readBase(core, id);
         const written = await withNote(id, async (live, isReadOnly) => {
+          checkUnlocked(space.catalog.tree.get(), id);
           if (isReadOnly) throw new SkeinError("read-only", "Update Skein to edit this note.");
           const isText = typeof markdown === "string";
           const isRelative = isText && !overwrite && base === undefined;

@@ -6,6 +6,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { CopyTurns } from "../node/copy-turns.ts";
 import { isReachable } from "../node/relay-sockets.ts";
 import type { Space } from "../engine/space.ts";
+import { NoteLocked } from "../runtime/api/note-locked.ts";
 import type { Lifetime } from "./lifetime.ts";
 import { applyChange } from "./apply-change.ts";
 import { SkeinError } from "./errors.ts";
@@ -38,6 +39,8 @@ export async function inTurn<Result>(
       );
     hasWaited.add(space);
     return await write();
+  } catch (error) {
+    throw error instanceof NoteLocked ? new SkeinError("read-only", error.message) : error;
   } finally {
     CopyTurns.of(space.core)?.finish();
   }

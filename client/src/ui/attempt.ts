@@ -1,6 +1,7 @@
 /** For work that a view starts without awaiting. If it fails, the user sees `failed`. */
+import { Refusal } from "../platform/refusal.ts";
 import { showNotice } from "./notices.tsx";
 
 export function attempt(work: Promise<unknown>, failed: string): void {
-  work.catch(() => showNotice(failed));
+  work.catch((error: unknown) => showNotice(error instanceof Refusal ? error.message : failed));
 }

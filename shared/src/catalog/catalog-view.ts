@@ -38,6 +38,10 @@ export interface CatalogNote {
   readonly createdBy: MemberId | undefined;
   readonly archived: boolean;
   readonly trashed: boolean;
+  /** The member who locked this note itself. `NoteTree.is` also covers its ancestors' locks. */
+  readonly locked?: MemberId | undefined;
+  /** The edits that were known when it was locked (`note-lock.ts`). */
+  readonly lockSeen?: string | undefined;
   /** Whether new notes can be created from this one. */
   readonly template: boolean;
   /** Sorted, and without the leading `#`. */

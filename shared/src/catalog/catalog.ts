@@ -54,7 +54,8 @@ import {
 } from "./channel-fields.ts";
 import { type ExternalFields, type ItemKind, noExternalFields } from "./field-store.ts";
 import { isOrderKey, keyBetween } from "./fractional-index.ts";
-import { type NoteFlag, NoteTree } from "./note-tree.ts";
+import { isLockField, lockHolder, LockViolation, writeBlocker } from "./note-lock.ts";
+import { NoteTree } from "./note-tree.ts";
 
 /** A local change that the caller still has to append to the log. */
 export interface CatalogEdit<Actor extends WritingActor> {
@@ -126,6 +127,7 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
   readonly #notes = new Map<DocumentId, CatalogNote>();
   readonly #channels = new Map<DocumentId, CatalogChannel>();
   #view: CatalogView;
+  #ignoresLocks = false;
 
   constructor({ general, snapshot, tail, external = noExternalFields, view }: CatalogOptions) {
     this.#general = general;
@@ -185,7 +187,27 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
     this.#document.close();
   }
 
-  // User actions. Each returns one change, or undefined if nothing changed.
+  // User actions. Each returns one change, or undefined if nothing changed. Those that a lock
+  // forbids throw a `LockViolation`.
+
+  /** For repairs, and for changes that a member made before a lock arrived. */
+  despiteLocks<Result>(edit: () => Result): Result {
+    this.#ignoresLocks = true;
+    try {
+      return edit();
+    } finally {
+      this.#ignoresLocks = false;
+    }
+  }
+
+  /** The caller checks that the member may change this lock. Omitted fields are not written. */
+  setLock(
+    id: DocumentId,
+    lock: Pick<CatalogNote, "locked" | "lockSeen">,
+    timeMs: number,
+  ): CatalogEdit<Actor> | undefined {
+    return this.#setNote(id, lock, timeMs);
+  }
 
   createNote(note: NewNote, timeMs: number): CatalogEdit<Actor> | undefined {
     return this.createNotes([note], timeMs);
@@ -210,6 +232,9 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
       placed.push({ note, order });
     }
     if (placed.length === 0) return undefined;
+    this.#checkLocks(
+      (tree) => placed.flatMap(({ note }) => lockHolder(tree, note.parent) ?? [])[0],
+    );
     return this.#edit(timeMs, (handle) => {
       for (const { note, order } of placed) {
         const { id, kind, title, icon, parent, tags = [], createdMs, createdBy } = note;
@@ -315,7 +340,7 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
   /** A note restored from under an archived or trashed ancestor moves next to it, to be visible. */
   #flagNote(
     id: DocumentId,
-    flag: NoteFlag,
+    flag: "archived" | "trashed",
     isOn: boolean,
     timeMs: number,
   ): CatalogEdit<Actor> | undefined {
@@ -335,6 +360,7 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
   ): CatalogEdit<Actor> | undefined {
     const item = this.#note(id);
     if (item === undefined) return undefined;
+    this.#checkLocks(() => writeBlocker(tree, id, { ...fields, parent }));
     const siblings = tree.childrenOf(parent).filter((note) => note.id !== id);
     const order = this.#orderAt(siblings, place);
     const held = tree.heldUpBy(id);
@@ -479,16 +505,30 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
       .sort(compareOrder);
   }
 
-  /** Undoes one change to notes, except for fields that have changed since. */
+  /** Undoes one change to notes, except for locks and for fields that have changed since. */
   takeBack(hash: string, timeMs: number): CatalogEdit<Actor> | undefined {
     const back = undoFields(this.#document.handle, this.#items, [...this.#notes.keys()], hash);
+    this.#checkLocks(
+      (tree) => [...back].flatMap(([id, fields]) => writeBlocker(tree, id, fields) ?? [])[0],
+    );
     return this.#edit(timeMs, (handle) => {
-      for (const [id, fields] of back) this.#write(handle, this.#note(id), fields);
+      for (const [id, fields] of back) {
+        const others = Object.entries(fields).filter(([name]) => !isLockField(name));
+        this.#write(handle, this.#note(id), Object.fromEntries(others));
+      }
     });
   }
 
   #setNote(id: DocumentId, fields: Written, timeMs: number): CatalogEdit<Actor> | undefined {
+    this.#checkLocks((tree) => writeBlocker(tree, id, fields));
     return this.#set(this.#note(id), fields, timeMs);
+  }
+
+  #checkLocks(findBlocker: (tree: NoteTree) => CatalogNote | undefined): void {
+    // Building the tree of thousands of notes is slow, and most spaces have no lock.
+    if (this.#ignoresLocks || !this.#view.notes.some(({ locked }) => locked)) return;
+    const holder = findBlocker(this.#tree());
+    if (holder !== undefined) throw new LockViolation(holder);
   }
 
   #setChannel(id: DocumentId, fields: Written, timeMs: number): CatalogEdit<Actor> | undefined {

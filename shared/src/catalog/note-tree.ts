@@ -7,7 +7,7 @@ import type { DocumentId } from "../id/id.ts";
 import type { CatalogNote } from "./catalog-view.ts";
 import { getOrInsert } from "../bytes/maps.ts";
 
-export type NoteFlag = "archived" | "trashed";
+export type NoteFlag = "archived" | "trashed" | "locked";
 
 export class NoteTree {
   readonly notes: readonly CatalogNote[];
@@ -15,7 +15,11 @@ export class NoteTree {
   /** One note from each parent cycle, which is shown at the top level to break the cycle. */
   readonly #cycleRoots: ReadonlySet<DocumentId>;
   readonly #children = new Map<DocumentId | undefined, CatalogNote[]>();
-  readonly #flagged = { archived: new Set<DocumentId>(), trashed: new Set<DocumentId>() };
+  readonly #flagged = {
+    archived: new Set<DocumentId>(),
+    trashed: new Set<DocumentId>(),
+    locked: new Set<DocumentId>(),
+  };
 
   /** @param notes sorted as in `CatalogView`. */
   constructor(notes: readonly CatalogNote[]) {
@@ -26,7 +30,7 @@ export class NoteTree {
       const parent = this.parentOf(note.id);
       getOrInsert(this.#children, parent, () => []).push(note);
     }
-    for (const flag of ["archived", "trashed"] as const) {
+    for (const flag of ["archived", "trashed", "locked"] as const) {
       const flagged = this.#flagged[flag];
       // Avoid recursion, because members control the depth of the tree.
       const open = notes.filter((note) => note[flag]);
@@ -83,7 +87,7 @@ export class NoteTree {
   highest(flag: NoteFlag, id: DocumentId): DocumentId | undefined {
     let found: DocumentId | undefined;
     for (let at = this.parentOf(id); at !== undefined; at = this.parentOf(at)) {
-      if (this.#notes.get(at)?.[flag] === true) found = at;
+      if (this.#notes.get(at)?.[flag]) found = at;
     }
     return found;
   }

@@ -1,5 +1,5 @@
 /** Reads a note and its tags from its catalog fields. */
-import { type DocumentId, idBytes, type ReplicaId } from "../id/id.ts";
+import { type DocumentId, idBytes, type MemberId, type ReplicaId } from "../id/id.ts";
 import {
   type Published,
   type CatalogNote,
@@ -23,7 +23,16 @@ export const noteOf = (id: DocumentId, fields: CatalogFields): CatalogNote => ({
   tags: tagsOf(fields),
   published: publishedOf(fields),
   ...created(fields),
+  ...lockOf(fields),
 });
+
+function lockOf(fields: CatalogFields): Pick<CatalogNote, "locked" | "lockSeen"> {
+  const [locked, lockSeen] = [
+    hexOf<MemberId>(fields["locked"], idBytes.member),
+    fields["lockSeen"],
+  ];
+  return { ...(locked && { locked }), ...(typeof lockSeen === "string" && { lockSeen }) };
+}
 
 function tagsOf(fields: CatalogFields): readonly string[] {
   const tags = Object.keys(fields).filter(

@@ -10,6 +10,7 @@ import type { NotePlan } from "../../runtime/catalog/catalog.ts";
 import { checkWritable } from "../../sdk/channels.ts";
 import { parseNote } from "../../sdk/note-text.ts";
 import { attempt, batchesOf, commit, type Context } from "./context.ts";
+import { checkEditable, mayEdit } from "./locked-notes.ts";
 import type { Original } from "./moved-in.ts";
 import { checkNesting } from "./nesting.ts";
 import { titlesTo } from "./observe.ts";
@@ -86,12 +87,14 @@ export class StepRunner {
   async #run(step: Step): Promise<boolean> {
     const { records, space } = this.#context;
     if (step.kind.endsWith("note")) checkWritable(space);
+    if (step.kind === "create note" || step.kind === "move note") this.#checkFolder(step.path);
     if (step.kind === "create note") {
       const original = this.#originals.get(step.path);
       return original ? this.#moveHere(original, step.path) : this.#createNote(step.path);
     }
     const { id, path } = step;
     const record = records.get(id);
+    if (step.kind === "move note" || step.kind === "trash note") checkEditable(space, id);
     // The step that was to free the path has failed.
     if (step.kind === "pair" && (records.at(path) ?? record) !== record && records.at(path)?.base)
       return false;
@@ -110,6 +113,14 @@ export class StepRunner {
     else if (step.kind === "trash note") return this.#trashNote(record);
     else if (step.kind === "trash file") return this.#trashFile(record, path, step.hasFile);
     return true;
+  }
+
+  /** Notes and folders are created together, so a lock must be noticed before one is planned. */
+  #checkFolder(path: string): void {
+    for (const directory of stepsTo(folderOf(path))) {
+      const id = this.#folders.get(directory)?.id;
+      if (id !== undefined) checkEditable(this.#context.space, id);
+    }
   }
 
   #createNote(path: string): boolean {
@@ -278,7 +289,7 @@ export class StepRunner {
       const [id, tree] = [this.#folders.get(directory)?.id, space.catalog.tree.get()];
       if (id === undefined || listing.directories.has(directory) || tree.get(id)?.kind !== "folder")
         continue;
-      if (tree.childrenOf(id).every(({ trashed }) => trashed))
+      if (mayEdit(space, id) && tree.childrenOf(id).every(({ trashed }) => trashed))
         await write(() => space.catalog.trashNote(id, true));
     }
   }

@@ -30,6 +30,7 @@ import {
   type Writer,
 } from "./history.ts";
 import { FolderLinks, foundFile, foundIn, idOf } from "./links.ts";
+import { checkEditable, mayEdit } from "./locked-notes.ts";
 import { type MergedSave, mergedSave } from "./merged-save.ts";
 import { filesInProperties, NextText } from "./next-text.ts";
 import { type Draft, draftEdit, draftRest, readNote, spellingIn, versionOf } from "./note-store.ts";
@@ -210,7 +211,7 @@ export class TextSync {
   async #keepConflicts({ id, path }: NoteRecord, edit: MergedSave): Promise<void> {
     const { records, space, write, isDryRun, onChange } = this.#context;
     if (edit.conflicts.length === 0 && !edit.hasPropertyConflict) return;
-    checkWritable(space);
+    checkEditable(space, id);
     if (!isDryRun) {
       await write(() => postConflicts(space.core, id, edit.conflicts));
       records.update(id, { unsent: space.core.head.get() });
@@ -241,7 +242,7 @@ export class TextSync {
       records.update(id, { writtenMs: undefined, ...(isResaved && withSave(record, base, base)) });
     }
     const stamp = Date.now() - file.modifiedMs > timestampMs ? file.stamp : undefined;
-    if (text === record.base?.text && !(space.core.mayWrite && this.hasStaleLinks(record))) {
+    if (text === record.base?.text && !(mayEdit(space, id) && this.hasStaleLinks(record))) {
       if (identity !== record.identity || stamp !== record.stamp)
         records.update(id, { identity, stamp });
       return { id, file };
@@ -332,12 +333,12 @@ export class TextSync {
         return edit.content;
       },
       (shared) => {
-        const respelled = space.core.mayWrite ? edit?.respell(shared, form) : undefined;
+        const respelled = mayEdit(space, id) ? edit?.respell(shared, form) : undefined;
         next = respelled?.base ?? next;
         return respelled?.changes ?? new Map();
       },
     );
-    if (draft) checkWritable(space);
+    if (draft) checkEditable(space, id);
     if (edit) await this.#keepConflicts(record, edit);
     if (edit?.removesArrived && latest) await this.#keepOverwritten(path, latest.text);
     if (base?.text === record.base?.text) {
@@ -368,7 +369,7 @@ export class TextSync {
         attached !== undefined && context.listing.files.has(attached) ? attached : named;
       if (target !== undefined && old !== "foreign" && found?.kind !== "note") {
         link =
-          isNotePath(target) || !context.space.core.mayWrite
+          isNotePath(target) || !mayEdit(context.space, id)
             ? this.#links.find(key, path)
             : await attempt(context, target, () => upload(context, id, target, found));
       }

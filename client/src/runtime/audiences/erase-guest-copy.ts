@@ -18,7 +18,9 @@ export async function eraseGuestCopy(guests: Space): Promise<boolean> {
   if (!guests.catalog.deleted.get().has(copy)) {
     // A guest's modified app can have unlisted it.
     await catalog.createNotes([{ id: copy, title: "" }]);
-    await guests.catalog.trashNote(copy, true);
+    await guests.catalog.editNotes((engine, timeMs) =>
+      engine.despiteLocks(() => engine.trashNote(copy, true, timeMs)),
+    );
     await guests.deletion.request([copy]);
   }
   for (let checks = 0; checks < checksMax; checks++) {

@@ -92,13 +92,23 @@ export async function syncGuestCopy(
   });
   if (content === undefined) return false;
   if (isLast) return (await copyFiles(target, source, content)) || isForced;
-  const [row, listed] = [
-    source.space.catalog.tree.get().get(source.note),
-    space.catalog.tree.get().get(target.note),
-  ];
-  if (row && listed && row.title !== listed.title) await space.notes.rename(target.note, row.title);
+  await copyListing(source, target);
   const areIn = role === "reader" || (await copyFiles(target, source, content));
   return (await copyFiles(source, target, content)) && areIn;
+}
+
+/** Gives the guests' copy the note's title and lock. */
+async function copyListing(source: NoteRef, { space, note }: NoteRef): Promise<void> {
+  const tree = source.space.catalog.tree.get();
+  const [row, listed] = [tree.get(source.note), space.catalog.tree.get().get(note)];
+  if (row === undefined || listed === undefined) return;
+  if (row.title !== listed.title)
+    await space.catalog.editNotes((engine, timeMs) =>
+      engine.despiteLocks(() => engine.renameNote(note, row.title, timeMs)),
+    );
+  const locked = tree.is("locked", source.note) ? space.core.me : undefined;
+  if (locked !== listed.locked)
+    await space.catalog.editNotes((engine, timeMs) => engine.setLock(note, { locked }, timeMs));
 }
 
 /**

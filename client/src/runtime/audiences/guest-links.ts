@@ -27,8 +27,8 @@ import {
   recordHostLeaving,
   recordLink,
   untilReadable,
-  watchDocument,
 } from "./records.ts";
+import { watchDocument } from "../../engine/core/watch-document.ts";
 import { recordInvite } from "./removed-guests.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { readerEndings } from "../../engine/core/reader-endings.ts";

@@ -19,8 +19,8 @@ import {
   readRecords,
   recordLink,
   type Records,
-  watchDocument,
 } from "./records.ts";
+import { watchDocument } from "../../engine/core/watch-document.ts";
 
 import { dismissRemovedMembers } from "./removed-guests.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
@@ -264,6 +264,9 @@ export class LeaderCopies {
   }
 }
 
-/** Changes when the note is listed, renamed, trashed, restored or deleted. */
+/** Changes when the note is listed, renamed, locked, trashed, restored or deleted. */
 const listingOf = ({ space, note }: NoteRef): Observable<string> =>
-  derived([space.catalog.tree], (tree) => `${tree.is("trashed", note)} ${tree.get(note)?.title}`);
+  derived(
+    [space.catalog.tree],
+    (tree) => `${tree.is("trashed", note)} ${tree.is("locked", note)} ${tree.get(note)?.title}`,
+  );

@@ -2,6 +2,7 @@
  * Changes who can read a note, by copying it to the space of those readers (an *audience*) and
  * trashing the original, which retire-original.ts has erased. Also merges "late" edits, which reach the original afterwards.
  */
+import { removalBlocker } from "@skein/shared/catalog/note-lock.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { movedHeader } from "../../model/chat/imported.ts";
@@ -10,6 +11,8 @@ import { merge } from "../../model/content/merge.ts";
 import { NoteSchemaFilter } from "../../model/content/note-schema-filter.ts";
 import { withoutTitles } from "../../model/content/redact.ts";
 import { lineageOf } from "../../model/note/derived-ids.ts";
+import { NoteLocked } from "../api/note-locked.ts";
+import type { CatalogEditFn } from "../catalog/catalog-engine.ts";
 import { SharingRefused } from "./sharing-api.ts";
 import { kindOf } from "../../engine/core/space-kind.ts";
 import { appendMove } from "../erasure/confirm-moves.ts";
@@ -47,6 +50,8 @@ export async function moveNote(
   await space.core.ready;
   if (!core.mayWrite || !space.core.mayWrite || !siblingsOf(held, from.space).includes(space))
     throw new SharingRefused(t("You need to be able to edit in both places."));
+  const blocker = removalBlocker(from.space.catalog.tree.get(), from.note);
+  if (blocker !== undefined) throw new SharingRefused(new NoteLocked(blocker).message);
   const note = unusedId(held, from);
   const to = { space, note };
   const isNarrowing = narrows(from.space, space);
@@ -160,12 +165,13 @@ export const mergeLateLabels = (
     const [oldTitle, oldIcon, oldTags = ""] = before;
     const late = storedLabels(original, `${move}/late`);
     const [title = "", icon = "", tags = ""] = late.length > 0 ? late : labelsOf(from);
-    if (title !== oldTitle) await space.notes.rename(note, title);
-    if (icon !== oldIcon) await space.catalog.setNoteIcon(note, icon || undefined);
-    await space.catalog.tagNote(note, {
-      add: onlyIn(tags, oldTags),
-      remove: onlyIn(oldTags, tags),
-    });
+    const keep = (edit: CatalogEditFn): Promise<void> =>
+      space.catalog.editNotes((engine, timeMs) => engine.despiteLocks(() => edit(engine, timeMs)));
+    if (title !== oldTitle) await keep((engine, timeMs) => engine.renameNote(note, title, timeMs));
+    if (icon !== oldIcon)
+      await keep((engine, timeMs) => engine.setNoteIcon(note, icon || undefined, timeMs));
+    const change = { add: onlyIn(tags, oldTags), remove: onlyIn(oldTags, tags) };
+    await keep((engine, timeMs) => engine.tagNote(note, change, timeMs));
     storeLabels(original, move, [title, icon, tags]);
   });
 

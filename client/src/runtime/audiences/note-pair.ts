@@ -38,7 +38,8 @@ export async function withNote<T>(
   { space, note }: NoteRef,
   task: (note: PairedNote) => Promise<T> | T,
 ): Promise<T> {
-  const open = await space.notes.loaded.carry(note);
+  // What is merged between the copies was written before a lock reached its author.
+  const open = await space.notes.loaded.carry(note, { despiteLock: true });
   const { doc } = open;
   const views: LiveContent[] = [];
   const view = (fragment: Y.XmlFragment): LiveContent => {

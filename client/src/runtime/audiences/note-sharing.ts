@@ -23,8 +23,8 @@ import {
   recordClosed,
   recordLateEdits,
   recordLink,
-  watchDocument,
 } from "./records.ts";
+import { watchDocument } from "../../engine/core/watch-document.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
 import { movedHeader } from "../../model/chat/imported.ts";
 import { kindOf } from "../../engine/core/space-kind.ts";

@@ -206,19 +206,3 @@ async function write(core: SpaceCore, key: string, text: string): Promise<void> 
 /** Waits until the read models include this device's writes. */
 export const untilReadable = (core: SpaceCore): Promise<void> =>
   core.untilApplied(core.head.get(), appliedMsMax);
-
-/** Returns the unsubscribe function. */
-export function watchDocument(
-  core: SpaceCore,
-  document: DocumentId,
-  onChange: () => void,
-): () => void {
-  const stops = [
-    core.onApplied.on(
-      (entries) => entries.some((entry) => entry.document === document) && onChange(),
-    ),
-    core.onFilled.on((filled) => filled === document && onChange()),
-    core.onMissed.on(onChange),
-  ];
-  return () => stops.forEach((stop) => stop());
-}

@@ -1,6 +1,7 @@
 /** Implements `Space.guestLinks`. The records are read on first use, and followed from then on. */
 import { Cell, derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { NoteGuestLink } from "./sharing-api.ts";
+import { watchDocument } from "../../engine/core/watch-document.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
 
@@ -36,7 +37,7 @@ export class SpaceGuestLinks implements Observable<readonly NoteGuestLink[] | un
   /** Reads take turns, so that a slow one cannot overwrite a newer result. */
   read(): Promise<readonly NoteGuestLink[]> {
     const reading = this.#reading.then(async () => {
-      const { readGuestLinks, watchDocument } = await import("./records.ts");
+      const { readGuestLinks } = await import("./records.ts");
       const core = this.#core;
       const ask = (): void => this.#soon.request();
       if (!this.#isClosed) {

@@ -44,8 +44,11 @@ export class Bridge {
   readonly #common: LiveContent;
   readonly #form = new NoteSchemaFilter();
   readonly #unread: UnseenTextRescue;
+  readonly #isLocked: () => boolean;
 
-  constructor(note: Y.XmlFragment, room: Y.Doc) {
+  /** @param isLocked while true, the room's edits stay in the room. */
+  constructor(note: Y.XmlFragment, room: Y.Doc, isLocked: () => boolean = () => false) {
+    this.#isLocked = isLocked;
     this.#doc = room;
     this.#note = new LiveContent(note);
     this.#room = new LiveContent(contentOf(room));
@@ -98,7 +101,7 @@ export class Bridge {
   #writeMerged(content: Content): void {
     const [note, room] = [this.#note.content, this.#room.content];
     const allowed = this.#form.allow(content, note, room);
-    const held = this.#form.hold(allowed, note);
+    const held = this.#isLocked() ? note : this.#form.hold(allowed, note);
     this.#note.put(held, bridgeOrigin);
     this.#doc.transact(() => {
       this.#room.put(allowed, bridgeOrigin);

@@ -43,6 +43,7 @@ export interface CarriedNote {
 
 export interface CarrierOptions {
   readonly note: CarriedNote;
+  readonly isLocked?: Observable<boolean>;
   readonly address: RoomAddress;
   readonly env: Env;
   readonly newSocket: (address: string) => WebSocket;
@@ -67,17 +68,23 @@ export class Carrier {
   readonly #mark: string;
   readonly #bridges: Y.Map<unknown>;
   readonly #timer: Timer;
+  readonly #stopWatchingLock: (() => void) | undefined;
   #due: { readonly atMs: number; readonly task: () => void } | undefined;
   #nextMergeAtMs = 0;
   #closed = false;
 
   constructor(options: CarrierOptions) {
-    const { note, address, env, newSocket, scheduler = new Scheduler() } = options;
+    const { note, isLocked, address, env, newSocket, scheduler = new Scheduler() } = options;
     this.#options = options;
     this.#timer = scheduler.timer();
     this.#mark = toHex(env.random.bytes(8));
     this.#bridges = bridgesOf(this.#room);
-    this.#bridge = new Bridge(note.doc.getXmlFragment(note.fragment), this.#room);
+    this.#bridge = new Bridge(
+      note.doc.getXmlFragment(note.fragment),
+      this.#room,
+      () => isLocked?.get() === true,
+    );
+    this.#stopWatchingLock = isLocked?.subscribe(() => this.#mergeSoon());
     this.#provider = connectRoom(address, this.#room, (to) =>
       roomSocket(to, {
         newSocket,
@@ -123,6 +130,7 @@ export class Carrier {
     this.#closed = true;
     this.#cancelScheduled();
     this.#options.note.doc.off("afterTransaction", this.#onNote);
+    this.#stopWatchingLock?.();
     this.#provider.destroy();
     this.#bridge.close();
     this.#room.destroy();

@@ -18,7 +18,9 @@ import { Catalog, type CatalogEdit } from "@skein/shared/catalog/catalog.ts";
 import type { ChannelField } from "@skein/shared/catalog/channel-fields.ts";
 import type { FieldStore } from "@skein/shared/catalog/field-store.ts";
 import type { ItemFields } from "@skein/shared/catalog/item-fields.ts";
+import { LockViolation } from "@skein/shared/catalog/note-lock.ts";
 import { changeKind } from "@skein/shared/device/placement.ts";
+import { NoteLocked } from "../api/note-locked.ts";
 import { catalogProgress } from "./catalog-progress.ts";
 import { viewInRow } from "./catalog-row.ts";
 import { appendFields, convertedFields, fieldsIn, newFieldStore } from "./stored-fields.ts";
@@ -189,7 +191,7 @@ export class CatalogEngine {
    */
   edit(applyEdit: CatalogEditFn): Promise<unknown> | undefined {
     const core = this.#core;
-    const edit = applyEdit(this.#catalog, core.device.env.clock.now());
+    const edit = this.#apply(applyEdit);
     if (edit === undefined) return undefined;
     const { actor, change } = edit;
     const build = ({ seq, openedAt }: WriterPosition): readonly RawOperation[] => {
@@ -204,6 +206,14 @@ export class CatalogEngine {
       appendFields(core, fields),
       core.append(core.documents.catalog, build, { shares: fields.length > 0 }),
     ]);
+  }
+
+  #apply(applyEdit: CatalogEditFn): ReturnType<CatalogEditFn> {
+    try {
+      return applyEdit(this.#catalog, this.#core.device.env.clock.now());
+    } catch (error) {
+      throw error instanceof LockViolation ? new NoteLocked(error.holder) : error;
+    }
   }
 
   /** The last write to each field of a channel among these updates. */

@@ -214,6 +214,11 @@ export class SpaceCatalog {
     return this.#newId();
   }
 
+  /** For edits of notes that lazily loaded code defines. Rejects with `NoteLocked`, as all do. */
+  editNotes(gesture: CatalogEditFn): Promise<void> {
+    return this.#edit(gesture);
+  }
+
   tagNote(note: DocumentId, tags: TagChange): Promise<void> {
     return this.#edit((catalog, timeMs) => catalog.tagNote(note, tags, timeMs));
   }

@@ -12,7 +12,7 @@ export interface NotesContext {
 
 /** Lists a copy after the note. Undefined if it has content that this version cannot copy. */
 export async function copyNote(
-  { catalog, openNotes }: NotesContext,
+  { core, catalog, openNotes }: NotesContext,
   note: DocumentId,
 ): Promise<DocumentId | undefined> {
   const { duplicateNote } = await import("../notes/duplicate-note.ts");
@@ -30,6 +30,15 @@ export async function copyNote(
     }
   }
   const parent = tree.parentOf(note);
-  await catalog.createNotes([{ ...row, id: copy, parent, place: { after: note } }]);
+  const plan = {
+    ...row,
+    id: copy,
+    parent,
+    place: { after: note },
+    createdBy: row.createdBy ?? core.me,
+  };
+  await catalog.editNotes((engine, timeMs) =>
+    engine.despiteLocks(() => engine.createNote(plan, timeMs)),
+  );
   return copy;
 }

@@ -161,7 +161,9 @@ async function replaceByCopy(context: NotesContext, note: DocumentId): Promise<b
   const copy = await copyNote(context, note);
   if (copy === undefined) return true;
   for (const { id } of catalog.tree.get().childrenOf(note))
-    await catalog.moveNote(id, copy, "last");
+    await catalog.editNotes((engine, timeMs) =>
+      engine.despiteLocks(() => engine.moveNote(id, copy, "last", timeMs)),
+    );
   await appendStep(core, "confirm", [note]);
   return true;
 }

@@ -67,19 +67,26 @@ async function recordTold(
   posted: readonly PlannedNotice[],
 ): Promise<void> {
   if (posted.length === 0) return;
-  await rewriteEvent(space, note, (event, yaml) => {
-    const values = new Map<string, readonly string[]>();
-    for (const { invitation, told } of posted) {
-      const card = event.invitations?.find(({ message }) => message === invitation.message);
-      if (card === undefined || told === undefined) continue;
-      const name = `${card.channel}/${card.message}`;
-      // A value that has arrived meanwhile belongs to a notice that may be the last in the chat.
-      const rivals = (card.told ?? []).filter((value) => !told.before.includes(value));
-      values.set(`told ${name}`, [...new Set([told.after, ...rivals])]);
-      if (card.keys.join() !== invitation.keys.join()) values.set(`poll ${name}`, invitation.keys);
-    }
-    return { yaml: withValues(yaml, event, values) };
-  });
+  await rewriteEvent(
+    space,
+    note,
+    (event, yaml) => {
+      const values = new Map<string, readonly string[]>();
+      for (const { invitation, told } of posted) {
+        const card = event.invitations?.find(({ message }) => message === invitation.message);
+        if (card === undefined || told === undefined) continue;
+        const name = `${card.channel}/${card.message}`;
+        // A value that has arrived meanwhile belongs to a notice that may be the last in the chat.
+        const rivals = (card.told ?? []).filter((value) => !told.before.includes(value));
+        values.set(`told ${name}`, [...new Set([told.after, ...rivals])]);
+        if (card.keys.join() !== invitation.keys.join())
+          values.set(`poll ${name}`, invitation.keys);
+      }
+      return { yaml: withValues(yaml, event, values) };
+    },
+    // Without this record, the notices would be posted again.
+    { despiteLock: true },
+  );
 }
 
 /** Undefined if it has disappeared, or is not on this device. */

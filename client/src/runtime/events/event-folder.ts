@@ -16,17 +16,18 @@ export function eventFolderId(
 ): DocumentId {
   const isCalendar = name !== eventFolderTitle;
   const tree = catalog.tree.get();
+  const isUsable = (id: DocumentId): boolean => tree.isListed(id) && !tree.is("locked", id);
   const listed = tree.notes.find(
-    ({ id, kind, title }) => kind === "folder" && title === eventFolderTitle && tree.isListed(id),
+    ({ id, kind, title }) => kind === "folder" && title === eventFolderTitle && isUsable(id),
   );
   if (listed !== undefined && !isCalendar) return listed.id;
   const label = isCalendar ? `calendar ${name}` : "event-folder";
-  // Skip the ids of earlier folders that were renamed, archived, trashed or deleted.
+  // Skip the ids of earlier folders that were renamed, locked, archived, trashed or deleted.
   for (let count = 0; ; count++) {
     const hash = sha256(new TextEncoder().encode(`${space}\n${label}\n${count}`));
     const id = toHex(hash.subarray(0, idBytes.document)) as DocumentId;
     // A calendar keeps its folder when that is renamed.
-    if (isCalendar && tree.get(id) !== undefined && tree.isListed(id)) return id;
+    if (isCalendar && tree.get(id) !== undefined && isUsable(id)) return id;
     if (tree.get(id) === undefined && !catalog.deleted.get().has(id)) return id;
   }
 }

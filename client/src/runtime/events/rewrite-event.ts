@@ -18,11 +18,16 @@ export async function rewriteEvent(
   space: Space,
   note: DocumentId,
   edit: (event: CalendarEvent, yaml: string) => { readonly yaml: string } | Refusal,
+  { despiteLock = false } = {},
 ): Promise<Rewritten | Refusal> {
   if (space.catalog.tree.get().get(note) === undefined) return "gone";
   let result: Rewritten | Refusal = "gone";
   const { kind } = await changeNote(
-    { core: space.core, notes: space.notes.loaded, note },
+    {
+      core: space.core,
+      notes: { carry: (id) => space.notes.loaded.carry(id, { despiteLock }) },
+      note,
+    },
     origin,
     (blocks) => {
       for (const [at, block] of blocks.entries()) {

@@ -67,6 +67,8 @@ export class EarlierNotes {
   folder(source: string, title: string, parent: DocumentId | undefined): DocumentId | undefined {
     const tree = this.#tree;
     return this.all(source).find((folder) => {
+      // A locked folder takes no new notes, so the import creates another.
+      if (tree.is("locked", folder)) return false;
       if (parent !== undefined) return tree.isWithin(folder, parent);
       // Unrelated collections can share a note, such as an app's welcome page.
       const inside = tree.notes.filter(

@@ -91,13 +91,15 @@ export interface OpenNote {
   /** The views set `user: { member, name }` in it. Remote states are untrusted input. */
   readonly awareness: Awareness;
   readonly level: Observable<NoteLevel>;
-  /** True if a newer version of the app wrote the note. */
+  /** True if the note is locked, or a newer version of the app wrote it. */
   readonly readOnly: Observable<boolean>;
   /** Set when changes could not be stored (storage full). They stay in memory and are retried. */
   readonly trouble: Observable<Trouble | undefined>;
   readonly files: NoteFiles;
   /** The members who changed the note since the user last viewed it, if the user ever did. */
   readonly changedBy: readonly MemberId[];
+  /** Whether one of the user's devices had written in the note when it was opened. */
+  readonly hasOwnEdits?: boolean;
   /** Marks this view as obscured. Nothing counts as seen until the returned function is called. */
   cover(): () => void;
   /** While held, remote changes are not applied to `doc`, as if they had not arrived yet. */

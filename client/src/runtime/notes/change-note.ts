@@ -15,7 +15,7 @@ export interface NoteToChange {
 export type Changed =
   | { readonly kind: "changed"; readonly before: Content; readonly after: Content }
   | { readonly kind: "same" }
-  /** The user is read-only, or a newer version of the app wrote the note. */
+  /** The user is read-only, the note is locked, or a newer version of the app wrote it. */
   | { readonly kind: "refused" };
 
 /**

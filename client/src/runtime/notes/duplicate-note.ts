@@ -15,7 +15,7 @@ export async function duplicateNote(
   create: () => Promise<DocumentId>,
 ): Promise<DocumentId | undefined> {
   // `carry` opens the note without marking it as read.
-  const from = await notes.carry(note);
+  const from = await notes.carry(note, { despiteLock: true });
   try {
     if (from.readOnly.get()) return undefined;
     const copy = await create();

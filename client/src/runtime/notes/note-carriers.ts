@@ -4,6 +4,7 @@ import type { CarrierState, Loss, PublishedNote, RoomAddress } from "./api.ts";
 import type { Carrier } from "../bridge/carrier.ts";
 import { isRoomEnded } from "../catalog/room-names.ts";
 import { EndedRooms } from "./ended-rooms.ts";
+import { derived } from "../../platform/observable.ts";
 import type { Space } from "../../engine/space.ts";
 
 /**
@@ -111,7 +112,7 @@ export class NoteCarriers {
   }
 
   #carry(id: DocumentId, address: RoomAddress): Carried {
-    const { core, notes } = this.#space;
+    const { core, notes, catalog } = this.#space;
     const { env, platform, onBug } = core.device;
     let isClosed = false;
     const end: (() => void)[] = [];
@@ -125,13 +126,14 @@ export class NoteCarriers {
     };
     const begin = async (): Promise<void> => {
       const [note, { Carrier: Begun }] = await Promise.all([
-        notes.loaded.carry(id),
+        notes.loaded.carry(id, { despiteLock: true }),
         import("../bridge/carrier.ts"),
       ]);
       end.push(() => void note.close());
       if (isClosed) return carried.close();
       const carrier = new Begun({
         note,
+        isLocked: derived([catalog.tree], (tree) => tree.is("locked", id)),
         address,
         env,
         onBug,

@@ -192,7 +192,8 @@ export class LiveNote {
   get shared(): Omit<OpenNote, "changedBy" | "cover" | "close"> {
     const { id, fragment, doc, awareness, level, readOnly, trouble, files } = this;
     const hold = (isHeld: boolean): void => this.#feed.hold(isHeld);
-    return { id, fragment, doc, awareness, level, readOnly, trouble, files, hold };
+    const hasOwnEdits = [...this.#options.core.ownReplicas()].some((own) => this.#vector.has(own));
+    return { id, fragment, doc, awareness, level, readOnly, trouble, files, hold, hasOwnEdits };
   }
 
   /**

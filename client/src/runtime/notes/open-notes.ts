@@ -9,7 +9,7 @@ import type { OpenNote } from "./api.ts";
 import { namesBeside } from "../../engine/core/beside-database.ts";
 import { StorageReport } from "../../engine/core/storage-report.ts";
 import type { LiveNote } from "./note.ts";
-import { Cell } from "../../platform/observable.ts";
+import { Cell, derived, type Observable } from "../../platform/observable.ts";
 import type { Space } from "../../engine/space.ts";
 
 interface SharedSession {
@@ -70,7 +70,7 @@ export class OpenNotes {
     const changedBy = live.changedSince(seen);
     // In a note that the user has never read, nothing is highlighted as new.
     this.#seenBefore.set(note, seen.size === 0 ? undefined : seen);
-    return handleOf(live, changedBy, leave);
+    return { ...handleOf(live, changedBy, leave), readOnly: this.#readOnly(live) };
   }
 
   /**
@@ -82,14 +82,17 @@ export class OpenNotes {
 
   /**
    * Opens a note for background work, such as syncing a published note. It is not marked as read.
+   * @param despiteLock for reading, repairs, and edits that were made before a lock arrived.
    */
   async carry(
     note: DocumentId,
+    { despiteLock = false } = {},
   ): Promise<
     CarriedNote & { readonly close: () => Promise<void>; readonly commit?: () => Promise<void> }
   > {
     const { live, leave } = await this.#join(note);
-    const { doc, fragment, readOnly } = live;
+    const { doc, fragment } = live;
+    const readOnly = despiteLock ? live.readOnly : this.#readOnly(live);
     const [isHeld, untilSafe] = [() => live.isHeld, () => live.untilSent()];
     return {
       doc,
@@ -100,6 +103,15 @@ export class OpenNotes {
       commit: () => live.commit(),
       close: leave,
     };
+  }
+
+  /** Every handle's `readOnly`, so that whatever edits a note respects its lock. */
+  #readOnly({ id, readOnly }: LiveNote): Observable<boolean> {
+    return derived([readOnly, this.#space.catalog.tree], (is, tree) => is || tree.is("locked", id));
+  }
+
+  isOpen(note: DocumentId): boolean {
+    return this.#open.has(note);
   }
 
   async #join(

@@ -151,7 +151,7 @@ async function find(target: Target): Promise<Findings | undefined> {
 async function write(target: Target, found: Findings): Promise<boolean> {
   const { crossings, restoration, copies } = found;
   const { core, notes, note } = target;
-  const open = await notes.carry(note);
+  const open = await notes.carry(note, { despiteLock: true });
   try {
     if (open.readOnly.get() || open.isHeld?.()) return false;
     const { doc } = open;

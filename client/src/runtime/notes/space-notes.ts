@@ -6,6 +6,7 @@ import { derived, type Observable, sameValue } from "../../platform/observable.t
 import type { OpenNote } from "./api.ts";
 import { Crossings } from "./crossings.ts";
 import { favouriteKey, favouritesIn, favouriteValue } from "./favourites.ts";
+import type { NoteLocks } from "./note-locks.ts";
 import { noteTimes } from "./note-times.ts";
 import { OpenNotes } from "./open-notes.ts";
 
@@ -64,7 +65,9 @@ export class SpaceNotes {
     const { catalog } = this.#space;
     const tree = catalog.tree.get();
     const { icon, tags } = tree.get(note) ?? {};
-    const place = { parent: tree.parentOf(note), place: { after: note } };
+    // A locked folder takes no new notes.
+    const after = tree.highest("locked", note) ?? note;
+    const place = { parent: tree.parentOf(after), place: { after } };
     return duplicateNote(this.loaded, note, () =>
       catalog.createNote(title, { ...place, icon, ...(tags && { tags }) }),
     );
@@ -77,6 +80,10 @@ export class SpaceNotes {
     const { title = "", icon, tags } = catalog.tree.get().get(template) ?? {};
     const more = { icon, ...(tags && { tags }) };
     return duplicateNote(this.loaded, template, () => catalog.createNote(title, more));
+  }
+
+  async locks(): Promise<NoteLocks> {
+    return new (await import("./note-locks.ts")).NoteLocks(this.#space);
   }
 
   setFavourite(note: DocumentId, isOne: boolean): Promise<void> {

@@ -24,7 +24,7 @@ export async function trashTwins(
   };
   for (const [surplus, kept] of twins) {
     // Devices can rank twins differently while they are apart, and must not trash both.
-    if (surplus < kept) continue;
+    if (surplus < kept || catalog.tree.get().is("locked", surplus)) continue;
     const comments = commentsOn(device.suite, surplus);
     const { messages } = await device.queries.messagesBefore(tag, comments, undefined, 1);
     if (messages.length === 0 && (await textOf(surplus)) === (await textOf(kept)))
