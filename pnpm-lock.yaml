@@ -192,6 +192,9 @@ importers:
       jschardet:
         specifier: 4.1.0
         version: 4.1.0
+      jsep:
+        specifier: 1.6.0
+        version: 1.6.0
       katex:
         specifier: 0.19.16
         version: 0.19.16
@@ -3635,6 +3638,10 @@ packages:
     resolution: {integrity: sha512-ighRZ11mb6l4m+xSKoivuqNj44qkObODXsAnnkkfYcY4JfYRnEgAe/w1c3mbnJtTQmLtfebAUfXGsUGUJImexg==}
     engines: {node: '>=20'}
     hasBin: true
+
+  jsep@1.6.0:
+    resolution: {integrity: sha512-Y8Tr54CX7B5YGAwo7/n8eumidEX3Opx98RyyQVnlHqUaZcPA8uUzL2v1rshr9ypW9Q6hNjfJtg3sL+8kaNE7TA==}
+    engines: {node: '>= 20.16.0'}
 
   jsesc@3.1.0:
     resolution: {integrity: sha512-/sM3dO2FOzXjKQhJuo0Q173wf2KOo8t4I8vHy6lF9poUp7bKT0/NHE8fPX23PwfhnykfqnC2xRxOnVw5XuGIaA==}
@@ -8031,6 +8038,8 @@ snapshots:
   js-tokens@4.0.0: {}
 
   jschardet@4.1.0: {}
+
+  jsep@1.6.0: {}
 
   jsesc@3.1.0: {}
 
