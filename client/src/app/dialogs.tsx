@@ -73,6 +73,11 @@ const ExportDialog = later(
   async () => (await import("../features/export/export-dialog.tsx")).ExportDialog,
 );
 
+const loadSelection = () => import("../features/notes/selection/selection-dialogs.tsx");
+const MoveNotesDialog = later(async () => (await loadSelection()).MoveNotesDialog);
+const TagNotesDialog = later(async () => (await loadSelection()).TagNotesDialog);
+const TrashNotesDialog = later(async () => (await loadSelection()).TrashNotesDialog);
+
 const PassphraseDialog = later(
   async () => (await import("../features/lock/passphrase-dialog.tsx")).PassphraseDialog,
 );
@@ -205,6 +210,14 @@ function Dialogs({ overlay, onClose }: DialogsProps) {
       return <ShareNoteDialog note={overlay.note} onClose={onClose} />;
     case "move note":
       return <MoveNoteDialog note={overlay.note} onClose={onClose} />;
+    case "move notes":
+      return <MoveNotesDialog notes={overlay.notes} onClose={onClose} />;
+    case "tag notes":
+      return <TagNotesDialog notes={overlay.notes} onClose={onClose} />;
+    case "trash notes":
+      return <TrashNotesDialog notes={overlay.notes} onClose={onClose} />;
+    case "export notes":
+      return <ExportDialog notes={overlay.notes} onClose={onClose} />;
     case "note icon":
       return <NoteIconDialog note={overlay.note} onClose={onClose} />;
     case "channel":

@@ -36,10 +36,11 @@ export function letterOf({ key, code }: KeyboardEvent): string {
 export const isDelete = ({ key }: KeyboardEvent): boolean =>
   key === "Delete" || (isMac && key === "Backspace");
 
-const hasCommand = ({ metaKey, ctrlKey }: KeyboardEvent): boolean =>
+const hasCommand = ({ metaKey, ctrlKey }: KeyboardEvent | MouseEvent): boolean =>
   isMac ? metaKey && !ctrlKey : ctrlKey && !metaKey;
 
-export const hasMod = (event: KeyboardEvent): boolean => hasCommand(event) && !event.altKey;
+export const hasMod = (event: KeyboardEvent | MouseEvent): boolean =>
+  hasCommand(event) && !event.altKey;
 
 export const isPlain = ({ shiftKey, altKey, ctrlKey, metaKey }: KeyboardEvent): boolean =>
   !shiftKey && !altKey && !ctrlKey && !metaKey;

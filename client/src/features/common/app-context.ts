@@ -73,6 +73,11 @@ export type Overlay =
       readonly audience?: SpaceTag;
     }
   | { readonly kind: "move note"; readonly note: DocumentId }
+  | {
+      readonly kind: "move notes" | "tag notes" | "trash notes" | "export notes";
+      readonly notes: readonly DocumentId[];
+      readonly audience: SpaceTag;
+    }
   | { readonly kind: "note icon"; readonly note: DocumentId }
   /** Edits a channel's name and topic. For a conversation, `space` is its own space. */
   | { readonly kind: "channel"; readonly space: SpaceTag; readonly channel: DocumentId }

@@ -28,7 +28,7 @@ export async function saveChange(
     case "gone":
       return t("This event was just changed or deleted, so nothing was saved.");
     case "refused":
-      return t("This note is read-only on this device.");
+      return t("This note is locked, or read-only on this device.");
     case "overlaps":
       return t("Choose a day after the previous event of this series.");
   }

@@ -1,6 +1,6 @@
 /** A dialog that downloads a space or conversation as a zip archive. */
 import { type ReactNode, useEffect, useRef, useState } from "react";
-import type { SpaceTag } from "@skein/shared/id/id.ts";
+import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { useApp, useSpace } from "../common/app-context.ts";
 import { rich } from "../../ui/rich.tsx";
@@ -33,12 +33,14 @@ type State =
 interface ExportDialogProps {
   /** Exports only this conversation of the space. */
   readonly conversation?: SpaceTag | undefined;
+  /** Exports only these notes and folders. */
+  readonly notes?: readonly DocumentId[];
   /** A next step, shown once the archive is downloading. */
   readonly afterwards?: ReactNode;
   readonly onClose: () => void;
 }
 
-export function ExportDialog({ conversation, afterwards, onClose }: ExportDialogProps) {
+export function ExportDialog({ conversation, notes, afterwards, onClose }: ExportDialogProps) {
   const app = useApp();
   const shown = useSpace();
   const [space] = useState(() => (conversation && app.space(conversation)) ?? shown);
@@ -46,6 +48,7 @@ export function ExportDialog({ conversation, afterwards, onClose }: ExportDialog
   const inner = useObservable(space.innerSpaces);
   const [withPrivate, setWithPrivate] = useState(space.isLeftElsewhere.get());
   const write = (to: ExportTarget, options: ExportOptions): Promise<ExportedWithPrivate> => {
+    if (notes !== undefined) return space.exportTo(to, { ...options, notes });
     if (space.within !== undefined) return exportParts(app, space, to, options);
     return withPrivate ? exportWithPrivate(app, space, to, options) : space.exportTo(to, options);
   };
@@ -78,7 +81,10 @@ export function ExportDialog({ conversation, afterwards, onClose }: ExportDialog
   };
   const { skipped = [] } = state.kind === "done" ? state.exported : {};
   return (
-    <Dialog title={t("Export {name}", { name })} onClose={onClose}>
+    <Dialog
+      title={notes ? t("Export the selected notes") : t("Export {name}", { name })}
+      onClose={onClose}
+    >
       <div className="dialog-content">
         {state.kind === "done" ? (
           <output>
@@ -92,11 +98,12 @@ export function ExportDialog({ conversation, afterwards, onClose }: ExportDialog
           </output>
         ) : (
           <p>
-            {offers[kind]} {t("The archive is not encrypted.")}
+            {notes ? t("Download them as Markdown, with attachments and comments.") : offers[kind]}{" "}
+            {t("The archive is not encrypted.")}
           </p>
         )}
         {state.kind === "done" && afterwards}
-        {state.kind === "asking" && kind === "workspace" && (
+        {state.kind === "asking" && kind === "workspace" && !notes && (
           <Switch isOn={withPrivate} onChange={setWithPrivate}>
             {t("Include my private channels, direct conversations and private notes")}
           </Switch>

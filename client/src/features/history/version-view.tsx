@@ -229,7 +229,8 @@ function VersionActions({ history, version, isNow, moment, onGone }: VersionActi
   const isNamed = version.name !== undefined;
   const restore = async () => {
     const restored = await history.restore(version.key);
-    if (restored.kind === "refused") return showNotice(t("This note cannot be changed here."));
+    if (restored.kind === "refused")
+      return showNotice(t("This note is locked, or read-only on this device."));
     if (restored.kind === "same") return showNotice(t("The note already matches this version."));
     const failed = t("Undo failed. Please try again.");
     showNotice(t("Version restored: {version}.", { version: version.name ?? moment }), {

@@ -8,6 +8,7 @@ import { attempt } from "../../ui/attempt.ts";
 import { isComposing } from "../../ui/keys.ts";
 import { useGrowing } from "../../ui/growing.ts";
 import { Cell, derived } from "../../platform/observable.ts";
+import { Refusal } from "../../platform/refusal.ts";
 import { attention } from "../../ui/attention.ts";
 import { guardUnsaved } from "../common/unsaved.ts";
 import { translatedTitle } from "../../model/note/note-labels.ts";
@@ -59,7 +60,11 @@ export function Title({ onReady, note, title, readOnly, onEnter, onType, onLeave
     };
     saving.then(
       () => settle(false),
-      () => settle(true),
+      (error: unknown) => {
+        // Retrying is pointless if a lock has arrived.
+        settle(!(error instanceof Refusal));
+        if (error instanceof Refusal) setTyped(undefined);
+      },
     );
     attempt(saving, t("The title could not be saved. Please try again."));
   }, [space, note]);

@@ -31,7 +31,7 @@ import { useMayWrite } from "../common/may-write.ts";
 import { useMembers } from "../common/members.ts";
 import { usePhone } from "../../ui/media.ts";
 import { formatNames } from "../../language/formatting.ts";
-import { useLate, useObservable } from "../../ui/observable.ts";
+import { useLate, useObservable, useShown } from "../../ui/observable.ts";
 import { Menu } from "../../ui/menu.tsx";
 import { later, Meanwhile } from "../../ui/later.tsx";
 import { Shape } from "../../ui/shape.tsx";
@@ -41,7 +41,9 @@ import { tasksIn } from "./note-tasks.ts";
 import { until } from "../../platform/observable.ts";
 import { publishingStatus } from "./publishing-status.ts";
 import { trashedMessage } from "./trashed-message.ts";
-import { authorsShownIn, inReadingView, setReadingView } from "./reading.ts";
+import { authorsShownIn, setReadingView } from "./reading.ts";
+import { type Reading, useReading } from "./use-reading.ts";
+import { lockEntry } from "./locking/lock-actions.tsx";
 import { Title, unsavedTitle } from "./note-title.tsx";
 import { useHasLinkEnded, useIsGuestSpace } from "../common/is-guest-space.ts";
 import { useIsUnlisted } from "../common/unlisted.ts";
@@ -52,6 +54,7 @@ import "./print.css";
 
 const NoteTags = later(async () => (await import("./note-tags.tsx")).NoteTags);
 const NoteEvent = later(async () => (await import("./note-event.tsx")).NoteEvent);
+const LockNews = later(async () => (await import("./locking/lock-news.tsx")).LockNews);
 const loadSharing = () => import("./sharing/sharing-status.tsx");
 const AudienceButton = later(async () => (await loadSharing()).AudienceButton);
 const MoveNews = later(async () => (await loadSharing()).MoveNews);
@@ -105,14 +108,16 @@ function ExistingNote({ id }: { readonly id: DocumentId }) {
   const note = opening.kind === "open" ? opening.value : undefined;
   const isLooking = useObservable(attention);
   useEffect(() => (isLooking ? undefined : note?.cover()), [note, isLooking]);
+  const reading = useReading(id, row, note);
+  const isLocked = useShown(space.catalog.tree, (tree) => tree.is("locked", id));
   if (opening.kind === "failed") throw opening.error;
   return (
     <>
-      <NoteBar id={id} row={row} note={note} />
+      <NoteBar id={id} row={row} note={note} reading={reading} isLocked={isLocked} />
       <div className="note-scroll">
         <div className="note">
           {note !== undefined && me !== undefined ? (
-            <Opened note={note} row={row} me={me} />
+            <Opened note={note} row={row} me={me} reading={reading} isLocked={isLocked} />
           ) : (
             <>
               <SyncingNotice />
@@ -150,9 +155,11 @@ interface NoteBarProps {
   readonly id: DocumentId;
   readonly row: NoteRow | undefined;
   readonly note: OpenNote | undefined;
+  readonly reading: Reading;
+  readonly isLocked: boolean;
 }
 
-function NoteBar({ id, row, note }: NoteBarProps) {
+function NoteBar({ id, row, note, reading, isLocked }: NoteBarProps) {
   const space = useSpace();
   const { go, show, side, setSide } = useAppNavigation();
   const phone = usePhone();
@@ -178,8 +185,17 @@ function NoteBar({ id, row, note }: NoteBarProps) {
   const menuHasNews = phone && newComments > 0;
   const newsId = useId();
   const showsAuthors = useObservable(authorsShownIn) === id;
-  const isJustRead = useObservable(inReadingView).has(id);
+  const isJustRead = reading !== undefined;
+  const listed = useObservable(space.catalog.tree).get(id);
+  const locking = listed === undefined ? [] : [lockEntry(space, listed)];
   const showComments = () => setSide({ kind: "comments", note: id });
+  const publishing = {
+    id: "publish",
+    label:
+      row?.published === undefined ? t("Publish to other apps") : t("Published without encryption"),
+    icon: <Globe aria-hidden />,
+    onAction: () => show({ kind: "publish", note: id }),
+  };
   const changes = [
     [
       {
@@ -194,15 +210,8 @@ function NoteBar({ id, row, note }: NoteBarProps) {
         icon: <FolderInput aria-hidden />,
         onAction: () => show({ kind: "move note", note: id }),
       },
-      {
-        id: "publish",
-        label:
-          row?.published === undefined
-            ? t("Publish to other apps")
-            : t("Published without encryption"),
-        icon: <Globe aria-hidden />,
-        onAction: () => show({ kind: "publish", note: id }),
-      },
+      ...locking,
+      publishing,
     ],
     [
       {
@@ -211,7 +220,7 @@ function NoteBar({ id, row, note }: NoteBarProps) {
         icon: <Trash2 aria-hidden />,
         isDangerous: true,
         onAction: () => {
-          void trashWithUndo(space, id, name);
+          void trashWithUndo(space, id);
           go({ kind: "space", space: space.within ?? space.tag, list: "notes" });
         },
       },
@@ -225,7 +234,7 @@ function NoteBar({ id, row, note }: NoteBarProps) {
       </h1>
       {note !== undefined && <SyncStatusLine note={note} mayWrite={mayWrite} />}
       <span className="bar-space" />
-      {isJustRead && mayWrite && <WriteAgain note={id} />}
+      {isJustRead && mayWrite && !isLocked && row?.trashed !== true && <WriteAgain note={id} />}
       {row?.published !== undefined && <PublishedButton note={id} published={row.published} />}
       {note !== undefined && (
         <Meanwhile>
@@ -295,7 +304,7 @@ function NoteBar({ id, row, note }: NoteBarProps) {
               onAction: () => show({ kind: "save note", note: id, isShown: true }),
             },
           ],
-          ...(mayWrite && !isGuest ? changes : []),
+          ...(!mayWrite || isGuest ? [] : isLocked ? [[...locking, publishing]] : changes),
         ]}
       >
         <BareButton
@@ -320,15 +329,13 @@ function NoteBar({ id, row, note }: NoteBarProps) {
  */
 function WriteAgain({ note }: { readonly note: DocumentId }) {
   const phone = usePhone();
-  const write = () => setReadingView(note, false);
-  const icon = <PenLine aria-hidden />;
-  return phone ? (
-    <IconButton label={t("Edit note")} onPress={write}>
-      {icon}
-    </IconButton>
-  ) : (
-    <Button size="small" icon={icon} onPress={write}>
-      {t("Edit note")}
+  return (
+    <Button
+      size="small"
+      icon={!phone && <PenLine aria-hidden />}
+      onPress={() => setReadingView(note, false)}
+    >
+      {phone ? t("Edit") : t("Edit note")}
     </Button>
   );
 }
@@ -411,11 +418,13 @@ interface OpenedProps {
   readonly note: OpenNote;
   readonly row: NoteRow | undefined;
   readonly me: React.ComponentProps<typeof EditorView>["me"];
+  readonly reading: Reading;
+  readonly isLocked: boolean;
 }
 
-function Opened({ note, row, me }: OpenedProps) {
+function Opened({ note, row, me, reading, isLocked }: OpenedProps) {
   const space = useSpace();
-  const newer = useObservable(note.readOnly);
+  const newer = useObservable(note.readOnly) && !isLocked;
   const problem = useObservable(note.trouble);
   const mayWrite = useMayWrite();
   const [hasUnknownContent, setHasUnknownContent] = useState(false);
@@ -425,12 +434,11 @@ function Opened({ note, row, me }: OpenedProps) {
   const typedAhead = useRef<string>(undefined);
   const isGuest = useIsGuestSpace();
   const trashed = row?.trashed === true;
-  const isJustRead = useObservable(inReadingView).has(note.id);
   // A member who shared the note by guest link edits the original, which overwrites this copy.
   const isHost = isGuest && space.within !== undefined;
   const isUnlisted = useIsUnlisted(space.catalog.notes, note.id);
-  const readOnly =
-    isUnlisted || isHost || newer || hasUnknownContent || trashed || !mayWrite || isJustRead;
+  const mayComment = !(isUnlisted || isHost || newer || hasUnknownContent || trashed || !mayWrite);
+  const readOnly = !mayComment || isLocked || reading !== undefined;
   const onStranger = useCallback(() => setHasUnknownContent(true), []);
   const onReady = useCallback((focus: (typed?: string) => void) => {
     focusText.current = focus;
@@ -468,6 +476,7 @@ function Opened({ note, row, me }: OpenedProps) {
       <Meanwhile>
         <MoveNews note={note.id} />
       </Meanwhile>
+      <Meanwhile>{isLocked && !trashed && <LockNews note={note.id} />}</Meanwhile>
       <ChangedWhileAway note={note} />
       {problem !== undefined && (
         <p className="note-news note-news-serious" role="alert">
@@ -497,12 +506,14 @@ function Opened({ note, row, me }: OpenedProps) {
       />
       <Meanwhile fallback={<Skeleton />}>
         <NoteTags note={note.id} readOnly={readOnly || isGuest} />
-        <NoteEvent note={note} readOnly={readOnly} />
+        <NoteEvent note={note} readOnly={!mayComment || isLocked || reading === "chosen"} />
         <EditorView
           key={note.id}
           note={note}
           me={me}
           readOnly={readOnly}
+          mayComment={mayComment}
+          mayTick={mayComment && !isLocked && reading === "at first"}
           onStranger={onStranger}
           onReady={onReady}
           onUp={() => focusTitle.current?.()}

@@ -12,6 +12,10 @@ const readingViewIds = new RememberedIds(justReadKey);
 
 export const inReadingView: Observable<ReadonlySet<string>> = readingViewIds.ids;
 
+/** The notes in which the user has chosen to edit since this page loaded. */
+export const chosenToEdit = new Cell<ReadonlySet<DocumentId>>(new Set());
+
 export function setReadingView(note: DocumentId, isJustRead: boolean): void {
+  if (!isJustRead) chosenToEdit.set(new Set(chosenToEdit.get()).add(note));
   readingViewIds.set(note, isJustRead);
 }

@@ -39,7 +39,7 @@ async function save({ audience, note, task }: TaskRow, change: TaskChange): Prom
   const result = await (await audience.space.tasks()).change(note, task, change);
   if (result === "gone")
     showNotice(t("This task was just edited or deleted, so nothing was changed."));
-  if (result === "refused") showNotice(t("This note is read-only on this device."));
+  if (result === "refused") showNotice(t("This note is locked, or read-only on this device."));
   return result === "saved";
 }
 

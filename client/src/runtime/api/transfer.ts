@@ -42,6 +42,8 @@ export interface ExportTarget {
 }
 
 export interface ExportOptions {
+  /** Exports only these notes and folders, as Markdown. */
+  readonly notes?: readonly DocumentId[];
   /** Downloads a missing file. Resolves with false if no reachable peer has it. */
   readonly bring?: (files: SpaceFiles, object: ObjectRef) => Promise<boolean>;
   /** Called for each downloaded file once it is exported. */

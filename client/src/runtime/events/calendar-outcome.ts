@@ -35,7 +35,7 @@ export async function outcomeOf(
       const result = await revise(note, revision);
       const title = space.catalog.tree.get().get(note)?.title ?? "";
       if (result) results.push(result);
-      else failed.push({ title, reason: t("This note is read-only on this device.") });
+      else failed.push({ title, reason: t("This note is locked, or read-only on this device.") });
     }
     const changed = results.find(({ isChanged }) => isChanged);
     if (changed) {

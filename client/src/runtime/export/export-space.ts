@@ -11,7 +11,7 @@ import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import { type CommentMark, commentMarks } from "@skein/shared/note/comment-places.ts";
 import { noteContent } from "@skein/shared/note/note-schema.ts";
 import type { CatalogNote } from "@skein/shared/catalog/catalog-view.ts";
-import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
+import { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import { NoteSession } from "@skein/shared/note/note-session.ts";
 import { t } from "../../language/t.ts";
 import type { Content } from "../../model/content/content.ts";
@@ -88,7 +88,16 @@ async function exportNow(
   }
   const isBehind = lacksOwn || space.sync.get().missing + space.sync.get().coming > 0;
   const files = new FileWriter(await space.files(), target, options);
-  const noted = await exportNotes(space, target, files, await guestCopiesOf(space, findSpace));
+  const [whole, only] = [catalog.tree.get(), options.notes && new Set(options.notes)];
+  const tree = only ? new NoteTree(whole.notes.filter(({ id }) => only.has(id))) : whole;
+  const noted = await exportNotes(
+    space,
+    tree,
+    target,
+    files,
+    await guestCopiesOf(space, findSpace),
+  );
+  if (only) return { name, missing: files.missing, isBehind };
   const channels = await exportChannels(space, target, files);
   const documents = await exportDocuments(space, target);
   const added = await exportProgramFiles(space, files);
@@ -122,12 +131,12 @@ async function exportProgramFiles(
 
 async function exportNotes(
   space: Space,
+  tree: NoteTree,
   target: ExportTarget,
   writer: FileWriter,
   guestCopies: ReadonlyMap<DocumentId, readonly SpaceCore[]>,
 ): Promise<Pick<SpaceFile, "notes" | "folders">> {
   const notes: SpaceFile["notes"][number][] = [];
-  const tree = space.catalog.tree.get();
   const roster = rosterOf(space.core);
   const paths = pathsOf(tree);
   const wikiName = wikiNames(paths.values());

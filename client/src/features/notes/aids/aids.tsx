@@ -28,7 +28,7 @@ import { beginComment, markComments } from "./comment-marks.ts";
 import { paintMentions } from "./mention-colours.ts";
 import { moveBlocks } from "./move-blocks.ts";
 import { repeatTasks } from "./repeat-tasks.ts";
-import { SelectionTools } from "./selection-tools.tsx";
+import { CommentTool, SelectionTools } from "./selection-tools.tsx";
 import { syncTypedTags, showTags } from "./tags-in-text.ts";
 import { watchAssignments } from "./typed-assignments.ts";
 import { announceTypedEvent, watchTypedEvent } from "./typed-events.ts";
@@ -47,6 +47,7 @@ export interface AidsProps {
   readonly editor: Editor;
   readonly note: OpenNote;
   readonly readOnly: boolean;
+  readonly mayComment: boolean;
   readonly onLink: () => void;
   /** Called when the caret moves up out of the first line. */
   readonly onUp: () => void;
@@ -54,7 +55,16 @@ export interface AidsProps {
   readonly onFinding: (isFinding: boolean) => void;
 }
 
-export function Aids({ editor, note, readOnly, onLink, onUp, isFinding, onFinding }: AidsProps) {
+export function Aids({
+  editor,
+  note,
+  readOnly,
+  mayComment,
+  onLink,
+  onUp,
+  isFinding,
+  onFinding,
+}: AidsProps) {
   const space = useSpace();
   const { setSide, show } = useAppNavigation();
   const onComment = () => {
@@ -73,7 +83,7 @@ export function Aids({ editor, note, readOnly, onLink, onUp, isFinding, onFindin
   useCuts(editor, note, readOnly);
   useColouredCode(editor);
   useSource(editor, space, note.id);
-  useEffect(() => markComments(editor, note), [editor, note]);
+  useEffect(() => markComments(editor, note, mayComment), [editor, note, mayComment]);
   useEffect(() => repeatTasks(editor, note.doc.getXmlFragment(note.fragment)), [editor, note]);
   useEffect(
     () =>
@@ -95,7 +105,7 @@ export function Aids({ editor, note, readOnly, onLink, onUp, isFinding, onFindin
     onFinding(true);
     setAsked(asked + 1);
   };
-  useNoteKeys(editor, onFind, onComment);
+  useNoteKeys(editor, onFind, mayComment ? onComment : undefined);
   const up = useRef(onUp);
   useEffect(() => {
     up.current = onUp;
@@ -112,6 +122,7 @@ export function Aids({ editor, note, readOnly, onLink, onUp, isFinding, onFindin
           onClose={() => onFinding(false)}
         />
       )}
+      {readOnly && mayComment && hasMouse && <CommentTool editor={editor} onComment={onComment} />}
       {showsAuthors && (
         <Meanwhile>
           <AuthorsBar editor={editor} note={note} onClose={() => authorsShownIn.set(undefined)} />
@@ -179,7 +190,11 @@ function useTags(
 }
 
 /** Handles the shortcuts for find, comment and moving blocks, before they reach the editor. */
-function useNoteKeys(editor: Editor, onFind: () => void, onComment: () => void): void {
+function useNoteKeys(
+  editor: Editor,
+  onFind: () => void,
+  onComment: (() => void) | undefined,
+): void {
   const handlers = useRef({ onFind, onComment });
   useEffect(() => {
     handlers.current = { onFind, onComment };
@@ -193,7 +208,7 @@ function useNoteKeys(editor: Editor, onFind: () => void, onComment: () => void):
       if (hasMod(event) && !event.shiftKey && key === "f") {
         handlers.current.onFind();
         isUsed = true;
-      } else if (editor.isEditable && hasModAlt(event) && event.code === "KeyM") {
+      } else if (handlers.current.onComment && hasModAlt(event) && event.code === "KeyM") {
         handlers.current.onComment();
         isUsed = true;
       } else if (editor.isEditable && hasMod(event) && event.shiftKey && key === "d") {

@@ -26,7 +26,11 @@ export function beginComment(editor: Editor, note: DocumentId): void {
 const paintAfterMs = 150;
 
 /** Highlights open comments and links them to the list. Returns a function that stops it. */
-export function markComments(editor: Editor, note: OpenNote): () => void {
+export function markComments(
+  editor: Editor,
+  note: OpenNote,
+  mayComment = editor.isEditable,
+): () => void {
   const { dom } = editor.view;
   let ranges: ReadonlyMap<string, TextRange> = new Map();
   const painting = keepPainted(editor, ["comment", "comment-now"], paintAfterMs, () => {
@@ -79,7 +83,7 @@ export function markComments(editor: Editor, note: OpenNote): () => void {
     () => dom.removeEventListener("click", click),
   ];
   const begin = () => {
-    if (editor.isEditable) beginComment(editor, note.id);
+    if (mayComment) beginComment(editor, note.id);
   };
   commentOnSelection.set(begin);
   dom.addEventListener("click", click);

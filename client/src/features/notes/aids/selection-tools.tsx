@@ -2,7 +2,7 @@
  * The formatting toolbar that floats beside selected text. Touch devices use the toolbar above the
  * note instead, because the browser shows its own selection menu there.
  */
-import { useEffect, useState } from "react";
+import { useEffect, useState, useSyncExternalStore } from "react";
 import type { Editor } from "@tiptap/core";
 import { TextSelection } from "@tiptap/pm/state";
 import {
@@ -152,6 +152,39 @@ export function SelectionTools({ editor, onLink, onComment }: SelectionToolsProp
       </div>
     </Floating>
   );
+}
+
+/** The only tool for selected text that cannot be edited. */
+export function CommentTool({ editor, onComment }: Omit<SelectionToolsProps, "onLink">) {
+  const isSelecting = useSelecting(editor);
+  const range = useEditorState(
+    editor,
+    ({ state: { selection, doc } }) =>
+      doc.textBetween(selection.from, selection.to).trim() === ""
+        ? null
+        : { from: selection.from, to: selection.to },
+    (a, b) => a?.from === b?.from && a?.to === b?.to,
+  );
+  // The editor keeps its selection when the page's moves elsewhere.
+  const isInText = useSyncExternalStore(
+    onSelectionChange,
+    () => !editor.isDestroyed && editor.view.dom.contains(getSelection()?.anchorNode ?? null),
+  );
+  if (range === null || !isInText || isSelecting) return null;
+  return (
+    <Floating editor={editor} {...range} side="above">
+      <div className="selection-tools">
+        <IconButton label={t("Comment", { context: "verb" })} onPress={onComment}>
+          <MessageSquarePlus aria-hidden />
+        </IconButton>
+      </div>
+    </Floating>
+  );
+}
+
+function onSelectionChange(listener: () => void): () => void {
+  document.addEventListener("selectionchange", listener);
+  return () => document.removeEventListener("selectionchange", listener);
 }
 
 /** Whether a mouse selection is in progress. The toolbar must not appear under the pointer. */

@@ -12,6 +12,7 @@ import { holdWhileComposing } from "../aids/composing.ts";
 import { plainTextOf } from "../../../model/content/plain-text.ts";
 import { nameCaret } from "./carets.ts";
 import { EditorSession } from "./editor-session.ts";
+import { tickWhileReading } from "./tick-while-reading.ts";
 import { Tools } from "./tools.tsx";
 import { LargeNoteGate } from "./large-note-gate.tsx";
 import "./editor.css";
@@ -23,6 +24,9 @@ export interface EditorViewProps {
   readonly note: OpenNote;
   readonly me: Me;
   readonly readOnly: boolean;
+  /** What the user may still do if it is read-only. */
+  readonly mayComment?: boolean;
+  readonly mayTick?: boolean;
   /** Called when the note turns out to have content from a newer version of the app. */
   readonly onStranger: () => void;
   /** Receives a function that focuses the editor. */
@@ -39,7 +43,16 @@ export function EditorView(props: EditorViewProps): React.ReactNode {
   );
 }
 
-function OpenEditor({ note, me, readOnly, onStranger, onReady, onUp }: EditorViewProps) {
+function OpenEditor({
+  note,
+  me,
+  readOnly,
+  mayComment = false,
+  mayTick = false,
+  onStranger,
+  onReady,
+  onUp,
+}: EditorViewProps) {
   const app = useApp();
   const space = useSpace();
   const host = useRef<HTMLDivElement>(null);
@@ -104,6 +117,11 @@ function OpenEditor({ note, me, readOnly, onStranger, onReady, onUp }: EditorVie
     if (editor !== undefined) nameCaret(note.awareness, { member: me.member, name: me.name });
   }, [editor, note, me.member, me.name]);
 
+  useEffect(
+    () => (mayTick && editor?.isDestroyed === false ? tickWhileReading(editor.view) : undefined),
+    [editor, mayTick],
+  );
+
   const pasting = paste?.kind === "pasting";
   const hadFocus = useRef(false);
   useEffect(() => {
@@ -142,6 +160,7 @@ function OpenEditor({ note, me, readOnly, onStranger, onReady, onUp }: EditorVie
             <Aids
               editor={editor}
               readOnly={readOnly}
+              mayComment={mayComment || !readOnly}
               isFinding={isFinding}
               note={note}
               onLink={() => setLinking(true)}

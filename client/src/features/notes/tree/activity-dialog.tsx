@@ -2,13 +2,14 @@
 import { useEffect, useState } from "react";
 import { t } from "../../../language/t.ts";
 import { useSpace } from "../../common/app-context.ts";
+import { showFailure } from "../../../ui/attempt.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { useMayWrite } from "../../common/may-write.ts";
 import { showNotice } from "../../../ui/notices.tsx";
 import { useNow, useObservable } from "../../../ui/observable.ts";
 import { formatDateTime } from "../../../ui/time-text.ts";
-import { describeActivity } from "./activity-text.ts";
+import { describeActivity, isAboutLock } from "./activity-text.ts";
 import type { NoteActivity } from "../../../runtime/notes/api.ts";
 import "./activity-dialog.css";
 
@@ -40,7 +41,7 @@ export function ActivityDialog({ onClose }: { readonly onClose: () => void }) {
             ? t("Undone for everyone.")
             : t("This cannot be undone because it was changed again."),
         ),
-      () => showNotice(t("Undo failed. Please try again.")),
+      (error: unknown) => showFailure(error, t("Undo failed. Please try again.")),
     );
   };
   const nameOf = (by: NoteActivity["by"]) =>
@@ -61,7 +62,7 @@ export function ActivityDialog({ onClose }: { readonly onClose: () => void }) {
                     {describeActivity(each, tree, nameOf(each.by))}
                   </span>
                   <span className="row-detail">{formatDateTime(each.timeMs, nowMs)}</span>
-                  {mayWrite && (
+                  {mayWrite && !isAboutLock(each) && (
                     <Button size="small" look="quiet" onPress={() => undo(each)}>
                       {t("Undo")}
                     </Button>

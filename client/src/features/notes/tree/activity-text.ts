@@ -1,6 +1,7 @@
 /** Describes a change to the note tree, to follow a member's name: "moved “Beds” to “Garden”". */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { NoteGesture } from "@skein/shared/catalog/catalog-history.ts";
+import { isLockField } from "@skein/shared/catalog/note-lock.ts";
 import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import { t } from "../../../language/t.ts";
 import { shownTitle } from "../../../model/note/note-labels.ts";
@@ -8,6 +9,10 @@ import { shownTitle } from "../../../model/note/note-labels.ts";
 /** "Ana archived “Bees”", or "archived “Bees”" without a member. */
 export const describeActivity = (gesture: NoteGesture, tree: NoteTree, member = ""): string =>
   sentenceFor(gesture, tree, member).trimStart();
+
+/** Such a change has no Undo, because not every member may unlock. */
+export const isAboutLock = ({ notes }: NoteGesture): boolean =>
+  notes.some(({ fields }) => fields.some(({ name }) => isLockField(name)));
 
 const titleOf = (title: unknown): string => shownTitle(typeof title === "string" ? title : "");
 
@@ -25,6 +30,14 @@ function sentenceFor({ notes }: NoteGesture, tree: NoteTree, member: string): st
         })
       : t("{member} created “{note}”", { member, note });
   }
+  const locked = field("locked");
+  if (locked !== undefined) {
+    return locked.after === undefined
+      ? t("{member} unlocked “{note}”", { member, note })
+      : t("{member} locked “{note}”", { member, note });
+  }
+  if (field("lockSeen") !== undefined)
+    return t("{member} accepted the changes to “{note}”", { member, note });
   const trashed = field("trashed");
   if (trashed !== undefined) {
     return trashed.after === true

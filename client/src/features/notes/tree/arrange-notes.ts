@@ -1,10 +1,11 @@
-/** Reorders notes and folders by dragging or by keyboard, with listeners on the whole list. */
+/** Selects notes and folders, and reorders them by dragging or by keyboard, with listeners on the whole list. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../../language/t.ts";
 import type { Space } from "../../../engine/space.ts";
 import { announce } from "../../../ui/announce.tsx";
 import { hasMod } from "../../../ui/keys.ts";
-import { showNotice } from "../../../ui/notices.tsx";
+import { showFailure } from "../../../ui/attempt.ts";
+import { selectNotes } from "../selection/select-notes.ts";
 import { placeBeside, placeByKey, type NotePlace, type Side } from "./note-places.ts";
 import { setOpen } from "./open-folders.ts";
 import { shownTitle } from "../../../model/note/note-labels.ts";
@@ -19,7 +20,15 @@ interface Over {
   readonly to: NotePlace;
 }
 
-export function arrangeNotes(list: HTMLElement, space: Space, signal: AbortSignal): void {
+export function arrangeNotes(
+  list: HTMLElement,
+  space: Space,
+  signal: AbortSignal,
+  mayReorder: boolean,
+): void {
+  if (signal.aborted) return;
+  selectNotes(list, space.tag, signal);
+  if (!mayReorder) return;
   let dragged: DocumentId | undefined;
   let over: Over | undefined;
   let opens: ReturnType<typeof setTimeout> | undefined;
@@ -104,8 +113,8 @@ export function arrangeNotes(list: HTMLElement, space: Space, signal: AbortSigna
 async function move(space: Space, note: DocumentId, to: NotePlace): Promise<boolean> {
   try {
     await space.catalog.moveNote(note, to.parent, to.place);
-  } catch {
-    showNotice(t("The note could not be moved. Please try again."));
+  } catch (error) {
+    showFailure(error, t("The note could not be moved. Please try again."));
     return false;
   }
   if (to.parent !== undefined) setOpen(space.tag, to.parent, true);

@@ -15,7 +15,7 @@ export interface NoteActions {
 export function useNoteActions(note: CatalogNote): NoteActions {
   const { id, title } = note;
   const space = useSpace();
-  const { go } = useAppNavigation();
+  const navigation = useAppNavigation();
   const name = shownTitle(title);
   return {
     name,
@@ -25,7 +25,7 @@ export function useNoteActions(note: CatalogNote): NoteActions {
     },
     trash() {
       const trashing = import("./note-gestures.ts").then(({ noteGestures }) =>
-        noteGestures(space, go, note).trash(),
+        noteGestures(space, navigation, note).trash(),
       );
       attempt(trashing, t("The note could not be moved. Please try again."));
     },

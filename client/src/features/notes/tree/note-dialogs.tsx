@@ -102,6 +102,7 @@ interface Target {
   readonly folder: DocumentId | undefined;
   readonly label: string;
   readonly depth: number;
+  readonly isLocked?: boolean;
 }
 
 /** The number of targets from which the search field is shown. */
@@ -111,12 +112,7 @@ const shownMax = 200;
 export function MoveNoteDialog({ note, onClose }: Closes & { readonly note: DocumentId }) {
   const space = useSpace();
   const tree = useObservable(space.catalog.tree);
-  const [typed, setTyped] = useState("");
   const title = shownTitle(tree.get(note)?.title);
-  const here = tree.parentOf(note);
-  const targets = targetsFor(tree, note);
-  const found = findIn(targets, typed);
-  const isLong = targets.length >= searchFieldMin;
   const move = ({ folder, label }: Target) => {
     const before = placeOfNote(tree, note);
     const failed = t("The note could not be moved. Please try again.");
@@ -135,10 +131,33 @@ export function MoveNoteDialog({ note, onClose }: Closes & { readonly note: Docu
       }),
       failed,
     );
-    onClose();
   };
   return (
-    <Dialog title={t("Move “{title}”", { title })} onClose={onClose}>
+    <FolderDialog
+      title={t("Move “{title}”", { title })}
+      notes={[note]}
+      onChoose={move}
+      onClose={onClose}
+    />
+  );
+}
+
+interface FolderDialogProps extends Closes {
+  readonly title: string;
+  readonly notes: readonly DocumentId[];
+  readonly onChoose: (target: Target) => void;
+}
+
+/** Asks where these notes should move. */
+export function FolderDialog({ title, notes, onChoose, onClose }: FolderDialogProps) {
+  const tree = useObservable(useSpace().catalog.tree);
+  const [typed, setTyped] = useState("");
+  const isHere = ({ folder }: Target): boolean => notes.every((id) => tree.parentOf(id) === folder);
+  const targets = targetsFor(tree, new Set(notes));
+  const found = findIn(targets, typed);
+  const isLong = targets.length >= searchFieldMin;
+  return (
+    <Dialog title={title} onClose={onClose}>
       <div className="dialog-content">
         {targets.length === 1 && (
           <p className="panel-quiet">
@@ -160,11 +179,14 @@ export function MoveNoteDialog({ note, onClose }: Closes & { readonly note: Docu
             <li key={target.folder ?? ""}>
               <BareButton
                 className="folders-one"
-                isDisabled={target.folder === here}
+                isDisabled={isHere(target) || target.isLocked}
                 style={{
                   paddingInlineStart: 12 + (typed === "" ? 16 * Math.min(target.depth, 8) : 0),
                 }}
-                onPress={() => move(target)}
+                onPress={() => {
+                  onChoose(target);
+                  onClose();
+                }}
               >
                 {target.folder === undefined ? (
                   <CornerLeftUp aria-hidden />
@@ -172,7 +194,10 @@ export function MoveNoteDialog({ note, onClose }: Closes & { readonly note: Docu
                   <Folder aria-hidden />
                 )}
                 <bdi className="row-label">{target.label}</bdi>
-                {target.folder === here && (
+                {target.isLocked && (
+                  <span className="folders-here">{t("Locked", { context: "note" })}</span>
+                )}
+                {isHere(target) && (
                   <span className="folders-here">{t("current", { context: "folder" })}</span>
                 )}
               </BareButton>
@@ -188,8 +213,8 @@ export function MoveNoteDialog({ note, onClose }: Closes & { readonly note: Docu
   );
 }
 
-/** Lists the folders that the note can move to, in list order. */
-function targetsFor(tree: NoteTree, note: DocumentId): Target[] {
+/** Lists the folders that the notes can move to, in list order. */
+function targetsFor(tree: NoteTree, notes: ReadonlySet<DocumentId>): Target[] {
   const targets: Target[] = [{ folder: undefined, label: t("Top level"), depth: 0 }];
   const open = tree
     .childrenOf(undefined)
@@ -197,9 +222,10 @@ function targetsFor(tree: NoteTree, note: DocumentId): Target[] {
     .map((each) => ({ each, depth: 0 }));
   for (let next = open.pop(); next !== undefined; next = open.pop()) {
     const { each, depth } = next;
-    if (each.id === note || !tree.isListed(each.id)) continue;
+    if (notes.has(each.id) || !tree.isListed(each.id)) continue;
     if (each.kind === "folder") {
-      targets.push({ folder: each.id, label: noteLabel(tree, each.id), depth });
+      const isLocked = tree.is("locked", each.id);
+      targets.push({ folder: each.id, label: noteLabel(tree, each.id), depth, isLocked });
     }
     for (const child of tree.childrenOf(each.id).toReversed()) {
       open.push({ each: child, depth: depth + 1 });

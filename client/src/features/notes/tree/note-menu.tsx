@@ -6,15 +6,12 @@ import { BareButton } from "../../../ui/bare-button.tsx";
 import { isComposing } from "../../../ui/keys.ts";
 import { later } from "../../../ui/later.tsx";
 import { Opener } from "../../../ui/menu.tsx";
-import { useMayWrite } from "../../common/may-write.ts";
 import { translatedTitle } from "../../../model/note/note-labels.ts";
 import type { NoteMenuProps } from "./note-popover.tsx";
 
 const NotePopover = later(async () => (await import("./note-popover.tsx")).NotePopover);
 
 export function NoteMenu(props: NoteMenuProps) {
-  const mayWrite = useMayWrite();
-  if (!mayWrite && props.note.kind === "folder") return null;
   const label = t("Options for {name}", { name: props.gestures.name });
   return (
     <Opener popup="menu" opened={(state) => <NotePopover label={label} {...props} {...state} />}>

@@ -11,6 +11,7 @@ import {
   Pencil,
   Plus,
   Smile,
+  SquareCheck,
   Star,
   StarOff,
   Trash2,
@@ -26,6 +27,8 @@ import { showNotice } from "../../../ui/notices.tsx";
 import { useObservable } from "../../../ui/observable.ts";
 import { useNewNote } from "./new-note.ts";
 import { documentOf, placeOf } from "../../../model/places/place.ts";
+import { lockEntry } from "../locking/lock-actions.tsx";
+import { toggleSelected } from "../selection/change-selection.ts";
 import type { NoteActions } from "./note-actions.ts";
 import { noteGestures } from "./note-gestures.ts";
 
@@ -44,7 +47,7 @@ export function NotePopover({
   const { id, kind, template } = note;
   const { show, go } = useAppNavigation();
   const space = useSpace();
-  const { duplicate, archive, trash } = noteGestures(space, go, note);
+  const { duplicate, archive, trash } = noteGestures(space, { go, show }, note);
   const { makeIn } = useNewNote();
   const mayWrite = useMayWrite();
   const isFavourite = useObservable(space.notes.favourites).includes(id);
@@ -80,49 +83,61 @@ export function NotePopover({
     const isShown = documentOf(placeOf(location.hash.slice(1))) === id;
     show({ kind: "save note", note: id, isShown });
   });
+  const isLocked = useObservable(space.catalog.tree).is("locked", id);
+  const select = entry(t("Select"), <SquareCheck aria-hidden />, () =>
+    toggleSelected(space.tag, id),
+  );
+  const copy = entry(t("Duplicate"), <Copy aria-hidden />, duplicate);
+  const share = entry(t("Who can see it"), <Lock aria-hidden />, () =>
+    show({ kind: "share note", note: id }),
+  );
+  const ofPage = (...entries: MenuEntry[]): MenuEntry[] => (kind === "folder" ? [] : entries);
   return (
     <MenuPopover
       {...popover}
       placement="bottom end"
       groups={
         !mayWrite
-          ? [[favourite, save]]
-          : [
-              ...(kind === "folder"
-                ? [
-                    [
-                      entry(t("New note inside"), <Plus aria-hidden />, () => makeIn(id)),
-                      entry(t("New folder inside"), <FolderPlus aria-hidden />, () =>
-                        show({ kind: "new folder", parent: id, audience: space.tag }),
-                      ),
-                    ],
-                  ]
-                : []),
-              [
-                entry(t("Rename"), <Pencil aria-hidden />, onRename),
-                entry(t("Icon"), <Smile aria-hidden />, () =>
-                  show({ kind: "note icon", note: id }),
-                ),
+          ? [[...ofPage(favourite, save), select]]
+          : isLocked
+            ? [
+                [
+                  ...ofPage(favourite, copy, asTemplate, share, save),
+                  lockEntry(space, note),
+                  select,
+                ],
+              ]
+            : [
                 ...(kind === "folder"
-                  ? []
-                  : [
-                      favourite,
-                      entry(t("Duplicate"), <Copy aria-hidden />, duplicate),
-                      asTemplate,
-                      entry(t("Who can see it"), <Lock aria-hidden />, () =>
-                        show({ kind: "share note", note: id }),
-                      ),
-                      save,
-                    ]),
-                entry(t("Move to a folder"), <FolderInput aria-hidden />, () =>
-                  show({ kind: "move note", note: id }),
-                ),
-              ],
-              [
-                entry(t("Archive"), <Archive aria-hidden />, archive),
-                { ...entry(t("Move to trash"), <Trash2 aria-hidden />, trash), isDangerous: true },
-              ],
-            ]
+                  ? [
+                      [
+                        entry(t("New note inside"), <Plus aria-hidden />, () => makeIn(id)),
+                        entry(t("New folder inside"), <FolderPlus aria-hidden />, () =>
+                          show({ kind: "new folder", parent: id, audience: space.tag }),
+                        ),
+                      ],
+                    ]
+                  : []),
+                [
+                  entry(t("Rename"), <Pencil aria-hidden />, onRename),
+                  entry(t("Icon"), <Smile aria-hidden />, () =>
+                    show({ kind: "note icon", note: id }),
+                  ),
+                  ...ofPage(favourite, copy, asTemplate, share, save),
+                  entry(t("Move to a folder"), <FolderInput aria-hidden />, () =>
+                    show({ kind: "move note", note: id }),
+                  ),
+                  lockEntry(space, note),
+                  select,
+                ],
+                [
+                  entry(t("Archive"), <Archive aria-hidden />, archive),
+                  {
+                    ...entry(t("Move to trash"), <Trash2 aria-hidden />, trash),
+                    isDangerous: true,
+                  },
+                ],
+              ]
       }
     />
   );

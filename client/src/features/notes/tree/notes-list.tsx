@@ -12,7 +12,7 @@ import {
   Share2,
 } from "lucide-react";
 import { isEmoji } from "@skein/shared/chat/amendment.ts";
-import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { CatalogNote } from "@skein/shared/catalog/catalog-view.ts";
 import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import { compareText } from "../../../language/format.ts";
@@ -38,6 +38,15 @@ import { ListTitle } from "../../common/list-title.tsx";
 import { shownSuffix, shownTitle } from "../../../model/note/note-labels.ts";
 import { hasGuests } from "../../../runtime/audiences/api.ts";
 import { newNoteFor } from "../../common/fresh-note.ts";
+import { later, Meanwhile } from "../../../ui/later.tsx";
+import { selectedNotes } from "../selection/selected-notes.ts";
+
+const loadSelection = () => import("../selection/selection-bar.tsx");
+const SelectionBar = later(async () => (await loadSelection()).SelectionBar);
+const SelectBox = later(async () => (await loadSelection()).SelectBox);
+
+const useIsSelecting = (space: SpaceTag): boolean =>
+  useShown(selectedNotes, (selection) => selection?.space === space);
 
 const noTimes = new Cell<ReadonlyMap<DocumentId, number>>(new Map());
 
@@ -97,6 +106,7 @@ function Section({ place, heading = false, audience, continues = false }: Sectio
     .filter(({ id, kind }) => kind === "page" && tree.isListed(id))
     .toSorted((a, b) => compareText(a.title, b.title));
   const isEmpty = !tree.notes.some(({ id }) => tree.isListed(id));
+  const isSelecting = useIsSelecting(space.tag);
   const Title = heading ? "h1" : "h2";
   return (
     <section
@@ -180,6 +190,11 @@ function Section({ place, heading = false, audience, continues = false }: Sectio
           <PageLink place={place} list="trash" icon={<Trash2 aria-hidden />} label={t("Trash")} />
         )}
       </ul>
+      {isSelecting && (
+        <Meanwhile>
+          <SelectionBar />
+        </Meanwhile>
+      )}
     </section>
   );
 }
@@ -216,23 +231,23 @@ function PageLink({ place, list, icon, label }: PageLinkProps) {
   );
 }
 
-/** Loads reordering after the first paint. If that fails, the menu can still move notes. */
-function useArranging(mayWrite: boolean): RefObject<HTMLUListElement | null> {
+/** Loads selecting and reordering after the first paint. If that fails, the menu still offers both. */
+function useArranging(mayReorder: boolean): RefObject<HTMLUListElement | null> {
   const list = useRef<HTMLUListElement>(null);
   const space = useSpace();
   const { app } = useAppNavigation();
-  const isWanted = !useDefersPreloads() && mayWrite;
+  const isWanted = !useDefersPreloads();
   useEffect(() => {
     if (!isWanted) return undefined;
     const over = new AbortController();
     void app.shown
       .then(() => import("./arrange-notes.ts"))
       .then(({ arrangeNotes }) => {
-        if (list.current !== null) arrangeNotes(list.current, space, over.signal);
+        if (list.current !== null) arrangeNotes(list.current, space, over.signal, mayReorder);
       })
       .catch(() => {});
     return () => over.abort();
-  }, [app, space, isWanted]);
+  }, [app, space, isWanted, mayReorder]);
   return list;
 }
 
@@ -315,6 +330,7 @@ const NoteRow = memo(function NoteRow({ note, suffix, isCurrent, isExpanded }: N
   const { id, title, kind } = note;
   const row = useRef<HTMLDivElement>(null);
   const isShared = useShown(space.guestLinks, (links) => hasGuests(links, id));
+  const isSelecting = useIsSelecting(space.tag);
   if (renames) {
     return (
       <div className="row" ref={row}>
@@ -335,9 +351,12 @@ const NoteRow = memo(function NoteRow({ note, suffix, isCurrent, isExpanded }: N
     </span>
   );
   const label = (
-    <bdi className={`row-label${title.trim() === "" ? " row-untitled" : ""}`}>
-      {actions.name + suffix}
-    </bdi>
+    <>
+      <bdi className={`row-label${title.trim() === "" ? " row-untitled" : ""}`}>
+        {actions.name + suffix}
+      </bdi>
+      {note.locked && <Lock className="row-sign" aria-label={t("Locked", { context: "note" })} />}
+    </>
   );
   const onKeyDown = ({ key }: React.KeyboardEvent) => {
     if (!mayWrite) return;
@@ -346,6 +365,11 @@ const NoteRow = memo(function NoteRow({ note, suffix, isCurrent, isExpanded }: N
   };
   return (
     <div className="row" ref={row}>
+      {isSelecting && (
+        <Meanwhile>
+          <SelectBox note={id} name={actions.name} />
+        </Meanwhile>
+      )}
       {kind === "folder" ? (
         <BareButton
           className="row-link"

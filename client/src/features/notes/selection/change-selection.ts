@@ -1,0 +1,36 @@
+/** Adds notes to the selection, and removes them. */
+import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
+import { type NoteSelection, selectedNotes } from "./selected-notes.ts";
+
+export function selectionIn(space: SpaceTag): NoteSelection | undefined {
+  const selection = selectedNotes.get();
+  return selection?.space === space ? selection : undefined;
+}
+
+export function toggleSelected(space: SpaceTag, note: DocumentId): void {
+  const notes = new Set(selectionIn(space)?.notes);
+  if (!notes.delete(note)) notes.add(note);
+  selectedNotes.set(notes.size === 0 ? undefined : { space, notes, anchor: note });
+}
+
+/**
+ * Selects the rows from the anchor to `to`, in place of the range that touched the anchor before.
+ * @param start the anchor if nothing is selected yet.
+ */
+export function selectRange(
+  space: SpaceTag,
+  rows: readonly DocumentId[],
+  start: DocumentId,
+  to: DocumentId,
+): void {
+  const selection = selectionIn(space);
+  const anchor = [selection?.anchor, start].find((id) => id && rows.includes(id)) ?? to;
+  const notes = new Set(selection?.notes);
+  const [from, end] = [rows.indexOf(anchor), rows.indexOf(to)];
+  for (const side of [rows.slice(from + 1), rows.slice(0, from).reverse()])
+    for (const id of side) if (!notes.delete(id)) break;
+  for (const id of rows.slice(Math.min(from, end), Math.max(from, end) + 1)) notes.add(id);
+  selectedNotes.set({ space, notes, anchor });
+}
+
+export const clearSelection = (): void => selectedNotes.set(undefined);
