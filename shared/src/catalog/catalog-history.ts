@@ -31,21 +31,24 @@ export interface NoteGesture {
   /** The hash of the Automerge change. */
   readonly hash: string;
   readonly actor: string;
+  /** Its place among the actor's changes, from 1. */
+  readonly seq: number;
   /** By the author's clock. */
   readonly timeMs: number;
   readonly notes: readonly ChangedNote[];
 }
 
-/** Lists the actions on notes, newest first. Changes to channels are omitted. */
+/** Lists the actions on notes after the heads `since`, newest first. Channels are omitted. */
 export function noteGestures(
   handle: Handle,
   items: CatalogItems,
   notes: readonly DocumentId[],
   countMax: number,
+  since: readonly string[],
 ): readonly NoteGesture[] {
   const byPlace = notesByPlace(items, notes);
   const gestures: NoteGesture[] = [];
-  const changes = handle.getChangesMeta([]);
+  const changes = handle.getChangesMeta([...since]);
   for (let at = changes.length - 1; at >= 0 && gestures.length < countMax; at--) {
     const gesture = gestureOf(handle, items, changes[at]?.hash ?? "", byPlace);
     if (gesture !== undefined && gesture.notes.length > 0) gestures.push(gesture);
@@ -95,7 +98,7 @@ function gestureOf(
 ): NoteGesture | undefined {
   const change = handle.getDecodedChangeByHash(hash);
   if (change === null) return undefined;
-  const { actor, time, startOp, deps, ops } = change;
+  const { actor, seq, time, startOp, deps, ops } = change;
   const notes = new Map<DocumentId, { isNew: boolean; fields: Map<string, ChangedField> }>();
   for (const [at, { action, obj, key: wholeKey, value }] of ops.entries()) {
     const made = action === "makeMap" ? byPlace.get(`${startOp + at}@${actor}`) : undefined;
@@ -117,6 +120,7 @@ function gestureOf(
   return {
     hash,
     actor,
+    seq,
     timeMs: time * 1_000,
     notes: [...notes].map(([id, { isNew, fields }]) => ({
       id,

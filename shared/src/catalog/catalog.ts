@@ -461,9 +461,14 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
     });
   }
 
-  /** Lists the user actions on notes, newest first. */
-  history(countMax: number): readonly NoteGesture[] {
-    return noteGestures(this.#document.handle, this.#items, [...this.#notes.keys()], countMax);
+  /** Lists the user actions on notes after the heads `since`, newest first. */
+  history(countMax: number, since: readonly string[] = []): readonly NoteGesture[] {
+    const notes = [...this.#notes.keys()];
+    return noteGestures(this.#document.handle, this.#items, notes, countMax, since);
+  }
+
+  hasChange(hash: string): boolean {
+    return this.#document.handle.getChangeMetaByHash(hash) !== null;
   }
 
   /**

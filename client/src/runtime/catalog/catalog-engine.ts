@@ -229,8 +229,12 @@ export class CatalogEngine {
     return [...last.values()];
   }
 
-  history(countMax: number): readonly NoteGesture[] {
-    return this.#catalog.history(countMax);
+  history(countMax: number, since?: readonly string[]): readonly NoteGesture[] {
+    return this.#catalog.history(countMax, since);
+  }
+
+  hasChange(hash: string): boolean {
+    return this.#catalog.hasChange(hash);
   }
 
   /** Undefined while a local edit has not yet been read back from the log. */

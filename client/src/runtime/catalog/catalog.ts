@@ -210,6 +210,10 @@ export class SpaceCatalog {
     return this.#view.get().notes.some(({ published }) => published !== undefined);
   }
 
+  get heads(): readonly string[] {
+    return this.#view.get().heads;
+  }
+
   newNoteId(): DocumentId {
     return this.#newId();
   }
@@ -347,7 +351,7 @@ export class SpaceCatalog {
    * ignores.
    */
   async storedChannel(channel: DocumentId): Promise<CatalogChannel | undefined> {
-    return channelIn((await this.#pulled()).view, channel);
+    return channelIn((await this.pulled()).view, channel);
   }
 
   /**
@@ -384,7 +388,7 @@ export class SpaceCatalog {
   ): Promise<readonly ChannelWrite[]> {
     const { device, tag, documents } = this.#core;
     const updates = (await device.models.document(tag, documents.catalog)).updates.filter(isWanted);
-    return updates.length === 0 ? [] : (await this.#pulled()).channelWrites(channel, updates);
+    return updates.length === 0 ? [] : (await this.pulled()).channelWrites(channel, updates);
   }
 
   /** The changes that members made to the note tree, newest first. */
@@ -500,7 +504,8 @@ export class SpaceCatalog {
     else await this.untilCurrent();
   }
 
-  async #pulled(): Promise<CatalogEngine> {
+  /** The engine, with every applied change. */
+  async pulled(): Promise<CatalogEngine> {
     const engine = await this.#load();
     if (await engine.pull()) return engine;
     await this.untilCurrent();

@@ -10,7 +10,7 @@ const tree = new NoteTree([noteOf(beds, { title: "Beds" }), noteOf(garden, { tit
 const words = (...fields: readonly [string, ChangedField["before"], ChangedField["after"]][]) =>
   describeActivity(
     {
-      ...{ hash: "", actor: "", timeMs: 0 },
+      ...{ hash: "", actor: "", seq: 1, timeMs: 0 },
       notes: [
         {
           ...{ id: beds, isNew: false },

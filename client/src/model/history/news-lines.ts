@@ -1,0 +1,75 @@
+/** Groups the unseen changes to notes into the lines of *Unread*. Pure. */
+import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
+import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
+import type { ChangeSize } from "./change-size.ts";
+
+export interface NoteNews {
+  /** `imported`: it was added together with others. */
+  readonly kind: "added" | "imported" | "changed" | "trashed";
+  readonly note: DocumentId;
+  readonly by: readonly MemberId[];
+  /** By the author's clock. */
+  readonly atMs: number;
+  /** Undefined if it is not measured yet, or this device lacks the earlier text. */
+  readonly size?: ChangeSize | undefined;
+}
+
+export interface NewsLine {
+  /** `rows` are those of one list. `imported` and `added` are one member's new notes. */
+  readonly kind: "note" | "rows" | "imported" | "added";
+  /** Unique in a space, and the name under which the line is marked as read. */
+  readonly scope: string;
+  /** The note or list that the line opens. */
+  readonly note: DocumentId | undefined;
+  readonly by: readonly MemberId[];
+  readonly atMs: number;
+  readonly items: readonly NoteNews[];
+}
+
+/** Scripts and folder sync add notes one at a time. More than these by one member are one line. */
+const addedLinesMax = 20;
+
+export const groupScope = (kind: "rows" | "imported" | "added", of: string | undefined): string =>
+  `${kind}-${of ?? ""}`;
+
+/** The list of which the note is a row. */
+export function listOf(tree: NoteTree, note: DocumentId): DocumentId | undefined {
+  const parent = tree.parentOf(note);
+  return parent !== undefined && tree.get(parent)?.kind === "page" ? parent : undefined;
+}
+
+/** Newest first. */
+export function newsLines(tree: NoteTree, news: readonly NoteNews[]): NewsLine[] {
+  const imported = new Set(news.filter(({ kind }) => kind === "imported").map(({ note }) => note));
+  const added = Map.groupBy(
+    news.filter(({ kind, note }) => kind === "added" && listOf(tree, note) === undefined),
+    ({ by }) => by[0],
+  );
+  const lineOf = ({ kind, note, by }: NoteNews): Pick<NewsLine, "kind" | "scope" | "note"> => {
+    const list = listOf(tree, note);
+    if (list !== undefined && !(kind === "imported" && imported.has(list)))
+      return { kind: "rows", scope: groupScope("rows", list), note: list };
+    if (kind === "imported" || (kind === "added" && (added.get(by[0])?.length ?? 0) > addedLinesMax))
+      return { kind, scope: groupScope(kind, by[0]), note: undefined };
+    return { kind: "note", scope: note, note };
+  };
+  const lines = new Map<string, NewsLine & { by: MemberId[]; items: NoteNews[] }>();
+  for (const item of news.toSorted((a, b) => b.atMs - a.atMs)) {
+    const head = lineOf(item);
+    const line = lines.get(head.scope) ?? { ...head, atMs: item.atMs, by: [], items: [] };
+    lines.set(head.scope, line);
+    line.items.push(item);
+    line.by.push(...item.by.filter((member) => !line.by.includes(member)));
+  }
+  return [...lines.values()];
+}
+
+/** The notes of these lines, and the folders and lists above them. */
+export function markedNotes(tree: NoteTree, lines: readonly NewsLine[]): Set<DocumentId> {
+  const marked = new Set<DocumentId>();
+  for (const { note } of lines.flatMap(({ items }) => items)) {
+    let at: DocumentId | undefined = note;
+    for (; at !== undefined && !marked.has(at); at = tree.parentOf(at)) marked.add(at);
+  }
+  return marked;
+}
