@@ -409,7 +409,9 @@ async function wayBack(ana: DeviceTab, ben: DeviceTab, screen: Screens): Promise
   const away = page.getByRole("article", { name: "While you were away" });
   await expect(away.locator("ins")).toContainText(["Gloves"]);
   await screen.check("what was changed meanwhile");
-  await page.getByRole("button", { name: "All versions" }).click();
+  await page.getByRole("button", { name: "Back to the note" }).click();
+  await page.getByRole("button", { name: "Note options" }).click();
+  await page.getByRole("menuitem", { name: "History" }).click();
   await page.locator(".version-row").nth(1).click();
   await page.getByRole("button", { name: "Restore this version" }).click();
   for (const { editor } of [ana, ben]) await expect(editor).not.toContainText("Gloves");

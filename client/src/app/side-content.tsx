@@ -46,7 +46,7 @@ function panelOf(side: Side): React.ReactNode {
     case "files":
       return <FilesPanel channel={side.channel} />;
     case "history":
-      return <HistoryPanel key={side.note} note={side.note} startsAway={side.isAway} />;
+      return <HistoryPanel key={side.note} note={side.note} />;
     case "comments":
       return <CommentsPanel key={side.note} note={side.note} />;
     case "mentions":

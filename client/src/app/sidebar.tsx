@@ -45,18 +45,22 @@ export function SidebarContent({ place }: { readonly place: Place }) {
       <div className="sidebar-lists">
         {!isGuest && (
           <>
-            <div>
+            <div className="sidebar-pages">
               <UnreadLink place={place} />
               <TasksLink place={place} />
               <AgendaLink place={place} />
               <SavedLink place={place} />
             </div>
-            <ChannelsList place={place} />
-            <DirectList place={place} />
-            <NotesList place={place} />
+            <div className="sidebar-part">
+              <ChannelsList place={place} />
+              <DirectList place={place} />
+            </div>
           </>
         )}
-        <MembersList />
+        <div className="sidebar-part">
+          {!isGuest && <NotesList place={place} />}
+          <MembersList />
+        </div>
       </div>
       <div className="sidebar-foot">
         <InviteButton />

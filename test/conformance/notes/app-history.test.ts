@@ -485,7 +485,8 @@ it("shows who changed a note since the user last viewed it, and which versions a
   const note = await ana.space.notes.open(await ana.space.catalog.createNote("Plans"));
   await write(ana, note, "Carrots");
   const his = await ben.space.notes.open(note.id);
-  expect(his.changedBy).toEqual([]);
+  const unread = await ben.space.unreadNotes();
+  expect(await unread.changesIn(note.id)).toBeUndefined();
   await vi.waitFor(() => {
     expect(ben.space.reads.mark(note.id).size).toBeGreaterThan(0);
     expect(linesOf(his)).toEqual(["Carrots"]);
@@ -494,13 +495,14 @@ it("shows who changed a note since the user last viewed it, and which versions a
   await write(ana, note, "Beans");
   const again = await vi.waitFor(async () => {
     const opened = await ben.space.notes.open(note.id);
-    if (opened.changedBy.length === 0) {
+    const changes = await unread.changesIn(note.id);
+    if (changes === undefined) {
       await opened.close();
       throw new Error("nothing new yet");
     }
-    return opened;
+    return changes;
   }, eventually);
-  expect(again.changedBy).toEqual([ana.space.core.me]);
+  expect(again.by).toEqual([ana.space.core.me]);
   // Opening the comments after reading the note does not count as a new visit.
   const isRead = () => ben.space.reads.mark(note.id).get(ana.space.core.replica);
   await vi.waitFor(() => expect(isRead()).toBe(ana.space.core.head.get()), eventually);

@@ -56,7 +56,7 @@ const noteOf = (session: NoteSession<Peer>, awareness: Awareness): OpenNote => (
   ...{ id: "00" as DocumentId, doc: session.doc, fragment: "content", awareness },
   level: new Cell({ level: "none", otherDevices: 0, seenBy: [] }),
   ...{ readOnly: new Cell(false), trouble: new Cell(undefined) },
-  ...{ files: undefined as never, changedBy: [], close: () => Promise.resolve() },
+  ...{ files: undefined as never, close: () => Promise.resolve() },
   cover: () => () => {},
   hold: () => {},
 });

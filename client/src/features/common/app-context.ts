@@ -114,8 +114,7 @@ export type Side =
   | { readonly kind: "members" }
   | { readonly kind: "sync" }
   | { readonly kind: "files"; readonly channel: DocumentId }
-  /** `isAway` opens the changes that others made since the user last viewed the note. */
-  | { readonly kind: "history"; readonly note: DocumentId; readonly isAway: boolean }
+  | { readonly kind: "history"; readonly note: DocumentId }
   | { readonly kind: "comments"; readonly note: DocumentId }
   /** The notes that link to this one. */
   | { readonly kind: "mentions"; readonly note: DocumentId }

@@ -11,7 +11,7 @@ import { formatNames } from "../../language/formatting.ts";
 import { useNow, useObservable } from "../../ui/observable.ts";
 import { formatDay, sameDay } from "../../ui/time-text.ts";
 import { useOpen } from "../../ui/use-open.ts";
-import { UnseenChangesView, VersionView } from "./version-view.tsx";
+import { VersionView } from "./version-view.tsx";
 import { authorsText, versionTimeText } from "./version-text.ts";
 import type { NoteHistory, NoteVersion } from "../../runtime/history/api.ts";
 import { PanelHead } from "../common/panel-head.tsx";
@@ -19,13 +19,11 @@ import "./history-panel.css";
 
 export interface HistoryPanelProps {
   readonly note: DocumentId;
-  /** Whether to start with the changes that others made since the user last viewed the note. */
-  readonly startsAway: boolean;
 }
 
 const close = (history: NoteHistory) => history.close();
 
-export function HistoryPanel({ note, startsAway }: HistoryPanelProps) {
+export function HistoryPanel({ note }: HistoryPanelProps) {
   const space = useSpace();
   const open = useCallback(() => space.history.open(note), [space, note]);
   const history = useOpen(open, close);
@@ -38,7 +36,7 @@ export function HistoryPanel({ note, startsAway }: HistoryPanelProps) {
             {t("The history could not be loaded. Close it and try again.")}
           </p>
         )}
-        {history.kind === "open" && <Versions history={history.value} startsAway={startsAway} />}
+        {history.kind === "open" && <Versions history={history.value} />}
       </div>
     </>
   );
@@ -46,22 +44,16 @@ export function HistoryPanel({ note, startsAway }: HistoryPanelProps) {
 
 interface VersionsProps {
   readonly history: NoteHistory;
-  readonly startsAway: boolean;
 }
 
-/** The value of `shown`, otherwise a version's key, that selects all unseen changes at once. */
-const allNew = "new";
-
-function Versions({ history, startsAway }: VersionsProps) {
+function Versions({ history }: VersionsProps) {
   const versions = useObservable(history.versions);
   const named = useObservable(history.named);
-  const [shown, setShown] = useState(startsAway ? allNew : undefined);
+  const [shown, setShown] = useState<string>();
   /** The version whose row gets the focus when the user returns to the list. */
   const [focusKey, setLeft] = useState<string>();
   const version = [...versions, ...named].find(({ key }) => key === shown);
-  const hasNew = versions.some(({ isNew }) => isNew);
-  const isAway = shown === allNew && hasNew;
-  if (version !== undefined || isAway) {
+  if (version !== undefined) {
     return (
       <>
         <div>
@@ -79,9 +71,6 @@ function Versions({ history, startsAway }: VersionsProps) {
             {t("All versions")}
           </Button>
         </div>
-        {version === undefined ? (
-          <UnseenChangesView history={history} />
-        ) : (
           <VersionView
             key={version.key}
             history={history}
@@ -92,7 +81,6 @@ function Versions({ history, startsAway }: VersionsProps) {
               setShown(undefined);
             }}
           />
-        )}
       </>
     );
   }
@@ -101,11 +89,6 @@ function Versions({ history, startsAway }: VersionsProps) {
   }
   return (
     <>
-      {hasNew && (
-        <div>
-          <Button onPress={() => setShown(allNew)}>{t("What changed while you were away")}</Button>
-        </div>
-      )}
       {named.length > 0 && (
         <section className="panel-section" aria-labelledby="named-versions">
           <h3 id="named-versions" className="panel-heading">

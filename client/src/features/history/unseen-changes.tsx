@@ -12,10 +12,10 @@ import { changeSizeOf } from "../../model/history/change-size.ts";
 import { compare } from "../../model/history/compare.ts";
 import { shownTitle } from "../../model/note/note-labels.ts";
 import { growsPastLimit } from "../../model/note/note-size.ts";
-import type { UnseenChanges } from "../../runtime/unread/api.ts";
+import type { UnreadNotes, UnseenChanges } from "../../runtime/unread/api.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { focusWhenFree } from "../../ui/focus-when-free.ts";
-import { useObservable, useShown } from "../../ui/observable.ts";
+import { useMaybeObservable, useObservable, useShown } from "../../ui/observable.ts";
 import { useSpace } from "../common/app-context.ts";
 import { changesRequest } from "../unread/changes-request.ts";
 import { actionText, sizeTexts } from "../unread/note-news-text.ts";
@@ -38,7 +38,7 @@ export function ChangedWhileAway({ note }: { readonly note: DocumentId }): React
   );
   const close = (): void => {
     setStep("done");
-    focusWhenFree(() => document.querySelector('[aria-haspopup="menu"]:is(.bar *)'));
+    focusWhenFree(() => document.querySelector('.bar > [aria-haspopup="menu"]'));
   };
   if (step === "shown") return <Changes note={note} changes={changes} names={names} onClose={close} />;
   return (
@@ -59,32 +59,18 @@ export function ChangedWhileAway({ note }: { readonly note: DocumentId }): React
 /** They are read again once the device has caught up, but not for edits that the user watches. */
 function useUnseenChanges(note: DocumentId): UnseenChanges | undefined {
   const space = useSpace();
+  const [unread, setUnread] = useState<UnreadNotes>();
   const [changes, setChanges] = useState<UnseenChanges>();
-  const isInSync = useShown(space.sync, ({ equal }) => equal);
-  const [hasCaughtUp, setCaughtUp] = useState(isInSync);
-  if (isInSync && !hasCaughtUp) setCaughtUp(true);
   const isPrivate = useObservable(space.kind) === "private notes";
+  const hasCaughtUp = useMaybeObservable(unread?.hasCaughtUp);
+  // The note itself reports if it cannot be read.
   useEffect(() => {
-    if (isPrivate) return undefined;
-    let isOver = false;
-    // The note itself reports if it cannot be read.
-    space
-      .unreadNotes()
-      .then((unread) => unread.changesIn(note))
-      .then(
-        (read) => isOver || setChanges(read),
-        () => {},
-      );
-    return () => void (isOver = true);
-  }, [space, note, isPrivate, hasCaughtUp]);
+    if (!isPrivate) space.unreadNotes().then(setUnread, () => {});
+  }, [space, isPrivate]);
+  useEffect(() => unread?.view(note), [unread, note]);
   useEffect(() => {
-    if (isPrivate) return undefined;
-    const viewing = space.unreadNotes().then(
-      (unread) => unread.view(note),
-      () => undefined,
-    );
-    return () => void viewing.then((stop) => stop?.());
-  }, [space, note, isPrivate]);
+    unread?.changesIn(note).then(setChanges, () => {});
+  }, [unread, note, hasCaughtUp]);
   return changes;
 }
 

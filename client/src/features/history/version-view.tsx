@@ -11,7 +11,7 @@ import { useNow, useObservable } from "../../ui/observable.ts";
 import { formatDateTime } from "../../ui/time-text.ts";
 import { compare, type Shown, withAuthors } from "../../model/history/compare.ts";
 import { personClass, ShownText } from "./shown-text.tsx";
-import { authorsText, bylineText } from "./version-text.ts";
+import { bylineText } from "./version-text.ts";
 import type {
   Author,
   NoteHistory,
@@ -86,27 +86,6 @@ export function VersionView({ history, version, onGone }: VersionProps) {
         version={version.key}
         other={look === "before" ? before?.key : versions[0]?.key}
       />
-    </article>
-  );
-}
-
-/** Shows, as one diff, everything that others changed since the user last viewed the note. */
-export function UnseenChangesView({ history }: Pick<VersionProps, "history">) {
-  const versions = useObservable(history.versions);
-  const news = versions.filter(({ isNew }) => isNew);
-  const people = new Map(news.flatMap((each) => each.people).map((each) => [each.id, each]));
-  const seen = versions.find(({ isNew }) => !isNew);
-  return (
-    <article className="stack-loose" aria-labelledby="version-title">
-      <header className="version-head">
-        <h3 id="version-title" className="row-title">
-          {t("While you were away")}
-        </h3>
-        <p className="text-aside">
-          {t("{names} changed this note.", { names: authorsText([...people.values()]) })}
-        </p>
-      </header>
-      <Compared history={history} look="before" version={versions[0]?.key} other={seen?.key} />
     </article>
   );
 }

@@ -8,7 +8,7 @@ import { useAppNavigation, useSpace } from "../common/app-context.ts";
 import { useHasLinkEnded } from "../common/is-guest-space.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { usePhone } from "../../ui/media.ts";
-import { useNow, useObservable } from "../../ui/observable.ts";
+import { useLate, useNow, useObservable } from "../../ui/observable.ts";
 import { Shape, type ShapeName } from "../../ui/shape.tsx";
 import { isCalm, pillAside, pillLabel, type PillState } from "./pill-state.ts";
 import { usePill } from "./use-pill.ts";
@@ -34,7 +34,9 @@ function Pill() {
   const aside = pillAside(state);
   // The bar below already says that the user was removed.
   const isRemoved = useObservable(useSpace().isRemoved);
-  const isIcon = usePhone() && (isCalm(state) || isRemoved);
+  // A strip during the first attempt would vanish on connecting, and move the page under a finger.
+  const isStarting = !useLate(5_000) && state.kind === "retrying" && state.retryAtMs === undefined;
+  const isIcon = usePhone() && (isCalm(state) || isStarting || isRemoved);
   const isOpen = side?.kind === "sync";
   // Announce only when the kind of state changes, not on every second of a countdown.
   const { kind } = state;

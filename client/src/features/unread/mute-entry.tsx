@@ -22,7 +22,7 @@ function setMuted(space: Space, note: DocumentId, isMuted: boolean): void {
       run: () => setMuted(space, note, false),
     });
   };
-  attempt(save(), t("The setting could not be saved. Please try again."));
+  attempt(save(), t("That could not be saved. Please try again."));
 }
 
 export const muteEntry = (space: Space, note: DocumentId, label = t("Mute changes")): MenuEntry => ({

@@ -50,7 +50,7 @@ interface LineProps extends LineContext {
 }
 
 export const markAsRead = (work: Promise<unknown> | undefined): void =>
-  work && attempt(work, t("The setting could not be saved. Please try again."));
+  work && attempt(work, t("That could not be saved. Please try again."));
 
 export function NoteLine({ line, onGone, ...context }: LineProps): ReactNode {
   const { space, unread } = context.of;

@@ -96,8 +96,6 @@ export interface OpenNote {
   /** Set when changes could not be stored (storage full). They stay in memory and are retried. */
   readonly trouble: Observable<Trouble | undefined>;
   readonly files: NoteFiles;
-  /** The members who changed the note since the user last viewed it, if the user ever did. */
-  readonly changedBy: readonly MemberId[];
   /** Whether one of the user's devices had written in the note when it was opened. */
   readonly hasOwnEdits?: boolean;
   /** Marks this view as obscured. Nothing counts as seen until the returned function is called. */

@@ -5,7 +5,6 @@
  */
 import type * as Y from "yjs";
 import type { Awareness } from "y-protocols/awareness";
-import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import { NoteAuthors } from "@skein/shared/read-models/authored-updates.ts";
 import type { DocumentState, Snapshot, TailUpdate } from "@skein/shared/device/tail-rows.ts";
 import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
@@ -189,7 +188,7 @@ export class LiveNote {
   }
 
   /** The part of `OpenNote` that all handles to this note share. */
-  get shared(): Omit<OpenNote, "changedBy" | "cover" | "close"> {
+  get shared(): Omit<OpenNote, "cover" | "close"> {
     const { id, fragment, doc, awareness, level, readOnly, trouble, files } = this;
     const hold = (isHeld: boolean): void => this.#feed.hold(isHeld);
     const hasOwnEdits = [...this.#options.core.ownReplicas()].some((own) => this.#vector.has(own));
@@ -215,17 +214,6 @@ export class LiveNote {
    */
   get isEnded(): boolean {
     return this.#ended || this.#hasRefusedEdit || this.#couldWrite !== this.#options.core.mayWrite;
-  }
-
-  /** The other members who edited the note after `seen`. Empty if the user has never read it. */
-  changedSince(seen: VersionVector): readonly MemberId[] {
-    const { core } = this.#options;
-    if (seen.size === 0) return [];
-    const own = core.ownReplicas();
-    const changed = [...this.#vector].flatMap(([replica, seq]) =>
-      own.has(replica) || seq <= (seen.get(replica) ?? 0) ? [] : (core.memberOf(replica) ?? []),
-    );
-    return [...new Set(changed)];
   }
 
   /** Sends the local cursor again. */

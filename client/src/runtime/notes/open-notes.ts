@@ -3,7 +3,7 @@
  * opened. Also exchanges their cursors with other tabs and devices.
  */
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
-import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { CarriedNote } from "../bridge/carrier.ts";
 import type { OpenNote } from "./api.ts";
 import { namesBeside } from "../../engine/core/beside-database.ts";
@@ -67,10 +67,9 @@ export class OpenNotes {
   async open(note: DocumentId): Promise<OpenNote> {
     const { live, leave } = await this.#join(note);
     const seen = this.#space.reads.mark(note);
-    const changedBy = live.changedSince(seen);
     // In a note that the user has never read, nothing is highlighted as new.
     this.#seenBefore.set(note, seen.size === 0 ? undefined : seen);
-    return { ...handleOf(live, changedBy, leave), readOnly: this.#readOnly(live) };
+    return { ...handleOf(live, leave), readOnly: this.#readOnly(live) };
   }
 
   /**
@@ -186,7 +185,6 @@ export class OpenNotes {
 /** Creates a handle that its caller closes independently of other handles. */
 function handleOf(
   live: LiveNote,
-  changedBy: readonly MemberId[],
   leave: () => Promise<void>,
 ): OpenNote {
   let left: Promise<void> | undefined;
@@ -200,7 +198,6 @@ function handleOf(
   count(0);
   return {
     ...live.shared,
-    changedBy,
     cover() {
       count(1);
       return () => count(-1);

@@ -43,6 +43,8 @@ export class UnreadNotes {
   readonly list = new Cell<UnreadNoteList>({ state: "reading", lines: [], marked: new Set() });
   /** The notes and folders that the user has muted, without those inside them. */
   readonly muted: Observable<ReadonlySet<DocumentId>>;
+  /** False until this tab has first caught up with the space. */
+  readonly hasCaughtUp: Cell<boolean>;
   readonly #space: Space;
   readonly #stored: StoredUnreadNotes;
   readonly #seen: Observable<SeenNotes>;
@@ -56,7 +58,6 @@ export class UnreadNotes {
   #blocked: string;
   /** Whether `#stale` is known to have every changed note. */
   #isCompared = false;
-  #wasInSync: boolean;
   #watchers = 0;
   #queue: Promise<void> = Promise.resolve();
 
@@ -73,7 +74,7 @@ export class UnreadNotes {
     this.#space = space;
     this.#stored = stored;
     this.#blocked = blockedIn(core);
-    this.#wasInSync = core.catchUp.isInSync.get();
+    this.hasCaughtUp = new Cell(core.catchUp.isInSync.get());
     this.#seen = derived([engine.settings], (settings) => seenNotesIn(settings ?? new Map(), tag));
     this.muted = derived([this.#seen], ({ muted }) => muted);
     this.#soon = scheduler.coalesce(refreshEveryMs, () => this.#refresh(), "unread notes");
@@ -98,10 +99,8 @@ export class UnreadNotes {
         stored.tree = undefined;
         changed();
       }),
-      core.catchUp.isInSync.subscribe(() => {
-        if (!this.#wasInSync) this.#soon.request();
-        this.#wasInSync = true;
-      }),
+      core.catchUp.isInSync.subscribe(() => this.hasCaughtUp.set(true)),
+      this.hasCaughtUp.subscribe(() => this.#soon.request()),
       catalog.tree.subscribe(() => this.#soon.request()),
       this.#seen.subscribe(() => this.#soon.request()),
       core.registersVersion.subscribe(marksChanged),
@@ -241,7 +240,7 @@ export class UnreadNotes {
   /** Records what is not news, once for all of the user's devices. */
   async #arrive(): Promise<void> {
     this.#show("current");
-    if (!this.#wasInSync || this.#space.engine.isRevoked.get()) return;
+    if (!this.hasCaughtUp.get() || this.#space.engine.isRevoked.get()) return;
     const seen = await seenOnArrival(this.#space);
     if (seen === undefined || this.#seen.get().byScope.has(everything)) return;
     await storeSeen(this.#space, everything, seen, "arrival");

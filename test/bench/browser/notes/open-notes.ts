@@ -68,7 +68,7 @@ const notes: Notes = {
     const element = document.body.appendChild(document.createElement("div"));
     const awareness = new Awareness(session.doc);
     const open: OpenNote = {
-      ...{ id: idOf(note), doc: session.doc, fragment: "content", awareness, changedBy: [] },
+      ...{ id: idOf(note), doc: session.doc, fragment: "content", awareness },
       cover: () => () => {},
       hold: () => {},
       level: new Cell({ level: "none", otherDevices: 0, seenBy: [] }),

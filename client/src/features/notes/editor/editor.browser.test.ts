@@ -65,7 +65,6 @@ function bench(fill: (content: Y.XmlFragment) => void = () => {}, editable = tru
     readOnly: new Cell(false),
     trouble: new Cell(undefined),
     files: undefined as never,
-    changedBy: [],
     cover: () => () => {},
     hold: () => {},
     close: () => Promise.resolve(),

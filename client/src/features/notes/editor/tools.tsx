@@ -174,7 +174,7 @@ export function Tools({ editor, readOnly, linking, onLinking, onFind }: ToolsPro
     (a, b) => JSON.stringify(a) === JSON.stringify(b),
   );
   const reading = (
-    <div className="tools-group">
+    <div className="tools-group tools-reading">
       <Panel
         label={t("Outline")}
         content={(close) => (
