@@ -60,7 +60,8 @@ const paste = (tab: DeviceTab, text: string): Promise<void> =>
     editor.dispatchEvent(new ClipboardEvent("paste", { clipboardData, cancelable: true }));
   }, text);
 
-async function addPictureAndFile({ page }: DeviceTab): Promise<void> {
+async function addPictureAndFile({ page, editor }: DeviceTab): Promise<void> {
+  await editor.focus();
   const choosing = page.waitForEvent("filechooser");
   await page.getByRole("button", { name: "Image or file" }).click();
   const picture = await page.screenshot({ clip: { x: 0, y: 0, width: 64, height: 48 } });

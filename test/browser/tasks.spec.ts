@@ -76,6 +76,7 @@ test("tasks can be assigned, given a due date, listed, completed and created fro
   await ana.tab.openNote("To do");
   await expect(ana.tab.editor.locator("li .note-file")).toContainText(/lease\.txt.*5 bytes/);
   await expect(page.getByRole("button", { name: "Find and replace" })).toBeInViewport({ ratio: 1 });
+  await ana.tab.editor.focus();
   await page.getByRole("button", { name: "Table", exact: true }).click();
   await expect(editor.getByRole("row")).toHaveCount(3);
 });
