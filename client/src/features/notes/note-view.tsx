@@ -13,7 +13,6 @@ import {
   Signature,
   Trash2,
   Users,
-  X,
 } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
@@ -36,6 +35,7 @@ import { Menu } from "../../ui/menu.tsx";
 import { later, Meanwhile } from "../../ui/later.tsx";
 import { Shape } from "../../ui/shape.tsx";
 import { useOpen } from "../../ui/use-open.ts";
+import { Breadcrumb } from "./breadcrumb.tsx";
 import { noteStatusRules, noteStatusLabel } from "./note-status-label.ts";
 import { tasksIn } from "./note-tasks.ts";
 import { until } from "../../platform/observable.ts";
@@ -58,6 +58,9 @@ const LockNews = later(async () => (await import("./locking/lock-news.tsx")).Loc
 const loadSharing = () => import("./sharing/sharing-status.tsx");
 const AudienceButton = later(async () => (await loadSharing()).AudienceButton);
 const MoveNews = later(async () => (await loadSharing()).MoveNews);
+const ChangedWhileAway = later(
+  async () => (await import("../history/unseen-changes.tsx")).ChangedWhileAway,
+);
 const EditorView = later(async () => (await import("./editor/editor-view.tsx")).EditorView);
 
 export function NoteView({ id }: { readonly id: DocumentId }) {
@@ -173,8 +176,7 @@ function NoteBar({ id, row, note, reading, isLocked }: NoteBarProps) {
   useEffect(() => {
     // Switch an open side panel to this note.
     if (side === undefined || !("note" in side) || side.note === id) return;
-    const { kind } = side;
-    setSide(kind === "history" ? { kind, note: id, isAway: false } : { kind, note: id });
+    setSide({ kind: side.kind, note: id });
   }, [side, id, setSide]);
   const newComments = useObservable(useMemo(() => space.comments.unreadCount(id), [space, id]));
   const commentWords =
@@ -283,7 +285,7 @@ function NoteBar({ id, row, note, reading, isLocked }: NoteBarProps) {
               id: "history",
               label: t("History"),
               icon: <History aria-hidden />,
-              onAction: () => setSide({ kind: "history", note: id, isAway: false }),
+              onAction: () => setSide({ kind: "history", note: id }),
             },
             {
               id: "authors",
@@ -477,7 +479,9 @@ function Opened({ note, row, me, reading, isLocked }: OpenedProps) {
         <MoveNews note={note.id} />
       </Meanwhile>
       <Meanwhile>{isLocked && !trashed && <LockNews note={note.id} />}</Meanwhile>
-      <ChangedWhileAway note={note} />
+      <Meanwhile>
+        <ChangedWhileAway note={note.id} />
+      </Meanwhile>
       {problem !== undefined && (
         <p className="note-news note-news-serious" role="alert">
           <span>
@@ -486,6 +490,7 @@ function Opened({ note, row, me, reading, isLocked }: OpenedProps) {
           </span>
         </p>
       )}
+      <Breadcrumb note={note.id} />
       <Title
         onReady={onTitle}
         note={note.id}
@@ -520,36 +525,6 @@ function Opened({ note, row, me, reading, isLocked }: OpenedProps) {
         />
       </Meanwhile>
     </>
-  );
-}
-
-/** Names who changed the note since the user last saw it, and offers to show the changes. */
-function ChangedWhileAway({ note }: Pick<OpenedProps, "note">) {
-  const { setSide } = useAppNavigation();
-  const members = useMembers();
-  const [isDone, setDone] = useState(false);
-  const names = note.changedBy.flatMap((id) => members.find((each) => each.id === id)?.name ?? []);
-  if (isDone || names.length === 0) return null;
-  return (
-    <div className="note-news">
-      <span>
-        {t("While you were away, {names} changed this note.", { names: formatNames(names) })}
-      </span>
-      <span className="note-news-acts">
-        <Button
-          size="small"
-          onPress={() => {
-            setDone(true);
-            setSide({ kind: "history", note: note.id, isAway: true });
-          }}
-        >
-          {t("Show changes")}
-        </Button>
-        <IconButton label={t("Dismiss")} onPress={() => setDone(true)}>
-          <X aria-hidden />
-        </IconButton>
-      </span>
-    </div>
   );
 }
 

@@ -37,6 +37,7 @@ import type { ListProps } from "../../common/list-props.ts";
 import { ListTitle } from "../../common/list-title.tsx";
 import { shownSuffix, shownTitle } from "../../../model/note/note-labels.ts";
 import { hasGuests } from "../../../runtime/audiences/api.ts";
+import { markedNotes } from "../../common/marked-notes.ts";
 import { newNoteFor } from "../../common/fresh-note.ts";
 import { later, Meanwhile } from "../../../ui/later.tsx";
 import { selectedNotes } from "../selection/selected-notes.ts";
@@ -331,6 +332,10 @@ const NoteRow = memo(function NoteRow({ note, suffix, isCurrent, isExpanded }: N
   const row = useRef<HTMLDivElement>(null);
   const isShared = useShown(space.guestLinks, (links) => hasGuests(links, id));
   const isSelecting = useIsSelecting(space.tag);
+  const mark = useShown(markedNotes, (marked) => marked.has(id)) && {
+    "data-changed": true,
+    "aria-description": t("Has unread changes"),
+  };
   if (renames) {
     return (
       <div className="row" ref={row}>
@@ -374,6 +379,7 @@ const NoteRow = memo(function NoteRow({ note, suffix, isCurrent, isExpanded }: N
         <BareButton
           className="row-link"
           aria-expanded={isExpanded}
+          {...mark}
           onPress={() => setOpen(space.tag, id, !isExpanded)}
           onKeyDown={onKeyDown}
         >
@@ -385,6 +391,7 @@ const NoteRow = memo(function NoteRow({ note, suffix, isCurrent, isExpanded }: N
           className="row-link"
           href={`#${pathOf({ kind: "note", space: space.tag, note: id })}`}
           {...(isCurrent && { "aria-current": "page" as const })}
+          {...mark}
           title={isShared ? t("Shared with guests") : undefined}
           onKeyDown={onKeyDown}
         >
