@@ -59,10 +59,16 @@ const TrashView = later(
 const BlockedConversation = later(
   async () => (await import("../features/presence/blocked-conversation.tsx")).BlockedConversation,
 );
-// The bar is optional: if it fails to load, a voice message still has its own player.
+// These are optional: a voice message has its own player, and Unread lists the changed notes.
 const VoiceBar = later(() =>
   import("../features/files/voice-bar.tsx").then(
     (part) => part.VoiceBar,
+    () => () => null,
+  ),
+);
+const MarkNotes = later(() =>
+  import("../features/unread/mark-notes.ts").then(
+    (part) => part.MarkNotes,
     () => () => null,
   ),
 );
@@ -120,6 +126,7 @@ export function SpaceView({ space, open, place, isAlone }: SpaceViewProps) {
           <ProblemsBar open={open} isTalking={place.kind === "channel"} />
           <Meanwhile>{!isAlone && !defersDownloads && <VoiceBar />}</Meanwhile>
           <Meanwhile>{!isAlone && <CallLayer />}</Meanwhile>
+          <Meanwhile>{!isAlone && !defersPreloads && <MarkNotes />}</Meanwhile>
           {phone && place.kind === "space" && !isPage(place.list) ? (
             <PhoneList place={place} />
           ) : (

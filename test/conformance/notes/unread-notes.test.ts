@@ -151,7 +151,8 @@ it("shows an import and a list as one line each, but a later edit of an imported
   const edited = "Ana changed Page 7 +1 -1";
   expect(await linesIn(ben.space)).toEqual([edited, "Ana imported 30", "Ana rows 2 Plan"]);
   const unread = await ben.space.unreadNotes();
-  for (const line of unread.list.get().lines) if (line.kind === "imported") await unread.dismiss(line);
+  for (const line of unread.list.get().lines)
+    if (line.kind === "imported") await unread.dismiss(line);
   await look(ben, plan);
   expect(await linesIn(ben.space)).toEqual([edited]);
   expect(await look(ben, { ...plan, note })).toBe("Fee: 10");
@@ -197,7 +198,11 @@ it("marks a changed note's folders, and omits muted folders and blocked members"
 it("lists the first note of a conversation, and keeps a change through a compaction", async () => {
   const { ana, ben, plan } = await arrived();
   const others = [ben.space.core.me];
-  const tag = await ana.tab.app.conversations.start(ana.space.tag, { kind: "private", name: "board", others });
+  const tag = await ana.tab.app.conversations.start(ana.space.tag, {
+    kind: "private",
+    name: "board",
+    others,
+  });
   await vi.waitFor(() => spaceOf(ben.tab, tag), eventually);
   await idle(ana, ben);
   await written(ana, spaceOf(ana.tab, tag), "Pay", "May");
@@ -232,7 +237,9 @@ it("does not tell a guest that the host changed a note which only the guest edit
   await idle(ana, gus);
   const { core, reads } = gus.space;
   const last = (await core.device.models.document(core.tag, copy.note)).updates.at(-1)?.id;
-  expect(last && core.memberOf(last.replica), "the host stored its merge base").toBe(ana.space.core.me);
+  expect(last && core.memberOf(last.replica), "the host stored its merge base").toBe(
+    ana.space.core.me,
+  );
   expect(last?.seq).toBeGreaterThan((last && reads.mark(copy.note).get(last.replica)) ?? 0);
   expect(await look(gus, copy)).toBeUndefined();
 

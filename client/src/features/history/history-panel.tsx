@@ -71,16 +71,16 @@ function Versions({ history }: VersionsProps) {
             {t("All versions")}
           </Button>
         </div>
-          <VersionView
-            key={version.key}
-            history={history}
-            version={version}
-            onGone={() => {
-              // This version's row is gone, so focus another one.
-              setLeft([...named, ...versions].find(({ key }) => key !== shown)?.key);
-              setShown(undefined);
-            }}
-          />
+        <VersionView
+          key={version.key}
+          history={history}
+          version={version}
+          onGone={() => {
+            // This version's row is gone, so focus another one.
+            setLeft([...named, ...versions].find(({ key }) => key !== shown)?.key);
+            setShown(undefined);
+          }}
+        />
       </>
     );
   }

@@ -40,7 +40,8 @@ export function ChangedWhileAway({ note }: { readonly note: DocumentId }): React
     setStep("done");
     focusWhenFree(() => document.querySelector('.bar > [aria-haspopup="menu"]'));
   };
-  if (step === "shown") return <Changes note={note} changes={changes} names={names} onClose={close} />;
+  if (step === "shown")
+    return <Changes note={note} changes={changes} names={names} onClose={close} />;
   return (
     <div className="note-news">
       <span>{t("While you were away, {names} changed this note.", { names })}</span>
@@ -91,7 +92,8 @@ function Changes({ note, changes: { before, now }, names, onClose }: ChangesProp
   const article = useRef<HTMLElement>(null);
   const next = useRef(0);
   const [isConfirmed, setConfirmed] = useState(false);
-  const isHeldBack = !isConfirmed && growsPastLimit({ characters: sizeOf(now), blocks: now.length });
+  const isHeldBack =
+    !isConfirmed && growsPastLimit({ characters: sizeOf(now), blocks: now.length });
   const shown = useMemo(
     () => (isHeldBack ? undefined : compare(before ?? now, now)),
     [isHeldBack, before, now],
@@ -120,7 +122,11 @@ function Changes({ note, changes: { before, now }, names, onClose }: ChangesProp
         </div>
         <div className="button-row">
           {before !== undefined && (
-            <Button size="small" icon={<ChevronDown aria-hidden />} onPress={() => reveal("center")}>
+            <Button
+              size="small"
+              icon={<ChevronDown aria-hidden />}
+              onPress={() => reveal("center")}
+            >
               {t("Next change")}
             </Button>
           )}

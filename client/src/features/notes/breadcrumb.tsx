@@ -25,7 +25,11 @@ export function Breadcrumb({ note }: { readonly note: DocumentId }): ReactNode {
   if (above.length === 0) return null;
   const reveal = (folder: DocumentId): void => {
     if (!tree.isListed(folder))
-      return go({ kind: "space", space: tag, list: tree.is("trashed", folder) ? "trash" : "archive" });
+      return go({
+        kind: "space",
+        space: tag,
+        list: tree.is("trashed", folder) ? "trash" : "archive",
+      });
     for (const { id, kind } of above) if (kind === "folder") setOpen(tag, id, true);
     if (isPhone) go({ kind: "space", space: within ?? tag, list: "notes" });
     focusWhenFree(() => document.querySelector(`[data-note="${folder}"] .row-link`));

@@ -25,7 +25,11 @@ function setMuted(space: Space, note: DocumentId, isMuted: boolean): void {
   attempt(save(), t("That could not be saved. Please try again."));
 }
 
-export const muteEntry = (space: Space, note: DocumentId, label = t("Mute changes")): MenuEntry => ({
+export const muteEntry = (
+  space: Space,
+  note: DocumentId,
+  label = t("Mute changes"),
+): MenuEntry => ({
   id: `mute ${note}`,
   label,
   icon: <BellOff aria-hidden />,

@@ -71,7 +71,13 @@ export function NoteLine({ line, onGone, ...context }: LineProps): ReactNode {
     ...(note === undefined ? [] : [muteEntry(space, note)]),
     ...(folder === undefined
       ? []
-      : [muteEntry(space, folder, t("Mute “{name}”", { name: shownTitle(tree.get(folder)?.title) }))]),
+      : [
+          muteEntry(
+            space,
+            folder,
+            t("Mute “{name}”", { name: shownTitle(tree.get(folder)?.title) }),
+          ),
+        ]),
   ];
   const menu = (
     <Menu
@@ -101,7 +107,10 @@ export function NoteLine({ line, onGone, ...context }: LineProps): ReactNode {
     );
   }
   const Sign = kind === "rows" ? Table : Files;
-  const facts = kind === "rows" ? [actionText("changed", names), rowsText(count)] : [actionText(kind === "note" ? "added" : kind, names)];
+  const facts =
+    kind === "rows"
+      ? [actionText("changed", names), rowsText(count)]
+      : [actionText(kind === "note" ? "added" : kind, names)];
   return (
     <li className="away-note">
       <BareButton

@@ -49,7 +49,10 @@ export function newsLines(tree: NoteTree, news: readonly NoteNews[]): NewsLine[]
     const list = listOf(tree, note);
     if (list !== undefined && !(kind === "imported" && imported.has(list)))
       return { kind: "rows", scope: groupScope("rows", list), note: list };
-    if (kind === "imported" || (kind === "added" && (added.get(by[0])?.length ?? 0) > addedLinesMax))
+    if (
+      kind === "imported" ||
+      (kind === "added" && (added.get(by[0])?.length ?? 0) > addedLinesMax)
+    )
       return { kind, scope: groupScope(kind, by[0]), note: undefined };
     return { kind: "note", scope: note, note };
   };

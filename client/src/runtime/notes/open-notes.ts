@@ -183,10 +183,7 @@ export class OpenNotes {
 }
 
 /** Creates a handle that its caller closes independently of other handles. */
-function handleOf(
-  live: LiveNote,
-  leave: () => Promise<void>,
-): OpenNote {
+function handleOf(live: LiveNote, leave: () => Promise<void>): OpenNote {
   let left: Promise<void> | undefined;
   let [covers, isViewed] = [0, false];
   const count = (by: number) => {

@@ -8,11 +8,15 @@ export async function seenOnArrival({ core, catalog }: Space): Promise<Seen | un
   const joined = unreadSince(core);
   if (joined === undefined) return undefined;
   const { models } = core.device;
-  const states = await Promise.all(core.catalogDocuments.map((id) => models.document(core.tag, id)));
+  const states = await Promise.all(
+    core.catalogDocuments.map((id) => models.document(core.tag, id)),
+  );
   // The first notes of a conversation are news, although this is only asked once there are some.
   const isAllLater = states.every(
     ({ snapshot, pending, updates }) =>
-      snapshot === undefined && !pending && updates.every(({ lamport }) => lamport > joined.lamport),
+      snapshot === undefined &&
+      !pending &&
+      updates.every(({ lamport }) => lamport > joined.lamport),
   );
   if (isAllLater) return { vector: new Map(), heads: [] };
   const vector = core.vector.get();

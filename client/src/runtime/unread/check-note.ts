@@ -38,7 +38,8 @@ export async function checkNote(
   const edits = await readNoteEdits(core, note, added);
   if (edits === undefined) return undefined;
   const { last, vector, imported, atMs } = edits;
-  const seenNow = (): VersionVector => sight.seenOf(note, vector.keys(), imported, reads.mark(note));
+  const seenNow = (): VersionVector =>
+    sight.seenOf(note, vector.keys(), imported, reads.mark(note));
   if (!dominates(seenNow(), vector)) await loadMark();
   const seen = seenNow();
   const rows = [...vector].filter(([log, seq]) => seq > seqOf(seen, log));

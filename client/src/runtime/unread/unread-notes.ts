@@ -289,14 +289,17 @@ export class UnreadNotes {
   async #loadMarks(notes: readonly DocumentId[]): Promise<void> {
     const { core, tag } = this.#space;
     const missing = notes.filter((note) => !this.#withMark.has(note));
-    if (missing.length > 0) await core.know(missing.map((document) => ({ kind: "read", document })));
+    if (missing.length > 0)
+      await core.know(missing.map((document) => ({ kind: "read", document })));
     for (const note of missing) this.#withMark.add(note);
     // Private marks exist only once read receipts have been off, which can happen at any time.
     await core.device.privacy.know(tag, notes);
   }
 
   #unseenEdits(): [DocumentId, UnseenEdits][] {
-    return [...this.#stored.notes].flatMap(([note, [, unseen]]) => (unseen ? [[note, unseen]] : []));
+    return [...this.#stored.notes].flatMap(([note, [, unseen]]) =>
+      unseen ? [[note, unseen]] : [],
+    );
   }
 
   #show(state: UnreadNoteList["state"]): void {
@@ -305,7 +308,10 @@ export class UnreadNotes {
     const lines = newsLines(sight.tree, news);
     const marked = markedNotes(sight.tree, lines);
     const shown = this.list.get();
-    const isSame = sameValue([shown.state, shown.lines, [...shown.marked]], [state, lines, [...marked]]);
+    const isSame = sameValue(
+      [shown.state, shown.lines, [...shown.marked]],
+      [state, lines, [...marked]],
+    );
     if (!isSame) this.list.set({ state, lines, marked });
   }
 

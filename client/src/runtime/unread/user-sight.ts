@@ -23,7 +23,9 @@ export class UserSight {
   /** What the user and blocked members do is never news. */
   ignores(member: MemberId | undefined): boolean {
     const { core } = this.#space;
-    return member === undefined || core.personOf(member) === core.me || core.rules.isBlocked(member);
+    return (
+      member === undefined || core.personOf(member) === core.me || core.rules.isBlocked(member)
+    );
   }
 
   isMuted(note: DocumentId): boolean {

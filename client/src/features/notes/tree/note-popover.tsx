@@ -25,6 +25,7 @@ import { MenuPopover } from "../../../ui/popovers.tsx";
 import { useMayWrite } from "../../common/may-write.ts";
 import { showNotice } from "../../../ui/notices.tsx";
 import { useObservable } from "../../../ui/observable.ts";
+import { useMuteEntries } from "../../unread/mute-entry.tsx";
 import { useNewNote } from "./new-note.ts";
 import { documentOf, placeOf } from "../../../model/places/place.ts";
 import { lockEntry } from "../locking/lock-actions.tsx";
@@ -51,6 +52,7 @@ export function NotePopover({
   const { makeIn } = useNewNote();
   const mayWrite = useMayWrite();
   const isFavourite = useObservable(space.notes.favourites).includes(id);
+  const mute = useMuteEntries(id);
   const StarIcon = isFavourite ? StarOff : Star;
   const entry = (label: string, icon: MenuEntry["icon"], onAction: () => void): MenuEntry => ({
     id: label,
@@ -98,11 +100,12 @@ export function NotePopover({
       placement="bottom end"
       groups={
         !mayWrite
-          ? [[...ofPage(favourite, save), select]]
+          ? [[...ofPage(favourite, save), ...mute, select]]
           : isLocked
             ? [
                 [
                   ...ofPage(favourite, copy, asTemplate, share, save),
+                  ...mute,
                   lockEntry(space, note),
                   select,
                 ],
@@ -127,6 +130,7 @@ export function NotePopover({
                   entry(t("Move to a folder"), <FolderInput aria-hidden />, () =>
                     show({ kind: "move note", note: id }),
                   ),
+                  ...mute,
                   lockEntry(space, note),
                   select,
                 ],
