@@ -24,7 +24,7 @@ export async function copyComments(from: NoteRef, to: NoteRef, header: Header): 
   const { core } = to.space;
   await withPair(to, from, async (note, copy) => {
     const channel = commentsOn(core.device.suite, to.note);
-    const earlier = await earlierMessages(core, channel, new AbortController().signal);
+    const { earlier } = await earlierMessages(core, channel, new AbortController().signal);
     const written = Map.groupBy(earlier, ({ timeMs, text }) => `${timeMs} ${text}`);
     // A copy that was deleted since has no text.
     const findWritten = (timeMs: number, text: string): Stamp | undefined =>

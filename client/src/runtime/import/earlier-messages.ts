@@ -4,7 +4,7 @@ import { untilCurrent } from "./until-current.ts";
 import { type OrderKey, orderKey } from "@skein/shared/crdt/order-key.ts";
 import { keyOfId, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { type ChatSource, importedText, isImported } from "../../model/chat/imported.ts";
+import { isImported } from "../../model/chat/imported.ts";
 import type { TimedText } from "../../model/import/chats/match-messages.ts";
 import { Unreadable } from "../../model/import/vault-file.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
@@ -26,7 +26,6 @@ const pageMessages = 2_000;
 export async function earlierMessages(
   core: SpaceCore,
   channel: DocumentId,
-  source: ChatSource,
   signal: AbortSignal,
 ): Promise<ChannelHistory> {
   const { queries } = core.device;
@@ -66,7 +65,7 @@ export async function earlierMessages(
   } while (before !== undefined);
   const all = pages.toReversed().flat();
   return {
-    earlier: all.filter(({ text }) => text === "" || importedText(text)?.source === source),
+    earlier: all.filter(({ text }) => text === "" || isImported(text)),
     isInUse: all.some(({ text }) => text !== "" && !isImported(text)),
   };
 }

@@ -4,7 +4,7 @@ import { type AttachedFile, fileNameOf, filePiecesMax, filesMax } from "@skein/s
 import { objectChunkCount } from "@skein/shared/crypto/sealed-object.ts";
 import { splitText } from "../../model/chat/split-text.ts";
 import { matchMessages } from "../../model/import/chats/match-messages.ts";
-import { importedHeader } from "../../model/chat/imported.ts";
+import { importedHeader, importedText } from "../../model/chat/imported.ts";
 import type { SavedFile, SavedMessage } from "../../model/export/space-file.ts";
 import { previewOf } from "../../model/files/preview.ts";
 import type { SpaceFiles } from "../files/api.ts";
@@ -45,7 +45,10 @@ export async function importMessages(
     return kept;
   };
   const write = async (): Promise<void> => {
-    const { earlier, isInUse } = await earlierMessages(core, job.channel, job.source, signal);
+    const { earlier: imported, isInUse } = await earlierMessages(core, job.channel, signal);
+    const earlier = imported.filter(
+      ({ text }) => text === "" || importedText(text)?.source === job.source,
+    );
     const messages = marked(job);
     const { pairs, isSameChat } = matchMessages(
       messages.map(({ at, text, files: own = [] }) => ({
