@@ -1,7 +1,6 @@
 /** The folders and lists above a note. A folder's name shows it in the tree of notes. */
 import type { ReactNode } from "react";
 import { ChevronRight } from "lucide-react";
-import type { CatalogNote } from "@skein/shared/catalog/catalog-view.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { shownTitle } from "../../model/note/note-labels.ts";
@@ -19,9 +18,9 @@ export function Breadcrumb({ note }: { readonly note: DocumentId }): ReactNode {
   const { go } = useAppNavigation();
   const isPhone = usePhone();
   const tree = useObservable(catalog.tree);
-  const above: CatalogNote[] = [];
-  for (let at = tree.parentOf(note); at !== undefined; at = tree.parentOf(at))
-    above.unshift(...[tree.get(at) ?? []].flat());
+  const path: DocumentId[] = [];
+  for (let at = tree.parentOf(note); at !== undefined; at = tree.parentOf(at)) path.unshift(at);
+  const above = path.flatMap((id) => tree.get(id) ?? []);
   if (above.length === 0) return null;
   const reveal = (folder: DocumentId): void => {
     if (!tree.isListed(folder))

@@ -24,7 +24,7 @@ import { formatTimeAgo } from "../../ui/time-text.ts";
 import { useAppNavigation } from "../common/app-context.ts";
 import { changesRequest } from "./changes-request.ts";
 import { muteEntry } from "./mute-entry.tsx";
-import { actionText, notesText, rowsText, sizeTexts } from "./note-news-text.ts";
+import { actionText, notesText, rowsText, sizeTexts, wordsText } from "./note-news-text.ts";
 import type { AudienceNews } from "./use-unread-notes.ts";
 
 export const linesAtOnce = 25;
@@ -151,7 +151,9 @@ function ItemButton({ item, ...context }: LineContext & { readonly item: NoteNew
   const isInside = (id: DocumentId): boolean => tree.isWithin(id, note);
   const amount = isFolder
     ? [notesText(tree.notes.filter((each) => each.kind === "page" && isInside(each.id)).length)]
-    : sizeTexts(size);
+    : kind === "added" && size !== undefined
+      ? [wordsText(size.added)]
+      : sizeTexts(size);
   const facts = [actionText(kind, useNames(context.of, by)), ...amount];
   const Sign = signs[kind];
   const open = (): void => {

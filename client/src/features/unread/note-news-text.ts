@@ -32,3 +32,6 @@ export const notesText = (count: number): string =>
 
 export const rowsText = (count: number): string =>
   t("{count, plural, one {# row} other {# rows}}", { count });
+
+export const wordsText = (all: number): string =>
+  t("{all, plural, one {# word} other {# words}}", { all });

@@ -3,6 +3,7 @@
  * compares each note's edits and the catalog's history with the user's read marks and with what
  * they have dismissed. Events only say where to look again.
  */
+import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import { dominates, mergeVectors, type VersionVector } from "@skein/shared/clock/version-vector.ts";
 import { updateKind } from "@skein/shared/device/placement.ts";
 import { stores } from "@skein/shared/device/stores.ts";
@@ -203,7 +204,8 @@ export class UnreadNotes {
       .then(() => this.#update())
       .catch(() => {
         this.#isCompared = false;
-        this.list.set({ ...this.list.get(), state: "failed" });
+        const shown = this.list.get();
+        if (shown.state !== "failed") this.list.set({ ...shown, state: "failed" });
       });
     return this.#space.core.device.scheduler.track("unread notes", this.#queue);
   }
@@ -220,6 +222,8 @@ export class UnreadNotes {
       stored.notes.clear();
       this.#isCompared = false;
     }
+    // A note is checked only once it is known how it was added.
+    const listed = this.#space.catalog.tree.get();
     const treeBefore = stored.tree;
     stored.tree = await treeChanges(this.#space, start.heads, treeBefore);
     const sight = this.#sight();
@@ -230,7 +234,7 @@ export class UnreadNotes {
     // The cache is shown before it is checked.
     if (this.list.get().state === "reading") this.#show("reading");
     if (!this.#isCompared) await this.#compare();
-    const isChanged = await this.#checkStale(sight);
+    const isChanged = await this.#checkStale(sight, listed);
     this.#checkedTo = checkedTo;
     this.#show("current");
     if (core.isClosed) return;
@@ -256,7 +260,7 @@ export class UnreadNotes {
   }
 
   /** Returns whether it checked any note. */
-  async #checkStale(sight: UserSight): Promise<boolean> {
+  async #checkStale(sight: UserSight, listed: NoteTree): Promise<boolean> {
     const { notes, tree } = this.#stored;
     for (const [note, unseen] of this.#unseenEdits()) {
       const wasRead = unseen.seenTo !== seenToIn(this.#space, sight, note, unseen.rows);
@@ -264,7 +268,7 @@ export class UnreadNotes {
     }
     // An import writes a note before it lists it. The others stay stale until they matter.
     const due = [...this.#stale].filter(
-      (note) => sight.tree.get(note) && !this.#viewed.includes(note) && !sight.isMuted(note),
+      (note) => listed.get(note) && !this.#viewed.includes(note) && !sight.isMuted(note),
     );
     const check = async (note: DocumentId): Promise<void> => {
       this.#stale.delete(note);
