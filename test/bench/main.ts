@@ -40,6 +40,7 @@ import { tableBench } from "./table.ts";
 import { tasksBench } from "./tasks.ts";
 import { turnoverBench } from "./turnover.ts";
 import { typingBench } from "./typing.ts";
+import { unreadBench } from "./unread.ts";
 import { yjsBench } from "./yjs.ts";
 import { teamBench } from "./team.ts";
 
@@ -54,6 +55,7 @@ const benches: readonly Bench[] = [
     folderBench,
     chatImportBench,
     tasksBench,
+    unreadBench,
     eventsBench,
     typingBench,
     liveBench,

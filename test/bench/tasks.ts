@@ -89,7 +89,7 @@ export const tasksBench: Bench = {
 };
 
 /** Every fifth note has three open tasks. */
-async function vault(notes: number): Promise<Buffer> {
+export async function vault(notes: number): Promise<Buffer> {
   const prose = `${"Bees fly **far** for a good meadow. ".repeat(8)}\n\n`.repeat(4);
   const files = Array.from({ length: notes }, (_, at) => {
     const day = new Date(Date.UTC(2027, 0, at % 365)).toISOString().slice(0, 10);

@@ -81,14 +81,15 @@ export const unreadBench: Bench = {
 async function changeNotes(ben: FullSpace, notes: number): Promise<void> {
   while ((await ben.notes()).length < notes) await new Promise((done) => setTimeout(done, 500));
   const chosen = (await ben.notes()).filter(({ title }) => /^Bed \d*7$/.test(title));
-  for (const { id } of chosen)
-    await ben.updateNote(id, (text) => `${text}\n\nMoved the hives.`);
+  for (const { id } of chosen) await ben.updateNote(id, (text) => `${text}\n\nMoved the hives.`);
 }
 
 const untilListed = (page: Page, count: number): Promise<unknown> =>
   page.waitForFunction(
     ([selector, expected]) => {
-      const rest = /\((\d+)\)/.exec(document.querySelector(".away-notes > button")?.textContent ?? "");
+      const rest = /\((\d+)\)/.exec(
+        document.querySelector(".away-notes > button")?.textContent ?? "",
+      );
       return document.querySelectorAll(selector).length + Number(rest?.[1] ?? 0) === expected;
     },
     [line, count] as const,

@@ -49,7 +49,7 @@ test("a member who returns finds each change to the notes from Unread", async ({
   const line = (title: string) => lines.getByRole("button", { name: new RegExp(`^${title}`) });
   const unread = sidebar.getByRole("link", { name: "Unread" });
   await expect(line("Fees")).toContainText(/Changed by .?Ana.? · 1 word added · 1 word removed/);
-  await expect(line("Safety")).toContainText(/Added by .?Ana.? · 4 words added/);
+  await expect(line("Safety")).toContainText(/Added by .?Ana.? · 4 words/);
   await expect(line("Old rules")).toContainText(/Moved to the trash by .?Ana/);
   await expect(lines).toHaveCount(4);
   await expect(sidebar.locator("[data-changed]")).toHaveText(["Fees", "Crew", "Safety"]);

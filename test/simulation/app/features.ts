@@ -2,6 +2,7 @@
 import { ageing } from "./actions/ageing.ts";
 import { audiences } from "./actions/audiences.ts";
 import { calls } from "./actions/calls.ts";
+import { catchingUp } from "./actions/catching-up.ts";
 import { chat } from "./actions/chat.ts";
 import { deletion } from "./actions/deletion.ts";
 import { linking, recovery, revocation } from "./actions/devices.ts";
@@ -55,6 +56,7 @@ const withoutWatchingSeedMax = 500;
 const withoutEvictionSeedMax = 600;
 const withoutPasskeysSeedMax = 700;
 const withoutReplacementSeedMax = 800;
+const withoutCatchingUpSeedMax = 5_000;
 
 export function featuresOf(seed: number): readonly Feature[] {
   if (seed <= baseSeedMax) return baseFeatures;
@@ -63,7 +65,8 @@ export function featuresOf(seed: number): readonly Feature[] {
   if (seed <= withoutEvictionSeedMax) return [...allFeatures, calls, watching];
   if (seed <= withoutPasskeysSeedMax) return [...allFeatures, calls, watching, eviction];
   const withPasskeys = [...allFeatures, calls, watching, eviction, passkeys];
-  return seed <= withoutReplacementSeedMax ? withPasskeys : [...withPasskeys, replacement];
+  if (seed <= withoutReplacementSeedMax) return withPasskeys;
+  return [...withPasskeys, replacement, ...(seed <= withoutCatchingUpSeedMax ? [] : [catchingUp])];
 }
 
 /** Every long seed uses these. They need many people, or enough entries for a snapshot. */
@@ -79,6 +82,7 @@ export const actions: Feature = Object.fromEntries(
     eviction,
     passkeys,
     replacement,
+    catchingUp,
     ...longFeatures,
     logLimit,
     labels,
