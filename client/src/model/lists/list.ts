@@ -46,6 +46,8 @@ export interface Column {
   readonly choices: readonly Choice[];
   /** A formula, or a fact such as the time of creation. Its cells cannot be set. */
   readonly isComputed: boolean;
+  /** The definition states no type, so it follows from the values. */
+  readonly isUntyped?: boolean;
 }
 
 export interface NewColumn {
@@ -68,19 +70,23 @@ export interface Row {
   readonly cells: ReadonlyMap<ColumnId, CellValue>;
   /** All values of each cell that members set concurrently. Setting the cell ends the conflict. */
   readonly conflicts: ReadonlyMap<ColumnId, readonly CellValue[]>;
+  /** The note that each `[[name]]` in its cells refers to, where that is known. */
+  readonly targets?: ReadonlyMap<string, string>;
 }
 
 /** One choice, member or link in a cell, or the whole value of another type. */
 export interface CellItem {
   /** As it is stored. */
   readonly value: string;
-  /** A choice's label, a member's current name, a linked note's title, or else the value. */
+  /** A choice's label, a member's current name, or else the value. */
   readonly text: string;
   readonly member?: MemberId;
   /** A web or mail address that is safe to open. */
   readonly href?: string;
   /** The title in a link such as `[[Bees]]`. */
   readonly noteTitle?: string;
+  /** The id of that note, if the row records it. It stays valid after a rename. */
+  readonly note?: string;
 }
 
 export interface Cell {
@@ -186,6 +192,8 @@ export interface Definition {
   readonly summaries: ReadonlyMap<string, string>;
   /** Whether its rows are the children of the note that holds it. */
   readonly isList: boolean;
+  /** The title of the enclosing folder that paths start from, and that holds all its rows. */
+  readonly root?: string | undefined;
   /** Set if the block only shows another note's list. */
   readonly embeds?: { readonly list: string; readonly view: string | undefined };
 }

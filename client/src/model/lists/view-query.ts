@@ -1,0 +1,283 @@
+/** Filters, sorts, groups and totals the rows of a view. After a change it reads only changed rows. */
+import { getOrInsert } from "@skein/shared/bytes/maps.ts";
+import { t } from "../../language/t.ts";
+import { sameValue } from "../../platform/observable.ts";
+import type { Roster } from "../chat/roster.ts";
+import { cellOf, readCell, withInferredType } from "./cells.ts";
+import { referenceTo } from "./conditions.ts";
+import { type Compiled, Compiler, Unsupported } from "./expressions/compile.ts";
+import { isList, isTruthy, isTyped, textOf, TooCostly, type Value } from "./expressions/values.ts";
+import {
+  type Cell,
+  type CellValue,
+  type Column,
+  type ColumnId,
+  type Definition,
+  type Filter,
+  type Group,
+  type Problem,
+  type Row,
+  type Total,
+  totalKinds,
+  type View,
+  type ViewResult,
+} from "./list.ts";
+import { NoteScope, type Notes, type Place } from "./note-scope.ts";
+import { compareKeys, groupKeyOf, laneValuesOf, type SortKey, sortKeyOf } from "./ordering.ts";
+import { totalOf } from "./totals.ts";
+
+/** The budget of each filter, formula or summary. A step takes well under a microsecond. */
+const baseSteps = 200_000;
+const stepsPerRow = 500;
+
+/** What is known about a row for as long as it is unchanged. */
+interface Entry {
+  readonly row: Row;
+  readonly cells: Map<Column, Cell>;
+  /** The results that depend on nothing but the row. */
+  readonly results: Map<Compiled, Value>;
+  /** The row with its computed cells. */
+  shown: Row;
+  keys: readonly SortKey[] | undefined;
+  /** Its place before sorting, and in the previous result. */
+  index: number;
+  sortedIndex: number;
+  isMatch?: boolean;
+}
+
+const folded = (text: string): string => text.normalize("NFD").replaceAll(/\p{Diacritic}/gu, "").toLowerCase();
+
+export class ViewQuery {
+  /** Whether the last result may change with time. */
+  usesClock = false;
+  readonly #definition: Definition;
+  readonly #view: View;
+  readonly #search: string;
+  readonly #compiler: Compiler;
+  readonly #compiled = new Map<string, Compiled | Unsupported>();
+  #entries = new WeakMap<Row, Entry>();
+  #columns: readonly Column[] = [];
+  #roster: Roster | undefined;
+
+  constructor(definition: Definition, view: View, search = "") {
+    this.#definition = definition;
+    this.#view = view;
+    this.#search = folded(search.trim());
+    this.#compiler = new Compiler(definition.formulas);
+  }
+
+  /** All columns, each with the type that the last result used. */
+  get columns(): readonly Column[] {
+    return this.#columns;
+  }
+
+  /** @param rows in their manual order. */
+  run(rows: readonly Row[], notes: Notes, place: Place): ViewResult {
+    const view = this.#view;
+    if (notes.roster !== this.#roster) this.#entries = new WeakMap();
+    this.#roster = notes.roster;
+    this.usesClock = false;
+    const run: Run = { notes, place, problems: [] };
+    const all = rows.map((row, index) => Object.assign(this.#entryOf(row), { index }));
+    const unfiltered = this.#filtered(all, this.#definition.filters, run);
+    const filtered = this.#filtered(unfiltered, view.filters, run);
+    this.#compute(filtered, run);
+    this.#inferTypes(unfiltered);
+    const columns = view.columns.flatMap((id) => this.#column(id) ?? []);
+    const found = this.#search === "" ? filtered : this.#found(filtered, columns, notes.roster);
+    const shown = this.#sorted(found, notes.roster).slice(0, view.limit);
+    const totals = this.#totals(shown, run);
+    return {
+      view,
+      columns,
+      rows: shown.map((entry) => entry.shown),
+      unfilteredCount: unfiltered.length,
+      groups: this.#groups(shown, run),
+      totals,
+      problems: [...new Map(run.problems.map((problem) => [problem.source, problem])).values()],
+    };
+  }
+
+  #entryOf(row: Row): Entry {
+    let entry = this.#entries.get(row);
+    if (entry === undefined) {
+      const caches = { cells: new Map(), results: new Map(), keys: undefined };
+      entry = { row, shown: row, ...caches, index: 0, sortedIndex: Infinity };
+      this.#entries.set(row, entry);
+    }
+    return entry;
+  }
+
+  #column(id: ColumnId | undefined): Column | undefined {
+    return this.#columns.find((column) => column.id === id);
+  }
+
+  #cell(entry: Entry, column: Column, roster: Roster): Cell {
+    return getOrInsert(entry.cells, column, () => cellOf(entry.shown, column, roster));
+  }
+
+  /** Calls `use` with the compiled expression. Undefined, with a problem, if either fails. */
+  #attempt<T>(
+    part: Problem["part"],
+    filter: Filter,
+    rowCount: number,
+    { notes, place, problems }: Run,
+    use: (compiled: Compiled, scope: NoteScope) => T,
+  ): T | undefined {
+    const source = typeof filter === "string" ? filter : JSON.stringify(filter);
+    const steps = baseSteps + stepsPerRow * rowCount;
+    const scope = new NoteScope(notes, place, this.#definition.columns, steps);
+    try {
+      const known = getOrInsert(this.#compiled, source, () => this.#compiler.filter(filter));
+      if (known instanceof Unsupported) throw known;
+      return use(known, scope);
+    } catch (error) {
+      const failure = error instanceof TooCostly ? new Unsupported(source, t("It is too complex.")) : error;
+      if (!(failure instanceof Unsupported)) throw failure;
+      this.#compiled.set(source, failure);
+      problems.push({ part, source: failure.source, reason: failure.message });
+      return undefined;
+    } finally {
+      this.usesClock ||= scope.usesClock;
+    }
+  }
+
+  /** A filter that cannot be applied leaves no rows. */
+  #filtered(entries: readonly Entry[], filters: readonly Filter[], run: Run): readonly Entry[] {
+    if (filters.length === 0) return entries;
+    const filter = filters.length === 1 ? (filters[0] ?? "") : { and: filters };
+    const matching = this.#attempt("filter", filter, entries.length, run, (compiled, scope) =>
+      entries.filter((entry) => isTruthy(evaluate(compiled, entry, scope))),
+    );
+    return matching ?? [];
+  }
+
+  /** Fills in the computed columns that the view uses. */
+  #compute(entries: readonly Entry[], run: Run): void {
+    const { columns, sort, groupBy, dateColumn, totals } = this.#view;
+    const sorted = [...sort, groupBy].map((each) => each?.column);
+    const used = new Set([...columns, ...sorted, dateColumn, ...Object.keys(totals)]);
+    for (const { id, isComputed } of this.#definition.columns) {
+      if (!isComputed || !used.has(id)) continue;
+      const values = this.#attempt("formula", referenceTo(id), entries.length, run, (compiled, scope) =>
+        entries.map((entry) => cellValueOf(evaluate(compiled, entry, scope), scope)),
+      );
+      for (const [at, entry] of entries.entries()) {
+        const value = values?.[at] ?? "";
+        if (sameValue(value, entry.shown.cells.get(id) ?? "")) continue;
+        entry.shown = { ...entry.row, cells: new Map(entry.shown.cells).set(id, value) };
+        forget(entry);
+      }
+    }
+  }
+
+  #inferTypes(entries: readonly Entry[]): void {
+    const rows = entries.map(({ shown }) => shown);
+    const columns = this.#definition.columns.map((column) =>
+      column.isUntyped ? withInferredType(column, rows) : column,
+    );
+    if (sameValue(columns, this.#columns)) return;
+    this.#columns = columns;
+    for (const entry of entries) forget(entry);
+  }
+
+  #found(entries: readonly Entry[], columns: readonly Column[], roster: Roster): Entry[] {
+    const has = (entry: Entry) => (column: Column) =>
+      folded(this.#cell(entry, column, roster).text).includes(this.#search);
+    return entries.filter((entry) => (entry.isMatch ??= columns.some(has(entry))));
+  }
+
+  #sorted(entries: readonly Entry[], roster: Roster): readonly Entry[] {
+    const sorts = this.#view.sort.flatMap(({ column: id, isDescending }) => {
+      const column = this.#column(id);
+      return column === undefined ? [] : [{ column, isDescending }];
+    });
+    if (sorts.length === 0) return entries;
+    for (const entry of entries)
+      entry.keys ??= sorts.map(({ column }) => sortKeyOf(this.#cell(entry, column, roster), column));
+    const compare = (a: Entry, b: Entry): number => {
+      for (const [at, { isDescending }] of sorts.entries()) {
+        const [left, right] = [a.keys?.[at], b.keys?.[at]];
+        const order = left && right ? compareKeys(left, right, isDescending) : 0;
+        if (order !== 0) return order;
+      }
+      return a.index - b.index;
+    };
+    // Starting from the previous order, the sort needs about one comparison for each row.
+    const sorted = entries.toSorted((a, b) => a.sortedIndex - b.sortedIndex || 0).sort(compare);
+    for (const [at, entry] of sorted.entries()) entry.sortedIndex = at;
+    return sorted;
+  }
+
+  #groups(entries: readonly Entry[], run: Run): Group[] | undefined {
+    const { groupBy, layout } = this.#view;
+    const column = this.#column(groupBy?.column);
+    if (column === undefined || groupBy === undefined) return undefined;
+    const { roster } = run.notes;
+    const groups = new Map<string, { readonly cell: Cell; readonly members: Entry[] }>();
+    const groupOf = (cell: Cell) => getOrInsert(groups, groupKeyOf(cell), () => ({ cell, members: [] }));
+    if (layout === "board")
+      for (const value of laneValuesOf(column)) groupOf(readCell(value, column, roster));
+    for (const entry of entries) groupOf(this.#cell(entry, column, roster)).members.push(entry);
+    return Array.from(groups.values(), (group) => ({ ...group, key: sortKeyOf(group.cell, column) }))
+      .sort((a, b) => compareKeys(a.key, b.key, groupBy.isDescending))
+      .map(({ cell, members }) => ({
+        value: cell.isChecked?.toString() ?? cell.value,
+        label: cell.text,
+        rows: members.map(({ shown }) => shown),
+        totals: this.#totals(members, run),
+      }));
+  }
+
+  #totals(entries: readonly Entry[], run: Run): Map<ColumnId, Total> {
+    const totals = new Map<ColumnId, Total>();
+    for (const [id, name] of Object.entries(this.#view.totals)) {
+      const column = this.#column(id);
+      if (column === undefined) continue;
+      const kind = totalKinds.find((each) => each.toLowerCase() === name.toLowerCase());
+      const cells = (): Cell[] => entries.map((entry) => this.#cell(entry, column, run.notes.roster));
+      const custom = this.#definition.summaries.get(name);
+      const total =
+        kind !== undefined && custom === undefined
+          ? totalOf(kind, cells())
+          : this.#summary(name, custom ?? `${name}()`, cells(), run);
+      if (total !== undefined) totals.set(id, total);
+    }
+    return totals;
+  }
+
+  #summary(kind: string, source: string, cells: readonly Cell[], run: Run): Total | undefined {
+    return this.#attempt("total", source, cells.length, run, (compiled, scope) => {
+      const values = cells.map(({ number, isChecked, text }) => number ?? isChecked ?? (text || null));
+      const value = compiled({ scope, note: scope.host, locals: new Map([["values", values]]) });
+      return { kind, value: typeof value === "number" ? value : textOf(value, scope) || undefined, skipped: 0 };
+    });
+  }
+}
+
+interface Run {
+  readonly notes: Notes;
+  readonly place: Place;
+  readonly problems: Problem[];
+}
+
+function forget(entry: Entry): void {
+  entry.cells.clear();
+  entry.keys = undefined;
+  delete entry.isMatch;
+}
+
+function evaluate(compiled: Compiled, { row, results }: Entry, scope: NoteScope): Value {
+  const known = results.get(compiled);
+  if (known !== undefined) return known;
+  scope.begin(row.id);
+  const value = compiled({ scope, note: row.id });
+  if (!scope.isVolatile) results.set(compiled, value);
+  return value;
+}
+
+function cellValueOf(value: Value, scope: NoteScope): CellValue {
+  const spelled = (item: Value): string =>
+    isTyped(item) && "note" in item ? `[[${textOf(item, scope)}]]` : textOf(item, scope);
+  return isList(value) ? value.map(spelled) : spelled(value);
+}
