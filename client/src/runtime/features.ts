@@ -18,6 +18,7 @@ import { filesFeature } from "./files/feature.ts";
 import { historyFeature } from "./history/feature.ts";
 import { importingFeature } from "./import/feature.ts";
 import { joiningFeature } from "./joining/feature.ts";
+import { listsFeature } from "./lists/feature.ts";
 import { mentionsFeature } from "./mentions/feature.ts";
 import { messagesFeature } from "./messages/feature.ts";
 import { moderationFeature } from "./moderation/feature.ts";
@@ -48,6 +49,7 @@ export const programFeatures: readonly Feature[] = [
   mentionsFeature,
   tasksFeature,
   eventsFeature,
+  listsFeature,
   conversationsFeature,
   chatFeature,
   outboxFeature,

@@ -10,6 +10,7 @@ import { erasureStores, eraseInSegment } from "./erasure.ts";
 import { beginningWith } from "../device/key.ts";
 import type { Kv, Writing } from "../device/kv.ts";
 import { stores } from "../device/stores.ts";
+import { indexPartOf } from "./note-index-rows.ts";
 
 export type EntryPosition = Pick<OpenedEntry, "replica" | "seq" | "hash">;
 
@@ -42,9 +43,10 @@ export async function deleteDocumentRows(
 ): Promise<void> {
   for (let at = 0; at < documents.length; at += documentsAtOnce) {
     await kv.write([...documentStores, stores.words], "relaxed", async (tx) => {
-      // This cache has the text of all notes' tasks.
-      deleteUnder(tx, stores.words, space, "tasks");
+      // Releases up to 0.5.0 cached the text of all notes' tasks in this row.
+      tx.delete(stores.words, [space, "tasks"]);
       for (const document of documents.slice(at, at + documentsAtOnce)) {
+        tx.delete(stores.words, [space, "tasks", indexPartOf(document)]);
         for (const { value } of await tx.range(stores.files, beginningWith(space, document)))
           deleteChunkRows(tx, space, document, value as PlacedFile);
         for (const store of documentStores) deleteUnder(tx, store, space, document);

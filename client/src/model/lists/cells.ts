@@ -1,7 +1,7 @@
 /** Reads a stored value as its column's type, and turns typed text into a value to store. */
 import type { MemberId } from "@skein/shared/id/id.ts";
 import type { Roster } from "../chat/roster.ts";
-import { isLinkAddress } from "../note/links.ts";
+import { isLinkAddress } from "../note/link-address.ts";
 import { isMentionAddress, mentionAddress } from "../note/mention-address.ts";
 import { parseCheckbox, parseDate, parseNumber } from "./formats.ts";
 import {
@@ -57,7 +57,11 @@ export function readCell(
     }
     case "checkbox": {
       const isChecked = parseCheckbox(text);
-      return { ...cell, fits: isChecked !== undefined, ...(isChecked !== undefined && { isChecked }) };
+      return {
+        ...cell,
+        fits: isChecked !== undefined,
+        ...(isChecked !== undefined && { isChecked }),
+      };
     }
     case "choice":
       return { ...cell, fits: items.length <= 1 && items.every(isChoice) };
@@ -93,15 +97,24 @@ function memberItem(value: string, roster: Roster): CellItem {
   if (isMentionAddress(value)) {
     const [, id = "", ...name] = value.split(":");
     const member = roster.get(id);
-    return member ? { value, text: member.label, member: member.id } : { value, text: name.join(":") };
+    return member
+      ? { value, text: member.label, member: member.id }
+      : { value, text: name.join(":") };
   }
   const [member, namesake] = roster.called(value.replace(/^@/u, ""));
-  return member && !namesake ? { value, text: member.label, member: member.id } : { value, text: value };
+  return member && !namesake
+    ? { value, text: member.label, member: member.id }
+    : { value, text: value };
 }
 
 /** The value that keeps referring to a member after a rename. */
-export const memberValue = ({ id, name }: { readonly id: MemberId; readonly name: string }): string =>
-  mentionAddress({ member: id, name });
+export const memberValue = ({
+  id,
+  name,
+}: {
+  readonly id: MemberId;
+  readonly name: string;
+}): string => mentionAddress({ member: id, name });
 
 /** Items are quoted as in CSV if they contain a comma. */
 const joinItems = (texts: readonly string[]): string =>

@@ -20,6 +20,7 @@ import {
   type Definition,
   type Filter,
   type NewColumn,
+  type Row,
   type Sort,
   titleColumn,
   type View,
@@ -110,7 +111,7 @@ function columnOf(id: ColumnId, settings: ReadonlyMap<string, Tree> = new Map())
   const values = listOf(settings.get("choices")).map(textIn).filter(Boolean);
   return {
     id,
-    label: textIn(settings.get("displayName")) || labelOf(id),
+    label: settings.has("displayName") ? textIn(settings.get("displayName")) : labelOf(id),
     type: type ?? "text",
     format: (["point", "comma", "dmy", "mdy"] as const).find((is) => is === settings.get("format")),
     choices: values.map((value) => ({ value, label: labels.get(value) || value })),
@@ -138,7 +139,8 @@ function viewOf(
   return {
     id,
     name: text("name") || t("Table"),
-    layout: text("type") === "kanban" ? "board" : text("type") === "calendar" ? "calendar" : "table",
+    layout:
+      text("type") === "kanban" ? "board" : text("type") === "calendar" ? "calendar" : "table",
     // Without the title, a row could not be opened.
     columns: columns.includes(titleColumn) ? columns : [titleColumn, ...columns],
     filters: filtersIn(fields.get("filters")),
@@ -151,11 +153,8 @@ function viewOf(
   };
 }
 
-/**
- * Undefined if the text is not a valid mapping, or exceeds a limit.
- * @param found further columns, for a list that has no definition of its own.
- */
-export function readDefinition(yaml: string, found: readonly ColumnId[] = []): Definition | undefined {
+/** Undefined if the text is not a valid mapping, or exceeds a limit. */
+export function readDefinition(yaml: string): Definition | undefined {
   const base = readBase(yaml);
   if (base === undefined) return undefined;
   const properties = propertiesIn(base);
@@ -171,7 +170,7 @@ export function readDefinition(yaml: string, found: readonly ColumnId[] = []): D
     .filter(({ fields }) => !isRemoved(fields))
     .toSorted((a, b) => positionOf(a.fields) - positionOf(b.fields));
   const views = (current.length > 0 ? current : [{ id: defaultViewId, fields: new Map() }]).map(
-    ({ id, fields }) => viewOf(id, fields, isList ? [...declared, ...found] : [], exists),
+    ({ id, fields }) => viewOf(id, fields, isList ? declared : [], exists),
   );
   const formulas = textsIn(base.get("formulas"));
   const used = views.flatMap(({ columns, sort, groupBy, dateColumn }) => [
@@ -194,4 +193,11 @@ export function readDefinition(yaml: string, found: readonly ColumnId[] = []): D
     root: textIn(base.get("root")) || undefined,
     ...(list && { embeds: { list, view: textIn(base.get("view")) || undefined } }),
   };
+}
+
+/** The definition of a note that has rows but no block: a column for each of their properties. */
+export function impliedYaml(rows: readonly Row[]): string {
+  const ids = [...new Set(rows.flatMap(({ cells }) => [...cells.keys()]))].slice(0, columnsMax);
+  const properties = ids.map((id) => `  ${JSON.stringify(id)}: {}`);
+  return ["filters:", "  and:", `    - ${listFilter}`, "properties:", ...properties].join("\n");
 }

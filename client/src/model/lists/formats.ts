@@ -26,7 +26,9 @@ export function parseNumber(text: string, format?: ColumnFormat): number | undef
 }
 
 const months =
-  "january february march april may june july august september october november december".split(" ");
+  "january february march april may june july august september october november december".split(
+    " ",
+  );
 
 const timeAtEnd =
   /(?:T|,? +)(\d\d?):(\d\d)(?::(\d\d)(?:\.\d+)?)? ?([ap]m)?(?: ?(?:Z|[+-]\d\d:?\d\d|\((?:GMT|UTC)[\d:+-]*\)))?$/iu;

@@ -1,7 +1,8 @@
 /** The place of a definition and of a row's cells in a note's content. */
 import { type Content, Element, plainText, Text } from "../content/content.ts";
 import { isProperties } from "../content/merge-properties.ts";
-import { propertiesLanguage } from "../note/source-syntax.ts";
+import { propertiesLanguage, targetsOf } from "../note/source-syntax.ts";
+import { linkedName } from "./cells.ts";
 import { baseLanguage } from "./list.ts";
 import { type Cells, rowYaml, withCells } from "./row-properties.ts";
 
@@ -34,4 +35,25 @@ export function contentWithCells(content: Content, cells: Cells): Content | unde
       ? new Element(piece.name, piece.attributes, textOf(texts[blocks.indexOf(piece)] ?? ""))
       : piece,
   );
+}
+
+/** Records which notes the `[[links]]` in `cells` refer to, so that they survive a rename. */
+export function withTargets(
+  content: Content,
+  cells: Cells,
+  noteTitled: (title: string) => string | undefined,
+): Content {
+  const found = Object.values(cells)
+    .flat()
+    .flatMap((text) => linkedName(text) ?? [])
+    .flatMap((name) => {
+      const note = noteTitled(name);
+      return note === undefined ? [] : [[name, note] as const];
+    });
+  const block = content.find(isProperties);
+  if (block === undefined || found.length === 0) return content;
+  const all = new Map([...targetsOf(block.attributes["targets"]), ...found]);
+  const targets = Array.from(all, ([name, note]) => `${note} ${name}`).join("\n");
+  const attributes = { ...block.attributes, targets };
+  return content.with(content.indexOf(block), new Element(block.name, attributes, block.children));
 }

@@ -17,7 +17,8 @@ export interface NoteFacts {
 
 /** Members control the nesting, so it is bounded as in `LiveContent`. */
 function elementsIn(parent: Y.XmlFragment, depth = 0): Y.XmlElement[] {
-  const children = depth > 60 ? [] : parent.toArray().filter((child) => child instanceof Y.XmlElement);
+  const children =
+    depth > 60 ? [] : parent.toArray().filter((child) => child instanceof Y.XmlElement);
   return children.flatMap((child) => [child, ...elementsIn(child, depth + 1)]);
 }
 

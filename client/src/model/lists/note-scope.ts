@@ -2,7 +2,7 @@
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { Roster } from "../chat/roster.ts";
+import type { CellCache } from "./cell-cache.ts";
 import { itemsOf, linkedName, readCell, typeOfText } from "./cells.ts";
 import { dateAt, noteOf, type Scope, TooCostly, type Value } from "./expressions/values.ts";
 import { localWallMs, parseCheckbox, parseDate, parseNumber, wallMsOf } from "./formats.ts";
@@ -12,7 +12,7 @@ import { columnOfKey } from "./row-properties.ts";
 /** The notes of one space, all of which its members can read. */
 export interface Notes {
   readonly tree: NoteTree;
-  readonly roster: Roster;
+  readonly cells: CellCache;
   readonly nowMs: number;
   /** Undefined until the note has been read. */
   rowOf(note: DocumentId): Row | undefined;
@@ -76,8 +76,9 @@ export class NoteScope implements Scope {
     const items = itemsOf(stored ?? "");
     if (column?.type === "member")
       // A filter may name a member by an identity that an owner has since replaced.
-      return readCell(items, column, this.#notes.roster).items.flatMap(({ value, text, member }) =>
-        member === undefined ? text : [...new Set([member, value.split(":")[1] ?? member])],
+      return readCell(items, column, this.#notes.cells.roster).items.flatMap(
+        ({ value, text, member }) =>
+          member === undefined ? text : [...new Set([member, value.split(":")[1] ?? member])],
       );
     const values = items.map((item) => this.#typed(item, column, row));
     if (column?.type === "choices" || Array.isArray(stored)) return values;

@@ -22,7 +22,8 @@ const plainEntry = /^([\p{L}\p{N}][\p{L}\p{N} _-]*(?<! )): ("?)([\p{L}\p{N}][^\n
 function pairsIn(entry: string): Pair[] {
   // Parsing YAML would dominate the time to index thousands of rows.
   const [, name, quote, plain] = plainEntry.exec(entry) ?? [];
-  if (name && plain && plain !== "null" && (quote || plain === plain.trim())) return [[name, plain]];
+  if (name && plain && plain !== "null" && (quote || plain === plain.trim()))
+    return [[name, plain]];
   const { contents, errors } = parseDocument(entry, {
     schema: "failsafe",
     logLevel: "silent",
@@ -35,7 +36,9 @@ function pairsIn(entry: string): Pair[] {
   }
   const textOf = (node: unknown): string => {
     if (isScalar(node))
-      return node.type === "PLAIN" && /^(?:null|~)$/u.test(String(node.value)) ? "" : String(node.value);
+      return node.type === "PLAIN" && /^(?:null|~)$/u.test(String(node.value))
+        ? ""
+        : String(node.value);
     return isNode(node) && node.range ? entry.slice(node.range[0], node.range[1]).trim() : "";
   };
   if (!isMap(contents)) return [];
@@ -62,7 +65,11 @@ export function cellsIn(yaml: string): StoredCell[] {
       values.set(key, [...distinct.values()].slice(0, alternativesMax));
     }
   }
-  return Array.from(values, ([key, [value = "", ...others]]) => [columnOfKey(key), value, ...others]);
+  return Array.from(values, ([key, [value = "", ...others]]) => [
+    columnOfKey(key),
+    value,
+    ...others,
+  ]);
 }
 
 /** One line, or one for each item, that starts with a character at which `entriesIn` splits. */

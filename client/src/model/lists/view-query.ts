@@ -2,8 +2,8 @@
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import { t } from "../../language/t.ts";
 import { sameValue } from "../../platform/observable.ts";
-import type { Roster } from "../chat/roster.ts";
-import { cellOf, readCell, withInferredType } from "./cells.ts";
+import { type CellCache, type ColumnCells, searchTextOf } from "./cell-cache.ts";
+import { readCell, withInferredType } from "./cells.ts";
 import { referenceTo } from "./conditions.ts";
 import { type Compiled, Compiler, Unsupported } from "./expressions/compile.ts";
 import { isList, isTruthy, isTyped, textOf, TooCostly, type Value } from "./expressions/values.ts";
@@ -33,7 +33,6 @@ const stepsPerRow = 500;
 /** What is known about a row for as long as it is unchanged. */
 interface Entry {
   readonly row: Row;
-  readonly cells: Map<Column, Cell>;
   /** The results that depend on nothing but the row. */
   readonly results: Map<Compiled, Value>;
   /** The row with its computed cells. */
@@ -42,54 +41,54 @@ interface Entry {
   /** Its place before sorting, and in the previous result. */
   index: number;
   sortedIndex: number;
-  isMatch?: boolean;
 }
 
-const folded = (text: string): string => text.normalize("NFD").replaceAll(/\p{Diacritic}/gu, "").toLowerCase();
+interface Run {
+  readonly notes: Notes;
+  readonly place: Place;
+  readonly problems: Problem[];
+}
 
 export class ViewQuery {
   /** Whether the last result may change with time. */
   usesClock = false;
+  /** With the types that the last result inferred. */
+  definition: Definition;
   readonly #definition: Definition;
   readonly #view: View;
   readonly #search: string;
   readonly #compiler: Compiler;
   readonly #compiled = new Map<string, Compiled | Unsupported>();
   #entries = new WeakMap<Row, Entry>();
-  #columns: readonly Column[] = [];
-  #roster: Roster | undefined;
+  #cache: CellCache | undefined;
+  #cells: readonly ColumnCells[] = [];
+  #visible: readonly Column[] = [];
 
   constructor(definition: Definition, view: View, search = "") {
-    this.#definition = definition;
+    this.#definition = this.definition = definition;
     this.#view = view;
-    this.#search = folded(search.trim());
+    this.#search = searchTextOf(search.trim());
     this.#compiler = new Compiler(definition.formulas);
-  }
-
-  /** All columns, each with the type that the last result used. */
-  get columns(): readonly Column[] {
-    return this.#columns;
   }
 
   /** @param rows in their manual order. */
   run(rows: readonly Row[], notes: Notes, place: Place): ViewResult {
     const view = this.#view;
-    if (notes.roster !== this.#roster) this.#entries = new WeakMap();
-    this.#roster = notes.roster;
+    if (notes.cells !== this.#cache) this.#entries = new WeakMap();
+    this.#cache = notes.cells;
     this.usesClock = false;
     const run: Run = { notes, place, problems: [] };
     const all = rows.map((row, index) => Object.assign(this.#entryOf(row), { index }));
     const unfiltered = this.#filtered(all, this.#definition.filters, run);
     const filtered = this.#filtered(unfiltered, view.filters, run);
     this.#compute(filtered, run);
-    this.#inferTypes(unfiltered);
-    const columns = view.columns.flatMap((id) => this.#column(id) ?? []);
-    const found = this.#search === "" ? filtered : this.#found(filtered, columns, notes.roster);
-    const shown = this.#sorted(found, notes.roster).slice(0, view.limit);
+    if (this.#updateColumns(unfiltered, notes.cells))
+      for (const entry of all) entry.keys = undefined;
+    const shown = this.#sorted(this.#found(filtered)).slice(0, view.limit);
     const totals = this.#totals(shown, run);
     return {
       view,
-      columns,
+      columns: this.#visible,
       rows: shown.map((entry) => entry.shown),
       unfilteredCount: unfiltered.length,
       groups: this.#groups(shown, run),
@@ -101,19 +100,15 @@ export class ViewQuery {
   #entryOf(row: Row): Entry {
     let entry = this.#entries.get(row);
     if (entry === undefined) {
-      const caches = { cells: new Map(), results: new Map(), keys: undefined };
+      const caches = { results: new Map(), keys: undefined };
       entry = { row, shown: row, ...caches, index: 0, sortedIndex: Infinity };
       this.#entries.set(row, entry);
     }
     return entry;
   }
 
-  #column(id: ColumnId | undefined): Column | undefined {
-    return this.#columns.find((column) => column.id === id);
-  }
-
-  #cell(entry: Entry, column: Column, roster: Roster): Cell {
-    return getOrInsert(entry.cells, column, () => cellOf(entry.shown, column, roster));
+  #cellsOf(id: ColumnId | undefined): ColumnCells | undefined {
+    return this.#cells.find(({ column }) => column.id === id);
   }
 
   /** Calls `use` with the compiled expression. Undefined, with a problem, if either fails. */
@@ -132,7 +127,8 @@ export class ViewQuery {
       if (known instanceof Unsupported) throw known;
       return use(known, scope);
     } catch (error) {
-      const failure = error instanceof TooCostly ? new Unsupported(source, t("It is too complex.")) : error;
+      const failure =
+        error instanceof TooCostly ? new Unsupported(source, t("It is too complex.")) : error;
       if (!(failure instanceof Unsupported)) throw failure;
       this.#compiled.set(source, failure);
       problems.push({ part, source: failure.source, reason: failure.message });
@@ -159,46 +155,57 @@ export class ViewQuery {
     const used = new Set([...columns, ...sorted, dateColumn, ...Object.keys(totals)]);
     for (const { id, isComputed } of this.#definition.columns) {
       if (!isComputed || !used.has(id)) continue;
-      const values = this.#attempt("formula", referenceTo(id), entries.length, run, (compiled, scope) =>
-        entries.map((entry) => cellValueOf(evaluate(compiled, entry, scope), scope)),
+      const values = this.#attempt(
+        "formula",
+        referenceTo(id),
+        entries.length,
+        run,
+        (compiled, scope) =>
+          entries.map((entry) => cellValueOf(evaluate(compiled, entry, scope), scope)),
       );
       for (const [at, entry] of entries.entries()) {
         const value = values?.[at] ?? "";
         if (sameValue(value, entry.shown.cells.get(id) ?? "")) continue;
         entry.shown = { ...entry.row, cells: new Map(entry.shown.cells).set(id, value) };
-        forget(entry);
+        entry.keys = undefined;
       }
     }
   }
 
-  #inferTypes(entries: readonly Entry[]): void {
+  /** Returns true if a column has changed. */
+  #updateColumns(entries: readonly Entry[], cache: CellCache): boolean {
     const rows = entries.map(({ shown }) => shown);
-    const columns = this.#definition.columns.map((column) =>
-      column.isUntyped ? withInferredType(column, rows) : column,
+    const cells = this.#definition.columns.map((column) =>
+      cache.of(column.isUntyped ? withInferredType(column, rows) : column),
     );
-    if (sameValue(columns, this.#columns)) return;
-    this.#columns = columns;
-    for (const entry of entries) forget(entry);
+    if (cells.every((each, at) => each === this.#cells[at])) return false;
+    this.#cells = cells;
+    this.definition = { ...this.#definition, columns: cells.map(({ column }) => column) };
+    this.#visible = this.#view.columns.flatMap((id) => this.#cellsOf(id)?.column ?? []);
+    return true;
   }
 
-  #found(entries: readonly Entry[], columns: readonly Column[], roster: Roster): Entry[] {
-    const has = (entry: Entry) => (column: Column) =>
-      folded(this.#cell(entry, column, roster).text).includes(this.#search);
-    return entries.filter((entry) => (entry.isMatch ??= columns.some(has(entry))));
+  #found(entries: readonly Entry[]): readonly Entry[] {
+    if (this.#search === "") return entries;
+    const searched = this.#view.columns.flatMap((id) => this.#cellsOf(id) ?? []);
+    return entries.filter(({ shown }) =>
+      searched.some((cells) => cells.searchText(shown).includes(this.#search)),
+    );
   }
 
-  #sorted(entries: readonly Entry[], roster: Roster): readonly Entry[] {
-    const sorts = this.#view.sort.flatMap(({ column: id, isDescending }) => {
-      const column = this.#column(id);
-      return column === undefined ? [] : [{ column, isDescending }];
+  #sorted(entries: readonly Entry[]): readonly Entry[] {
+    const sorts = this.#view.sort.flatMap(({ column, isDescending }) => {
+      const cells = this.#cellsOf(column);
+      return cells === undefined ? [] : [{ cells, isDescending }];
     });
     if (sorts.length === 0) return entries;
     for (const entry of entries)
-      entry.keys ??= sorts.map(({ column }) => sortKeyOf(this.#cell(entry, column, roster), column));
+      entry.keys ??= sorts.map(({ cells }) => sortKeyOf(cells.cell(entry.shown), cells.column));
     const compare = (a: Entry, b: Entry): number => {
-      for (const [at, { isDescending }] of sorts.entries()) {
+      for (let at = 0; at < sorts.length; at++) {
         const [left, right] = [a.keys?.[at], b.keys?.[at]];
-        const order = left && right ? compareKeys(left, right, isDescending) : 0;
+        const order =
+          left && right ? compareKeys(left, right, sorts[at]?.isDescending === true) : 0;
         if (order !== 0) return order;
       }
       return a.index - b.index;
@@ -211,15 +218,19 @@ export class ViewQuery {
 
   #groups(entries: readonly Entry[], run: Run): Group[] | undefined {
     const { groupBy, layout } = this.#view;
-    const column = this.#column(groupBy?.column);
-    if (column === undefined || groupBy === undefined) return undefined;
-    const { roster } = run.notes;
+    const cells = this.#cellsOf(groupBy?.column);
+    if (cells === undefined || groupBy === undefined) return undefined;
+    const [{ column }, { roster }] = [cells, run.notes.cells];
     const groups = new Map<string, { readonly cell: Cell; readonly members: Entry[] }>();
-    const groupOf = (cell: Cell) => getOrInsert(groups, groupKeyOf(cell), () => ({ cell, members: [] }));
+    const groupOf = (cell: Cell) =>
+      getOrInsert(groups, groupKeyOf(cell), () => ({ cell, members: [] }));
     if (layout === "board")
       for (const value of laneValuesOf(column)) groupOf(readCell(value, column, roster));
-    for (const entry of entries) groupOf(this.#cell(entry, column, roster)).members.push(entry);
-    return Array.from(groups.values(), (group) => ({ ...group, key: sortKeyOf(group.cell, column) }))
+    for (const entry of entries) groupOf(cells.cell(entry.shown)).members.push(entry);
+    return Array.from(groups.values(), (group) => ({
+      ...group,
+      key: sortKeyOf(group.cell, column),
+    }))
       .sort((a, b) => compareKeys(a.key, b.key, groupBy.isDescending))
       .map(({ cell, members }) => ({
         value: cell.isChecked?.toString() ?? cell.value,
@@ -232,15 +243,15 @@ export class ViewQuery {
   #totals(entries: readonly Entry[], run: Run): Map<ColumnId, Total> {
     const totals = new Map<ColumnId, Total>();
     for (const [id, name] of Object.entries(this.#view.totals)) {
-      const column = this.#column(id);
+      const column = this.#cellsOf(id);
       if (column === undefined) continue;
       const kind = totalKinds.find((each) => each.toLowerCase() === name.toLowerCase());
-      const cells = (): Cell[] => entries.map((entry) => this.#cell(entry, column, run.notes.roster));
+      const cells = entries.map(({ shown }) => column.cell(shown));
       const custom = this.#definition.summaries.get(name);
       const total =
         kind !== undefined && custom === undefined
-          ? totalOf(kind, cells())
-          : this.#summary(name, custom ?? `${name}()`, cells(), run);
+          ? totalOf(kind, cells)
+          : this.#summary(name, custom ?? `${name}()`, cells, run);
       if (total !== undefined) totals.set(id, total);
     }
     return totals;
@@ -248,23 +259,17 @@ export class ViewQuery {
 
   #summary(kind: string, source: string, cells: readonly Cell[], run: Run): Total | undefined {
     return this.#attempt("total", source, cells.length, run, (compiled, scope) => {
-      const values = cells.map(({ number, isChecked, text }) => number ?? isChecked ?? (text || null));
+      const values = cells.map(
+        ({ number, isChecked, text }) => number ?? isChecked ?? (text || null),
+      );
       const value = compiled({ scope, note: scope.host, locals: new Map([["values", values]]) });
-      return { kind, value: typeof value === "number" ? value : textOf(value, scope) || undefined, skipped: 0 };
+      return {
+        kind,
+        value: typeof value === "number" ? value : textOf(value, scope) || undefined,
+        skipped: 0,
+      };
     });
   }
-}
-
-interface Run {
-  readonly notes: Notes;
-  readonly place: Place;
-  readonly problems: Problem[];
-}
-
-function forget(entry: Entry): void {
-  entry.cells.clear();
-  entry.keys = undefined;
-  delete entry.isMatch;
 }
 
 function evaluate(compiled: Compiled, { row, results }: Entry, scope: NoteScope): Value {

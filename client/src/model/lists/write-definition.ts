@@ -36,7 +36,9 @@ import {
 import { type Path, type TextEdit, UneditableYaml, YamlEditor, yamlText } from "./yaml-editor.ts";
 
 const mapping = (fields: Readonly<Record<string, Tree | undefined>>): Map<string, Tree> =>
-  new Map(Object.entries(fields).flatMap(([key, value]) => (value ? [[key, value]] : [])));
+  new Map(
+    Object.entries(fields).flatMap(([key, value]) => (value === undefined ? [] : [[key, value]])),
+  );
 
 const filterTree = (filter: Filter): Tree =>
   typeof filter === "string"
@@ -69,7 +71,11 @@ const singleFields = (view: Partial<ViewSettings>) =>
 const byColumn = (values: Readonly<Record<ColumnId, string | number>> = {}): Map<string, Tree> =>
   new Map(Object.entries(values).map(([column, value]) => [column, String(value)]));
 
-function viewTree(id: string, view: Partial<ViewSettings>, all: readonly ColumnId[]): Map<string, Tree> {
+function viewTree(
+  id: string,
+  view: Partial<ViewSettings>,
+  all: readonly ColumnId[],
+): Map<string, Tree> {
   const filters = unlessEmpty(view.filters);
   const [totals, widths] = [byColumn(view.totals), byColumn(view.widths)];
   return mapping({
@@ -92,11 +98,13 @@ export interface NewDefinition {
 export function definitionYaml({ titleLabel, columns, views }: NewDefinition): string {
   const ids = columnIdsFor(columns);
   const properties = new Map(columns.map((column, at) => [ids[at] ?? "", columnTree(column)]));
-  const title = titleLabel ? [[titleColumn, mapping({ displayName: titleLabel })] as const] : [];
+  const title =
+    titleLabel === undefined ? [] : [[titleColumn, mapping({ displayName: titleLabel })] as const];
   return yamlText(
     mapping({
       filters: filterTree({ and: [listFilter] }),
-      properties: title.length + properties.size > 0 ? new Map([...title, ...properties]) : undefined,
+      properties:
+        title.length + properties.size > 0 ? new Map([...title, ...properties]) : undefined,
       views: (unlessEmpty(views) ?? [{ name: t("Table") }]).map((view, at) =>
         viewTree(at === 0 ? defaultViewId : `view ${at + 1}`, view, [titleColumn, ...ids]),
       ),
@@ -105,11 +113,20 @@ export function definitionYaml({ titleLabel, columns, views }: NewDefinition): s
 }
 
 export type DefinitionEdit =
-  | { readonly kind: "edited"; readonly text: string; readonly edits: readonly TextEdit[]; readonly id?: string }
+  | {
+      readonly kind: "edited";
+      readonly text: string;
+      readonly edits: readonly TextEdit[];
+      readonly id?: string;
+    }
   | { readonly kind: "gone" | "invalid" | "too large" };
 
 /** @param newId a random id, for a view that is added. */
-export function changeDefinition(yaml: string, change: DefinitionChange, newId: string): DefinitionEdit {
+export function changeDefinition(
+  yaml: string,
+  change: DefinitionChange,
+  newId: string,
+): DefinitionEdit {
   const [base, definition] = [readBase(yaml), readDefinition(yaml)];
   if (base === undefined || definition === undefined) return { kind: "invalid" };
   const editor = new YamlEditor(yaml);
@@ -189,7 +206,10 @@ class DefinitionWriter {
     if (columns.length > columnsMax) return "too large";
     const properties = propertiesIn(this.#base);
     // A removed column's id is not used again, because rows still have its values.
-    const [id = ""] = columnIdsFor([column], [...properties.keys(), ...columns.map((each) => each.id)]);
+    const [id = ""] = columnIdsFor(
+      [column],
+      [...properties.keys(), ...columns.map((each) => each.id)],
+    );
     const tree = columnTree(column).set("position", nextPosition(properties.values()));
     this.#editor.set(["properties", id], tree);
     for (const view of views)
@@ -222,7 +242,10 @@ class DefinitionWriter {
       let value = change.label;
       for (let number = 2; values.includes(value); number++) value = `${change.label} ${number}`;
       setChoices([...values, value]);
-      this.#editor.set([...path, "labels", value], value === change.label ? undefined : change.label);
+      this.#editor.set(
+        [...path, "labels", value],
+        value === change.label ? undefined : change.label,
+      );
       return { id: value };
     }
     return {};
@@ -262,12 +285,20 @@ class DefinitionWriter {
       // A removed column stays, so that restoring it shows it again.
       const removed = listOf(stored.get("order"))
         .map((name) => columnIdOf(textIn(name)))
-        .filter((id) => ![...this.#definition.columns.map((each) => each.id), ...(set.columns ?? [])].includes(id));
+        .filter(
+          (id) =>
+            ![...this.#definition.columns.map((each) => each.id), ...(set.columns ?? [])].includes(
+              id,
+            ),
+        );
       const order = [...(set.columns ?? []), ...removed];
       this.#editor.setItems([...path, "order"], order, (name) => columnIdOf(textIn(name)));
     }
     if (isChanged("filters")) this.#setFilters(path, stored.get("filters"), set.filters ?? []);
-    for (const [setting, key] of [["totals", "summaries"], ["widths", "columnSize"]] as const) {
+    for (const [setting, key] of [
+      ["totals", "summaries"],
+      ["widths", "columnSize"],
+    ] as const) {
       if (!isChanged(setting)) continue;
       const [before, after] = [byColumn(view[setting]), byColumn(set[setting])];
       const names = [...mapOf(stored.get(key)).keys()];

@@ -45,7 +45,8 @@ export const yamlText = (tree: Tree): string =>
 const indented = (text: string, column: number): string =>
   `\n${text}`.replaceAll("\n", `\n${" ".repeat(column)}`);
 
-const isEmpty = (tree: Tree): boolean => (tree instanceof Map ? tree.size : listOf(tree).length) === 0;
+const isEmpty = (tree: Tree): boolean =>
+  (tree instanceof Map ? tree.size : listOf(tree).length) === 0;
 
 export class YamlEditor {
   readonly edits: TextEdit[] = [];
@@ -116,7 +117,8 @@ export class YamlEditor {
   #isOpen(entry: Entry, kind: "map" | "sequence"): boolean {
     const { node } = entry;
     if (isScalar(node)) return node.range?.[0] === node.range?.[1] && node.tag === undefined;
-    if (!(isMap(node) || isSeq(node)) || node.flow || isMap(node) !== (kind === "map")) return false;
+    if (!(isMap(node) || isSeq(node)) || node.flow || isMap(node) !== (kind === "map"))
+      return false;
     return !shrinking.has(entry.key) || this.#children(entry)[0]?.column === entry.column + 2;
   }
 
@@ -202,11 +204,16 @@ export class YamlEditor {
       return { key: key ?? "", node: value, start, column, isItem: key === undefined };
     };
     const startOf = (child: unknown): number => (isNode(child) && child.range?.[0]) || 0;
-    if (isMap(node)) return node.items.map(({ key, value }) => entryAt(startOf(key), String(key), value));
+    if (isMap(node))
+      return node.items.map(({ key, value }) => entryAt(startOf(key), String(key), value));
     if (!isSeq(node)) return [];
     const tokens = node.srcToken?.type === "block-seq" ? node.srcToken.items : [];
-    const dashes = tokens.flatMap(({ start }) => start.filter(({ type }) => type === "seq-item-ind"));
-    return node.items.map((item, at) => entryAt(dashes[at]?.offset ?? startOf(item), undefined, item));
+    const dashes = tokens.flatMap(({ start }) =>
+      start.filter(({ type }) => type === "seq-item-ind"),
+    );
+    return node.items.map((item, at) =>
+      entryAt(dashes[at]?.offset ?? startOf(item), undefined, item),
+    );
   }
 
   #insert(at: number, insert: string): void {

@@ -46,7 +46,7 @@ export interface ShownView extends ViewResult {
 
 export type ViewState =
   | ShownView
-  /** `missing`: the block or its list does not exist here, is in the trash, or is not the user's to read. */
+  /** `missing`: the block or its list does not exist here, is embedded from the trash, or is not the user's to read. */
   | { readonly kind: "reading" | "missing" | "failed" }
   /** The YAML cannot be read. `reason` is a translated sentence. */
   | { readonly kind: "invalid"; readonly reason: string };

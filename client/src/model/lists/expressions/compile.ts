@@ -167,7 +167,9 @@ export class Compiler {
     const name = fieldNameOf(node);
     const object = node.object as Node;
     const owner =
-      object.type === "MemberExpression" ? fieldNameOf(object) : object.type === "Identifier" && object.name;
+      object.type === "MemberExpression"
+        ? fieldNameOf(object)
+        : object.type === "Identifier" && object.name;
     if (object.type === "Identifier" && owner === "formula") return this.formula(name ?? "");
     if (owner === "file" && !fileFields.has(name ?? "")) throw this.#unknown(`file.${name ?? "…"}`);
     const value = this.#node(object);
@@ -178,7 +180,11 @@ export class Compiler {
   #call(node: jsep.CallExpression): Compiled {
     const callee = node.callee as Node;
     const isMethod = callee.type === "MemberExpression";
-    const name = isMethod ? fieldNameOf(callee) : callee.type === "Identifier" ? callee.name : undefined;
+    const name = isMethod
+      ? fieldNameOf(callee)
+      : callee.type === "Identifier"
+        ? callee.name
+        : undefined;
     if (name === undefined) throw this.#unreadable();
     if (name === "if" && !isMethod) return this.#condition(node.arguments);
     const nodes = isMethod ? [callee.object, ...node.arguments] : node.arguments;
@@ -210,7 +216,10 @@ const iteration =
   (context) => {
     const items = listOf(list?.(context) ?? null);
     const run = (value: Value, index: number, acc: Value = null): Value => {
-      const locals = new Map(context.locals).set("value", value).set("index", index).set("acc", acc);
+      const locals = new Map(context.locals)
+        .set("value", value)
+        .set("index", index)
+        .set("acc", acc);
       context.scope.spend(locals.size);
       return step?.({ ...context, locals }) ?? null;
     };

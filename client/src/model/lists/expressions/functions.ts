@@ -85,7 +85,9 @@ const hasTag: Builtin = (scope, file, ...wanted) =>
 
 const inFolder: Builtin = (scope, file, folder = "") => {
   const top = textOf(folder, scope).split("/").filter(Boolean).join("/").toLowerCase();
-  return top === "" || isWithin(textOf(fieldOfFile(scope, file, "folder"), scope).toLowerCase(), top);
+  return (
+    top === "" || isWithin(textOf(fieldOfFile(scope, file, "folder"), scope).toLowerCase(), top)
+  );
 };
 
 const hasLink: Builtin = (scope, file, target = null) =>
@@ -117,16 +119,18 @@ function formatDate(wallMs: number, pattern: string): string {
     ["m", date.getUTCMinutes()],
     ["s", date.getUTCSeconds()],
   ]);
-  return pattern.slice(0, 64).replaceAll(/\[([^\]]*)\]|([a-z])\2*/giu, (token, literal?: string) => {
-    const [letter = ""] = token;
-    const style = token.length > 3 ? "long" : "short";
-    if (literal !== undefined || letter === "T") return literal ?? token;
-    if (letter === "M" && token.length > 2) return named({ month: style });
-    if (letter === "d" && token.length > 2) return named({ weekday: style });
-    if (token === "A") return date.getUTCHours() < 12 ? "AM" : "PM";
-    const digits = numbers.get(letter)?.toString().padStart(token.length, "0") ?? token;
-    return token === "YY" ? digits.slice(-2) : digits;
-  });
+  return pattern
+    .slice(0, 64)
+    .replaceAll(/\[([^\]]*)\]|([a-z])\2*/giu, (token, literal?: string) => {
+      const [letter = ""] = token;
+      const style = token.length > 3 ? "long" : "short";
+      if (literal !== undefined || letter === "T") return literal ?? token;
+      if (letter === "M" && token.length > 2) return named({ month: style });
+      if (letter === "d" && token.length > 2) return named({ weekday: style });
+      if (token === "A") return date.getUTCHours() < 12 ? "AM" : "PM";
+      const digits = numbers.get(letter)?.toString().padStart(token.length, "0") ?? token;
+      return token === "YY" ? digits.slice(-2) : digits;
+    });
 }
 
 /** Whether `formatDate` knows every token. */
@@ -173,14 +177,22 @@ const builtins: Readonly<Record<string, Builtin>> = {
   replace: onText((text, old = "", now = "") => joined(text.split(old), now)),
   split: onText((text, by = "", count) => text.split(by, count ? Number(count) : undefined)),
   join: (scope, self, by = "") =>
-    joined(listOf(self).map((item) => textOf(item, scope)), textOf(by, scope)),
+    joined(
+      listOf(self).map((item) => textOf(item, scope)),
+      textOf(by, scope),
+    ),
   slice: (scope, self, from = 0, to = null) =>
-    (isList(self) ? self : textOf(self, scope)).slice(numberOf(from) ?? 0, numberOf(to) ?? undefined),
+    (isList(self) ? self : textOf(self, scope)).slice(
+      numberOf(from) ?? 0,
+      numberOf(to) ?? undefined,
+    ),
   reverse: (scope, self) =>
     isList(self) ? self.toReversed() : Array.from(textOf(self, scope)).toReversed().join(""),
   flat: (_, self) => listOf(self).flatMap(flat),
   sort: (_, self) => listOf(self).toSorted((a, b) => order(a, b) || 0),
-  unique: (scope, self) => [...new Map(listOf(self).map((item) => [textOf(item, scope), item])).values()],
+  unique: (scope, self) => [
+    ...new Map(listOf(self).map((item) => [textOf(item, scope), item])).values(),
+  ],
   abs: onNumber(Math.abs),
   ceil: onNumber(Math.ceil),
   floor: onNumber(Math.floor),
@@ -238,7 +250,9 @@ export function fieldOf(value: Value, field: Value, scope: Scope): Value {
       return unitMs === undefined ? null : lengthMsOf(value) / unitMs;
     }
     case "object":
-      return field === "file" ? { type: "file", note: value.note } : scope.property(value.note, field);
+      return field === "file"
+        ? { type: "file", note: value.note }
+        : scope.property(value.note, field);
     case "link":
     case "file":
       return fieldOfFile(scope, value, field);

@@ -91,7 +91,11 @@ export function numberOf(value: Value): number | null {
   if (typeof value === "number" || typeof value === "boolean") return Number(value);
   if (typeof value === "string") return parseNumber(value) ?? null;
   if (!isTyped(value)) return null;
-  return value.type === "date" ? value.wallMs : value.type === "duration" ? lengthMsOf(value) : null;
+  return value.type === "date"
+    ? value.wallMs
+    : value.type === "duration"
+      ? lengthMsOf(value)
+      : null;
 }
 
 /** Hides the rounding errors of binary fractions. */
@@ -119,7 +123,10 @@ export function areEqual(a: Value, b: Value, scope: Scope): boolean {
   if (isEmpty(a) || isEmpty(b)) return isEmpty(a) && isEmpty(b);
   if (isList(a) || isList(b)) {
     const [left, right] = [listOf(a), listOf(b)];
-    return left.length === right.length && left.every((item, at) => areEqual(item, right[at] ?? null, scope));
+    return (
+      left.length === right.length &&
+      left.every((item, at) => areEqual(item, right[at] ?? null, scope))
+    );
   }
   if (refersToNote(a) || refersToNote(b)) {
     const [left, right] = [noteOf(a, scope), noteOf(b, scope)];
