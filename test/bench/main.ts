@@ -24,6 +24,7 @@ import { gossipBench } from "./gossip.ts";
 import { chatImportBench, importBench } from "./import.ts";
 import { keysBench } from "./keys.ts";
 import { labBench } from "./lab.ts";
+import { listsBench } from "./lists.ts";
 import { liveBench } from "./live.ts";
 import { meshBench } from "./mesh.ts";
 import { migrationBench } from "./migration.ts";
@@ -56,6 +57,7 @@ const benches: readonly Bench[] = [
     chatImportBench,
     tasksBench,
     unreadBench,
+    listsBench,
     eventsBench,
     typingBench,
     liveBench,

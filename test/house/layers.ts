@@ -26,7 +26,7 @@ const order: readonly string[] = [
   ...within("client/src", "node sdk ui"),
   ...within(
     "client/src/features",
-    `common calls reminders unread channels files safety events chat invites notes comments history mentions tasks agenda devices
+    `common calls reminders unread channels files safety events lists chat invites notes comments history mentions tasks agenda devices
      presence lock import export sync settings spaces find`,
   ),
   ...within("client/src", "lab worker headless app main.tsx"),

@@ -66,7 +66,7 @@ export function Panel({ children, onOpenChange, ...panel }: PanelProps) {
  * would still take keys.
  */
 export interface Opened {
-  readonly trigger: RefObject<HTMLButtonElement | null>;
+  readonly trigger: RefObject<HTMLElement | null>;
   readonly onClose: () => void;
 }
 

@@ -54,6 +54,12 @@ export class NoteTree {
       : parent;
   }
 
+  /** The list that has this note as a row. Every child of a page is one. */
+  listOf(id: DocumentId): DocumentId | undefined {
+    const parent = this.parentOf(id);
+    return parent && this.get(parent)?.kind === "page" ? parent : undefined;
+  }
+
   /** Returns the children in order. Pass undefined for the top level. */
   childrenOf(parent: DocumentId | undefined): readonly CatalogNote[] {
     return this.#children.get(parent) ?? [];

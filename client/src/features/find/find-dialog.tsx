@@ -45,6 +45,7 @@ import {
 import { SearchLimits, useFoundTexts } from "./found-texts.tsx";
 import { useInboxSpaces } from "../common/use-inbox.ts";
 import { SpaceFilter } from "../unread/space-filter.tsx";
+import { newList } from "../lists/new-list.ts";
 import { useNewNote } from "../notes/tree/new-note.ts";
 import { foundApart } from "../../model/search/palette-search.ts";
 import { useIsGuestSpace } from "../common/is-guest-space.ts";
@@ -80,9 +81,12 @@ export function FindDialog({ typed: initialText = "", onClose }: FindDialogProps
   const events = useEventNotes(spaces);
   const texts = useTextRows(result, spaces, events);
   const isTyped = typed.trim() !== "";
-  // Before the user types, the notes of other spaces would only push the commands out of the list.
+  // Before the user types, the rows of lists and the notes of other spaces would only push the commands out of the list.
   const listed = useMemo(() => (isTyped ? spaces : spaces.slice(0, 1)), [isTyped, spaces]);
-  const entries = [...useDocumentEntries(listed, events), ...useEntries(spaces.includes(current))];
+  const entries = [
+    ...useDocumentEntries(listed, events, isTyped),
+    ...useEntries(spaces.includes(current)),
+  ];
   // A `tag:` query lists the notes with that tag instead of matching names.
   const tag = tagOf(/^\s*tag:(\S+)\s*$/iu.exec(typed)?.[1] ?? "");
   const isTagged = (entry: Entry) =>
@@ -267,6 +271,7 @@ function useEntries(listsMembers: boolean): Entry[] {
     ...(mayWrite && !isGuest
       ? [
           command(t("New note"), Plus, make, "create write"),
+          command(t("New list"), Plus, () => newList(space, go), "create database table board"),
           command(t("New folder"), Plus, { kind: "new folder", parent: undefined }, "create notes"),
           command(t("New channel"), Plus, { kind: "new channel" }, "create chat"),
           command(

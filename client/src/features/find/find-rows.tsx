@@ -62,11 +62,17 @@ export function useEventNotes(spaces: readonly Space[]): EventNotes {
 }
 
 /** The notes, channels and conversations of the spaces, which must be stable. */
-export function useDocumentEntries(spaces: readonly Space[], events: EventNotes): Entry[] {
+export function useDocumentEntries(
+  spaces: readonly Space[],
+  events: EventNotes,
+  hasRows: boolean,
+): Entry[] {
   const openIn = useOpenIn();
   useObservable(useMemo(() => derived(spaces.map(listsOf), () => ({})), [spaces]));
   return spaces.flatMap((space) =>
-    documentsOf(space, events, openIn(space)).map((entry) => withSpace(entry, space, spaces)),
+    documentsOf(space, events, openIn(space), hasRows).map((entry) =>
+      withSpace(entry, space, spaces),
+    ),
   );
 }
 
@@ -129,11 +135,12 @@ const listsOf = (space: Space): Observable<unknown> =>
     () => ({}),
   );
 
-const documentsOf = (space: Space, events: EventNotes, open: Open): Entry[] => [
+const documentsOf = (space: Space, events: EventNotes, open: Open, hasRows: boolean): Entry[] => [
   ...space.audiences.get().flatMap((audience) =>
     audience.space.catalog.notes
       .get()
       .filter(({ trashed }) => !trashed)
+      .filter(({ id }) => hasRows || !audience.space.catalog.tree.get().listOf(id))
       .map(({ id, tags }): Entry => {
         const { Icon, kind } = lookOf(id, events);
         return {

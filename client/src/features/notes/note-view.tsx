@@ -55,6 +55,7 @@ import "./print.css";
 const NoteTags = later(async () => (await import("./note-tags.tsx")).NoteTags);
 const NoteEvent = later(async () => (await import("./note-event.tsx")).NoteEvent);
 const LockNews = later(async () => (await import("./locking/lock-news.tsx")).LockNews);
+const NoteList = later(async () => (await import("./note-list.tsx")).NoteList);
 const loadSharing = () => import("./sharing/sharing-status.tsx");
 const AudienceButton = later(async () => (await loadSharing()).AudienceButton);
 const MoveNews = later(async () => (await loadSharing()).MoveNews);
@@ -512,6 +513,7 @@ function Opened({ note, row, me, reading, isLocked }: OpenedProps) {
       <Meanwhile fallback={<Skeleton />}>
         <NoteTags note={note.id} readOnly={readOnly || isGuest} />
         <NoteEvent note={note} readOnly={!mayComment || isLocked || reading === "chosen"} />
+        <NoteList note={note} readOnly={!mayComment || isLocked || reading === "chosen"} />
         <EditorView
           key={note.id}
           note={note}

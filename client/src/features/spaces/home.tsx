@@ -1,7 +1,8 @@
 /** A space's home page, shown when nothing is open: unread activity and suggested next steps. */
-import { FileText, Hash } from "lucide-react";
+import { FileText, Hash, Table } from "lucide-react";
 import { t } from "../../language/t.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
+import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
 import { Failure } from "../../ui/failure.tsx";
 import { mod } from "../../ui/keys.ts";
@@ -23,6 +24,11 @@ export function Home() {
   const waiting = useObservable(space.waitingForFirst);
   const { make, busy } = useNewNote();
   const mayWrite = useMayWrite();
+  const makeList = (): void =>
+    attempt(
+      import("../lists/new-list.ts").then(({ newList }) => newList(space, go)),
+      t("The note could not be created. Please try again."),
+    );
   const first = channels.find((each) => !isArchivedOrLeft(each));
   return (
     <div className="home">
@@ -49,6 +55,11 @@ export function Home() {
         {mayWrite && (
           <Button icon={<FileText aria-hidden />} onPress={make} isBusy={busy}>
             {t("New note")}
+          </Button>
+        )}
+        {mayWrite && (
+          <Button icon={<Table aria-hidden />} onPress={makeList}>
+            {t("New list")}
           </Button>
         )}
         {first !== undefined && (

@@ -3,6 +3,7 @@
  * after the note is on screen, so it does not delay opening.
  */
 import { useEffect, useMemo, useRef, useState } from "react";
+import { flushSync } from "react-dom";
 import type { Editor } from "@tiptap/core";
 import type { Node } from "@tiptap/pm/model";
 import { t } from "../../../language/t.ts";
@@ -35,6 +36,9 @@ import { announceTypedEvent, watchTypedEvent } from "./typed-events.ts";
 import { announceTask, notAnnounced } from "../../../runtime/api/announce-task.ts";
 import { addWritingKeys } from "./writing-keys.ts";
 import { useSource } from "../source/use-source.ts";
+import { embedView } from "../source/source-commands.ts";
+import { isInView } from "../source/view-island.ts";
+import { useIsGuestSpace } from "../../common/is-guest-space.ts";
 import { useRoster } from "../../common/use-roster.ts";
 import { setRoster } from "../editor/member-mentions.ts";
 import { linkableNotes } from "../../../runtime/audiences/api.ts";
@@ -42,6 +46,7 @@ import "./aids.css";
 
 const AuthorsBar = later(async () => (await import("./authors-bar.tsx")).AuthorsBar);
 const DueAtCaret = later(async () => (await import("./due-at-caret.tsx")).DueAtCaret);
+const EmbedDialog = later(async () => (await import("../../lists/embed-dialog.tsx")).EmbedDialog);
 
 export interface AidsProps {
   readonly editor: Editor;
@@ -98,9 +103,18 @@ export function Aids({
   );
   const showsAuthors = useObservable(authorsShownIn) === note.id;
   const hasMouse = matchMedia("(pointer: fine)").matches;
-  const islands = <Islands editor={editor} attached={note.files} readOnly={readOnly} />;
+  const islands = (
+    <Islands editor={editor} note={note.id} attached={note.files} readOnly={readOnly} />
+  );
   const [asked, setAsked] = useState(0);
   const [asksDue, setAsksDue] = useState(false);
+  const [asksView, setAsksView] = useState(false);
+  const isGuest = useIsGuestSpace();
+  const closeEmbedDialog = (): void => {
+    // The editor is inert until the dialog is gone.
+    flushSync(() => setAsksView(false));
+    if (!editor.isDestroyed) editor.view.focus();
+  };
   const onFind = () => {
     onFinding(true);
     setAsked(asked + 1);
@@ -139,6 +153,7 @@ export function Aids({
         names={roster.offered}
         roster={roster}
         onDue={() => setAsksDue(true)}
+        onEmbed={isGuest ? undefined : () => setAsksView(true)}
         notes={notes}
         space={space}
         createNote={(title) => space.catalog.createNote(title)}
@@ -151,6 +166,11 @@ export function Aids({
             content={note.doc.getXmlFragment(note.fragment)}
             onClose={() => setAsksDue(false)}
           />
+        </Meanwhile>
+      )}
+      {asksView && (
+        <Meanwhile>
+          <EmbedDialog onChoose={(yaml) => embedView(editor, yaml)} onClose={closeEmbedDialog} />
         </Meanwhile>
       )}
       <LinkTools editor={editor} onLink={onLink} />
@@ -202,6 +222,7 @@ function useNoteKeys(
   useEffect(() => {
     const around = editor.view.dom.parentElement;
     const press = (event: KeyboardEvent) => {
+      if (isInView(event)) return;
       const key = letterOf(event);
       const isMoved = event.altKey && event.shiftKey && !event.ctrlKey && !event.metaKey;
       let isUsed = false;

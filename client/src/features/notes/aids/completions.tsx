@@ -8,7 +8,7 @@ import { type ReactNode, useEffect, useId, useLayoutEffect, useRef, useState } f
 import type { Editor } from "@tiptap/core";
 import type { Transaction } from "@tiptap/pm/state";
 import { ySyncPluginKey } from "@tiptap/y-tiptap";
-import { CalendarDays, FilePlus, FileText } from "lucide-react";
+import { CalendarDays, Columns2, FilePlus, FileText } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../../language/t.ts";
 import { plainTitle } from "../../../runtime/api/note-links.ts";
@@ -49,6 +49,8 @@ export interface CompletionsProps {
   readonly createNote: (title: string) => Promise<DocumentId>;
   /** Asks for the due date of the task with the caret. */
   readonly onDue?: () => void;
+  /** Asks for a view of a list to embed. */
+  readonly onEmbed?: (() => void) | undefined;
 }
 
 const shownMax = 8;
@@ -192,7 +194,7 @@ function useCompleting(editor: Editor): readonly [Completing | undefined, stop: 
 
 function useEntries(
   completing: Completing | undefined,
-  { names, roster, notes, space, createNote, onDue }: Omit<CompletionsProps, "editor">,
+  { names, roster, notes, space, createNote, onDue, onEmbed }: Omit<CompletionsProps, "editor">,
   editor: Editor,
 ): readonly Entry[] {
   const [emoji, setEmoji] = useState<readonly Entry[]>([]);
@@ -243,9 +245,22 @@ function useEntries(
               },
             ]
           : [];
-      return rankMatches([...due, ...kinds], typed, ({ name, words }) => `${name} ${words}`).map(
-        ({ name, icon, typed: aside, put }) => ({ key: name, name, icon, aside, put }),
-      );
+      const views: BlockKind[] = onEmbed
+        ? [
+            {
+              name: t("View of a list"),
+              // Untranslated: keywords.
+              words: "embed database board calendar base view of a list",
+              icon: <Columns2 aria-hidden />,
+              put: onEmbed,
+            },
+          ]
+        : [];
+      return rankMatches(
+        [...due, ...kinds, ...views],
+        typed,
+        ({ name, words }) => `${name} ${words}`,
+      ).map(({ name, icon, typed: aside, put }) => ({ key: name, name, icon, aside, put }));
     }
     case "member": {
       return matchingNames(names, typed)

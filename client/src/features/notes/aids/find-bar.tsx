@@ -6,6 +6,7 @@ import { CaseSensitive, ChevronDown, ChevronUp, X } from "lucide-react";
 import { t } from "../../../language/t.ts";
 import { Button, IconButton } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/field.tsx";
+import { panelsEnd } from "../editor/hidden-event.ts";
 import { useEditorState } from "../editor/use-editor-state.ts";
 import { replaceableIn, findIn, type Found, foundMax } from "./finding.ts";
 import { paint, rangeIn, unpaint } from "./painting.ts";
@@ -29,10 +30,14 @@ export function FindBar({ editor, readOnly, asked, onClose }: FindBarProps) {
   const [query, setQuery] = useState(() => selectedWords(editor));
   const [replacement, setReplacement] = useState("");
   const [matchesCase, setMatchesCase] = useState(false);
-  const found = useMemo(() => findIn(doc, query, matchesCase), [doc, query, matchesCase]);
+  const start = panelsEnd(editor.state);
+  const found = useMemo(
+    () => findIn(doc, query, matchesCase, foundMax, start),
+    [doc, query, matchesCase, start],
+  );
   const replaceable = useMemo(
-    () => replaceableIn(doc, query, matchesCase),
-    [doc, query, matchesCase],
+    () => replaceableIn(doc, query, matchesCase, start),
+    [doc, query, matchesCase, start],
   );
   const [place, setPlace] = useState(0);
   const at = found.length === 0 ? 0 : Math.min(place, found.length - 1);
@@ -74,7 +79,7 @@ export function FindBar({ editor, readOnly, asked, onClose }: FindBarProps) {
   }, []);
   const replace = (all: readonly Found[]) => {
     editor.view.dispatch(editor.state.tr.step(new ReplaceWords(all, replacement)));
-    const left = findIn(editor.state.doc, query, matchesCase);
+    const left = findIn(editor.state.doc, query, matchesCase, foundMax, start);
     // Continue after the replacement, which may itself contain the query.
     const end = (all[0]?.from ?? 0) + replacement.length;
     const next = Math.max(
@@ -99,7 +104,7 @@ export function FindBar({ editor, readOnly, asked, onClose }: FindBarProps) {
           onChange={(next) => {
             setQuery(next);
             setPlace(0);
-            show(editor, findIn(doc, next, matchesCase)[0]);
+            show(editor, findIn(doc, next, matchesCase, foundMax, start)[0]);
           }}
           startsFocused
         />

@@ -1,7 +1,6 @@
 /** Searches the text of a note, and counts its words. */
 import type { Node } from "@tiptap/pm/model";
 import { findFolded } from "../../../model/text/find-folded.ts";
-import { eventEnd } from "../editor/hidden-event.ts";
 
 export interface Found {
   readonly from: number;
@@ -17,13 +16,14 @@ export function findIn(
   query: string,
   matchesCase: boolean,
   countMax = foundMax,
+  start = 0,
 ): Found[] {
   const found: Found[] = [];
   if (query === "") return found;
   const sought = new RegExp(query.replaceAll(/[\\^$.*+?()[\]{}|/]/gu, "\\$&"), "gu");
   doc.descendants((node, at) => {
     if (found.length >= countMax) return false;
-    if (at === 0 && eventEnd({ doc }) > 0) return false;
+    if (at < start) return false;
     if (!node.isTextblock) return true;
     // An inline node occupies one position, so it becomes one placeholder character.
     const text = node.textBetween(0, node.content.size, undefined, "\uFFFC");
@@ -40,9 +40,9 @@ export function findIn(
 }
 
 /** Matches for Replace all. An accent can make another word, so those are only replaced one by one. */
-export function replaceableIn(doc: Node, query: string, matchesCase: boolean): Found[] {
+export function replaceableIn(doc: Node, query: string, matchesCase: boolean, start = 0): Found[] {
   const normalize = (text: string): string => text.normalize().toLowerCase();
-  return findIn(doc, query, matchesCase, Infinity).filter(
+  return findIn(doc, query, matchesCase, Infinity, start).filter(
     ({ text = "" }) => normalize(text) === normalize(query),
   );
 }

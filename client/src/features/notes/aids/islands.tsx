@@ -1,4 +1,4 @@
-/** Renders note links and files with React, inside their editor nodes (model/note/islands.ts). */
+/** Renders note links, files and views of lists with React, inside their editor nodes (model/note/islands.ts). */
 import { useLayoutEffect } from "react";
 import { createPortal } from "react-dom";
 import type { Editor } from "@tiptap/core";
@@ -7,7 +7,7 @@ import { t } from "../../../language/t.ts";
 import { NoteLink } from "../../chat/note-link.tsx";
 import { Failure } from "../../../ui/failure.tsx";
 import { useObservable } from "../../../ui/observable.ts";
-import { Meanwhile } from "../../../ui/later.tsx";
+import { later, Meanwhile } from "../../../ui/later.tsx";
 import { type Island, islandsOf } from "../../../model/note/islands.ts";
 import { stringOf } from "../../../model/note/source-syntax.ts";
 import { wantedAnchor } from "../source/anchors.ts";
@@ -15,8 +15,11 @@ import { NoteFile } from "./note-file.tsx";
 import type { NoteFiles } from "../../../runtime/files/api.ts";
 import "../../chat/message-words.css";
 
+const NoteListView = later(async () => (await import("../list-parts.tsx")).NoteListView);
+
 export interface IslandsProps {
   readonly editor: Editor;
+  readonly note: DocumentId;
   readonly attached: NoteFiles;
   readonly readOnly: boolean;
 }
@@ -53,7 +56,32 @@ function Drawn({ island, ...props }: IslandsProps & { readonly island: Island })
           </Meanwhile>
         </Failure>
       );
+    case "codeBlock":
+      return (
+        <Failure title={t("This list could not be shown")}>
+          <Meanwhile>
+            <NoteListView
+              note={props.note}
+              block={Number(island.dom.dataset["block"])}
+              readOnly={props.readOnly}
+              onRemove={props.readOnly ? undefined : () => removeView(props.editor, island)}
+            />
+          </Meanwhile>
+        </Failure>
+      );
     default:
       return null;
   }
+}
+
+/** A view's island follows its code block. */
+function removeView(editor: Editor, { getPos }: Island): void {
+  const to = getPos();
+  const block = to === undefined ? null : editor.state.doc.resolve(to).nodeBefore;
+  if (to !== undefined && block !== null)
+    editor
+      .chain()
+      .focus()
+      .deleteRange({ from: to - block.nodeSize, to })
+      .run();
 }

@@ -73,6 +73,7 @@ export class EditorSession {
       },
       onUnbindable: () => this.#view?.onUnbindable(),
       onLink: () => this.#view?.onLink(),
+      isRow: () => space.catalog.tree.get().listOf(note.id) !== undefined,
       onEdit: () => firstEdit(app),
       onPaste: (news) => this.#showPaste(news),
       onLatePaste: (pasting) => this.#trackPaste(pasting),

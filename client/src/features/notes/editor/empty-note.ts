@@ -6,7 +6,7 @@ import { Extension } from "@tiptap/core";
 import { Plugin } from "@tiptap/pm/state";
 import { Decoration, DecorationSet } from "@tiptap/pm/view";
 import { t } from "../../../language/t.ts";
-import { eventEnd } from "./hidden-event.ts";
+import { panelsEnd } from "./hidden-event.ts";
 
 const hint = {
   class: "is-editor-empty",
@@ -20,8 +20,8 @@ export const EmptyNote = Extension.create({
     return [
       new Plugin({
         props: {
-          decorations: ({ doc }) => {
-            const start = eventEnd({ doc });
+          decorations: (state) => {
+            const [{ doc }, start] = [state, panelsEnd(state)];
             const isEmpty =
               doc.content.size === start + 2 && doc.lastChild?.type.name === "paragraph";
             if (!isEmpty || !editor.isEditable) return null;

@@ -31,6 +31,7 @@ export interface NoteParts {
   readonly onLatePaste?: PasteOptions["onLatePaste"];
   readonly pasteTarget?: PasteOptions["target"];
   readonly onLink: () => void;
+  readonly isRow?: (() => boolean) | undefined;
 }
 
 export function noteExtensions({
@@ -43,6 +44,7 @@ export function noteExtensions({
   onLatePaste,
   pasteTarget: target,
   onLink,
+  isRow = () => false,
 }: NoteParts): Extensions {
   return [
     ...noteKit,
@@ -54,7 +56,7 @@ export function noteExtensions({
     DigitOrder,
     MemberMentions,
     EmptyNote,
-    HiddenEvent,
+    HiddenEvent.configure({ isRow }),
     UnknownNode,
     UnknownMark,
     Enter,

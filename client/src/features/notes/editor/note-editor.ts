@@ -30,6 +30,7 @@ export interface NoteEditorOptions {
   readonly onLatePaste?: PasteOptions["onLatePaste"];
   readonly pasteTarget?: PasteOptions["target"];
   readonly onLink: () => void;
+  readonly isRow?: () => boolean;
   /** Called after each local edit. */
   readonly onEdit: () => void;
 }
@@ -72,6 +73,7 @@ export function noteEditor(options: NoteEditorOptions): NoteEditor | undefined {
       onLatePaste: options.onLatePaste,
       pasteTarget: options.pasteTarget,
       onLink: options.onLink,
+      isRow: options.isRow,
     }),
     editorProps: {
       attributes: {

@@ -1,24 +1,28 @@
-/** Draws formulas, diagrams, dates and footnote marks in place of their source, which appears when the caret reaches it. */
+/** Draws formulas, diagrams, views, dates and footnote marks in place of their source, which appears when the caret reaches it. */
 import type { Editor } from "@tiptap/core";
 import type { EditorState } from "@tiptap/pm/state";
 import { Decoration, DecorationSet, type EditorView } from "@tiptap/pm/view";
 import { t } from "../../../language/t.ts";
+import { isListYaml } from "../../../model/lists/base-block.ts";
+import { viewIsland } from "./view-island.ts";
 import { type Part, partsIn } from "./source-parts.ts";
 import "./previews.css";
 
 /** Returns a function that removes the previews. */
 export function showPreviews(editor: Editor): () => void {
   // A direct prop: registering a plugin would restart all the others.
-  const decorations = (state: EditorState) =>
-    decorate(state, editor.isEditable && editor.isFocused);
+  const decorations = (state: EditorState) => decorate(editor, state);
   editor.view.setProps({ decorations });
   return () => {
     if (!editor.isDestroyed) editor.view.setProps({ decorations: () => null });
   };
 }
 
-function decorate({ doc, selection }: EditorState, hasCaret: boolean): DecorationSet {
+function decorate(editor: Editor, { doc, selection }: EditorState): DecorationSet {
+  const hasCaret = editor.isEditable && editor.isFocused;
   const parts = partsIn(doc);
+  const views = parts.filter(({ kind }) => kind === "view");
+  const ownList = views.find(({ from, body }) => doc.resolve(from).depth === 0 && isListYaml(body));
   const definitions = new Map(
     parts.flatMap(({ kind, body, from }) =>
       kind === "definition" ? [[body.toLowerCase(), from] as const] : [],
@@ -57,6 +61,13 @@ function decorate({ doc, selection }: EditorState, hasCaret: boolean): Decoratio
         return [
           Decoration.node(from, to, { class: "properties", "data-label": t("Properties") }),
           ...(isOpen ? [] : [preview(part)]),
+        ];
+      case "view":
+        if (body.trim() === "") return [];
+        return [
+          ...(isOpen ? [] : [styled("source-hidden")]),
+          // The note's own list is drawn above the editor.
+          ...(part === ownList ? [] : [viewIsland(editor, to, views.indexOf(part))]),
         ];
       case "footnote": {
         const at = definitions.get(body.toLowerCase());

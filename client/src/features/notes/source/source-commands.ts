@@ -2,6 +2,7 @@
 import type { Editor } from "@tiptap/core";
 import type { Node } from "@tiptap/pm/model";
 import { type EditorState, Selection } from "@tiptap/pm/state";
+import { baseLanguage } from "../../../model/lists/list.ts";
 import { propertiesLanguage } from "../../../model/note/source-syntax.ts";
 import { propertiesOpen } from "../editor/hidden-event.ts";
 import { partsIn } from "./source-parts.ts";
@@ -13,7 +14,8 @@ export function editProperties(editor: Editor): void {
   const existing = partsIn(editor.state.doc).find(({ kind }) => kind === "properties");
   if (existing === undefined) {
     const { tr, schema } = editor.state;
-    editor.view.dispatch(tr.insert(0, schema.node("codeBlock", { language: propertiesLanguage })));
+    tr.insert(0, schema.node("codeBlock", { language: propertiesLanguage }));
+    editor.view.dispatch(tr.setMeta(propertiesOpen, true));
   }
   editor
     .chain()
@@ -47,14 +49,29 @@ export function skipProperties({ state: { doc, selection, tr }, view }: Editor):
   if (text !== null) view.dispatch(tr.setSelection(text));
 }
 
-/** Whether the key would join the note's text with its properties, or turn them into a paragraph. */
+/** Adds a view of a list below the caret's block, and moves the caret after it. */
+export function embedView(editor: Editor, yaml: string): void {
+  const { tr, schema, selection } = editor.state;
+  const { $from } = selection;
+  const isEmptyLine = $from.depth === 1 && $from.parent.content.size === 0;
+  const to = $from.depth === 0 ? selection.to : $from.after(1);
+  const from = isEmptyLine ? $from.before(1) : to;
+  const block = schema.node("codeBlock", { language: baseLanguage }, schema.text(yaml));
+  tr.replaceWith(from, to, [block, schema.node("paragraph")]);
+  editor.view.dispatch(tr.setSelection(Selection.near(tr.doc.resolve(from + block.nodeSize))));
+}
+
+const isYaml = (node: Node | null): boolean =>
+  isProperties(node) || node?.attrs["language"] === baseLanguage;
+
+/** Whether the key would join the note's text with its properties or a view, or turn those into a paragraph. */
 export function wouldJoinProperties(
   { doc, selection: { $from, empty } }: EditorState,
   key: string,
 ): boolean {
   const { parent, parentOffset, depth } = $from;
   if (!empty || depth !== 1 || parent.content.size === 0) return false;
-  if (key === "Delete") return isProperties(parent) && parentOffset === parent.content.size;
+  if (key === "Delete") return isYaml(parent) && parentOffset === parent.content.size;
   const isAtStart = key === "Backspace" && parentOffset === 0;
-  return isAtStart && (isProperties(parent) || isProperties(doc.maybeChild($from.index(0) - 1)));
+  return isAtStart && (isYaml(parent) || isYaml(doc.maybeChild($from.index(0) - 1)));
 }

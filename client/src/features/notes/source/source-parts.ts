@@ -1,5 +1,6 @@
 /** Finds a note's formulas, diagrams, footnotes, properties, dates and links that are stored as text. */
 import { Mark, type Node } from "@tiptap/pm/model";
+import { baseLanguage } from "../../../model/lists/list.ts";
 import { isLinkAddress } from "../../../model/note/links.ts";
 import {
   endsInPrice,
@@ -21,6 +22,7 @@ export interface Part {
     | "prices"
     | "date"
     | "diagram"
+    | "view"
     | "properties"
     | "key"
     | "definition"
@@ -94,6 +96,8 @@ function codeParts(node: Node): Part[] {
   switch (attrs["language"]) {
     case "mermaid":
       return [whole(node, "diagram", text)];
+    case baseLanguage:
+      return [whole(node, "view", text)];
     case "math":
       return [whole(node, "display math", text)];
     case sourceLanguage: {

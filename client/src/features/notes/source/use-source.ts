@@ -14,6 +14,7 @@ import { showPreviews } from "./previews.ts";
 import { skipProperties, wouldJoinProperties } from "./source-commands.ts";
 import { type Part, partsIn } from "./source-parts.ts";
 import { markTypedSource, startFormula } from "./source-rules.ts";
+import { isInView } from "./view-island.ts";
 import { audienceWith } from "../../../runtime/audiences/api.ts";
 import { spaceOfNotes } from "../../../runtime/api/note-links.ts";
 
@@ -79,6 +80,7 @@ function listen(editor: Editor, openNamed: (part: Part) => void): () => void {
     event.preventDefault();
   };
   const key = (event: KeyboardEvent) => {
+    if (isInView(event)) return;
     if (event.key === "Enter" && !event.isComposing && startFormula(editor)) event.preventDefault();
     const isFollow = event.altKey && event.key === "Enter";
     if (isFollow ? follow(view.state.selection.from) : wouldJoinProperties(view.state, event.key))

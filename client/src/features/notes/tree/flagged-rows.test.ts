@@ -7,13 +7,14 @@ import { flaggedRows } from "./flagged-rows.ts";
 const note = (title: string, fields: object = {}) =>
   noteOf(title.repeat(16) as DocumentId, { title, ...fields });
 
-it("shows archived notes in their folders, and trashed notes only in the trash", () => {
+it("shows archived notes in their folders, trashed notes only in the trash, and lists without their rows", () => {
   const tree = new NoteTree([
-    note("a", { archived: true }),
+    note("a", { kind: "folder", archived: true }),
     note("b", { parent: "a".repeat(16) }),
-    note("c", { parent: "a".repeat(16), trashed: true }),
+    note("c", { kind: "folder", parent: "a".repeat(16), trashed: true }),
     note("d", { parent: "c".repeat(16) }),
     note("e"),
+    note("f", { parent: "b".repeat(16) }),
   ]);
   const shown = (flag: "archived" | "trashed") =>
     flaggedRows(tree, flag).map(({ note: { title }, depth }) => `${title}${depth}`);

@@ -1,4 +1,4 @@
-/** Lists the archived or trashed notes as rows, each folder before its contents. */
+/** Lists the archived or trashed notes as rows, each folder before its contents. A list stands for its rows. */
 import type { CatalogNote } from "@skein/shared/catalog/catalog-view.ts";
 import type { NoteFlag, NoteTree } from "@skein/shared/catalog/note-tree.ts";
 
@@ -21,6 +21,7 @@ export function flaggedRows(tree: NoteTree, flag: NoteFlag): FlaggedRow[] {
   for (let next = open.pop(); next !== undefined; next = open.pop()) {
     const { depth } = next;
     rows.push(next);
+    if (next.note.kind === "page") continue;
     const children = tree.childrenOf(next.note.id).filter(isAway).toReversed();
     for (const note of children) open.push({ note, depth: depth + 1 });
   }

@@ -14,6 +14,7 @@ import {
   SquareCheck,
   Star,
   StarOff,
+  Table,
   Trash2,
 } from "lucide-react";
 import type { CatalogNote } from "@skein/shared/catalog/catalog-view.ts";
@@ -26,6 +27,7 @@ import { useMayWrite } from "../../common/may-write.ts";
 import { showNotice } from "../../../ui/notices.tsx";
 import { useObservable } from "../../../ui/observable.ts";
 import { useMuteEntries } from "../../unread/mute-entry.tsx";
+import { newList } from "../../lists/new-list.ts";
 import { useNewNote } from "./new-note.ts";
 import { documentOf, placeOf } from "../../../model/places/place.ts";
 import { lockEntry } from "../locking/lock-actions.tsx";
@@ -115,6 +117,9 @@ export function NotePopover({
                   ? [
                       [
                         entry(t("New note inside"), <Plus aria-hidden />, () => makeIn(id)),
+                        entry(t("New list inside"), <Table aria-hidden />, () =>
+                          newList(space, go, id),
+                        ),
                         entry(t("New folder inside"), <FolderPlus aria-hidden />, () =>
                           show({ kind: "new folder", parent: id, audience: space.tag }),
                         ),

@@ -297,11 +297,12 @@ function NoteItem({ note, shown, suffix = "" }: NoteItemProps) {
   const { id, title, kind } = note;
   const { tree, current, open } = shown;
   const isFolder = kind === "folder";
-  // This version never nests notes under a page, but shows them if they exist.
-  const isExpanded = isFolder ? open.has(id) : tree.childrenOf(id).length > 0;
+  // The children of a page are the rows of a list, which stands for them.
+  const isExpanded = isFolder && open.has(id);
+  const isCurrent = !isFolder && current !== undefined && tree.isWithin(current, id);
   return (
     <li data-note={id} data-folder={isFolder || undefined}>
-      <NoteRow note={note} suffix={suffix} isCurrent={current === id} isExpanded={isExpanded} />
+      <NoteRow note={note} suffix={suffix} isCurrent={isCurrent} isExpanded={isExpanded} />
       {isExpanded && (
         <ul className="row-inner" aria-label={shownTitle(title)}>
           {!tree.childrenOf(id).some((child) => tree.isListed(child.id)) ? (

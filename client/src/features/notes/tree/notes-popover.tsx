@@ -1,6 +1,6 @@
 /** The open menu of the whole note list: templates, sort order, activity and import. */
 import type { ReactNode } from "react";
-import { ArrowDownWideNarrow, FilePlus2, FolderInput, History } from "lucide-react";
+import { ArrowDownWideNarrow, FilePlus2, FolderInput, History, Table } from "lucide-react";
 import { t } from "../../../language/t.ts";
 import { useSpace, useAppNavigation } from "../../common/app-context.ts";
 import { attempt } from "../../../ui/attempt.ts";
@@ -8,13 +8,14 @@ import { useMayWrite } from "../../common/may-write.ts";
 import type { MenuEntry, Opened } from "../../../ui/menu.tsx";
 import { MenuPopover } from "../../../ui/popovers.tsx";
 import { useObservable } from "../../../ui/observable.ts";
+import { newList } from "../../lists/new-list.ts";
 import { useNewNote } from "./new-note.ts";
 import { noteSorts, sortLabels } from "../../../model/note/note-sort.ts";
 import { noteLabel } from "../../../model/note/note-labels.ts";
 
 export function NotesPopover(opened: Opened): ReactNode {
   const space = useSpace();
-  const { show } = useAppNavigation();
+  const { show, go } = useAppNavigation();
   const mayWrite = useMayWrite();
   const tree = useObservable(space.catalog.tree);
   const sort = useObservable(space.notes.sort);
@@ -51,6 +52,14 @@ export function NotesPopover(opened: Opened): ReactNode {
         onAction: () => makeFrom(id),
       }))
     : [];
+  if (mayWrite) {
+    made.unshift({
+      id: "new list",
+      label: t("New list"),
+      icon: <Table aria-hidden />,
+      onAction: () => newList(space, go),
+    });
+  }
   return (
     <MenuPopover
       {...opened}

@@ -1,0 +1,50 @@
+/** Shows and hides a view's columns, and offers their menus where there are no table headings. */
+import type { ReactNode } from "react";
+import { Plus } from "lucide-react";
+import { t } from "../../language/t.ts";
+import { titleColumn } from "../../model/lists/list.ts";
+import { Button } from "../../ui/button.tsx";
+import { Dialog } from "../../ui/dialog.tsx";
+import { ColumnHeading } from "./column-heading.tsx";
+import { columnLabel } from "./labels.ts";
+import { useView } from "./list-context.ts";
+import { TotalMenu } from "./totals.tsx";
+
+export function ColumnsDialog({ onClose }: { readonly onClose: () => void }): ReactNode {
+  const { shown, setView, showDialog } = useView();
+  const visible = shown.columns.map(({ id }) => id);
+  const hidden = shown.definition.columns.filter(({ id }) => !visible.includes(id));
+  const toggle = (id: string): void =>
+    setView({
+      columns: visible.includes(id) ? visible.filter((each) => each !== id) : [...visible, id],
+    });
+  return (
+    <Dialog title={t("Columns")} onClose={onClose}>
+      <div className="dialog-content">
+        <ul>
+          {[...shown.columns, ...hidden].map((column) => (
+            <li key={column.id} className="base-column-line">
+              <input
+                type="checkbox"
+                aria-label={t("Show {name}", { name: columnLabel(column) })}
+                checked={visible.includes(column.id)}
+                disabled={column.id === titleColumn && visible.includes(column.id)}
+                onChange={() => toggle(column.id)}
+              />
+              <ColumnHeading column={column} />
+              <TotalMenu column={column} />
+            </li>
+          ))}
+        </ul>
+        <div className="dialog-actions">
+          <Button icon={<Plus aria-hidden />} onPress={() => showDialog({ kind: "column" })}>
+            {t("Add column")}
+          </Button>
+          <Button look="primary" onPress={onClose}>
+            {t("Done")}
+          </Button>
+        </div>
+      </div>
+    </Dialog>
+  );
+}

@@ -1,0 +1,66 @@
+/** All writes of the list screens. Each tells the user if it was not saved. */
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { Space } from "../../engine/space.ts";
+import { t } from "../../language/t.ts";
+import { columnsMax, type DefinitionChange, rowsMax } from "../../model/lists/list.ts";
+import type {
+  CellEdit,
+  ListRefusal,
+  ListSource,
+  NewRow,
+  SpaceLists,
+} from "../../runtime/lists/api.ts";
+import { showNotice } from "../../ui/notices.tsx";
+
+function refusalText(refusal: ListRefusal): string {
+  switch (refusal) {
+    case "gone":
+      return t("The change was not saved, because that part of the list no longer exists.");
+    case "refused":
+      return t("The change was not saved, because the note is read-only or locked.");
+    case "invalid":
+      return t("The change was not saved, because the note’s YAML has an error.");
+    case "too large":
+      return t(
+        "The change is too large. A list holds up to {rows, number} rows and {columns, number} columns.",
+        { rows: rowsMax, columns: columnsMax },
+      );
+  }
+}
+
+/** Resolves with undefined, after a notice, if the write was refused or failed. */
+async function reported<Saved extends { readonly kind: "saved" }>(
+  write: Promise<Saved | { readonly kind: ListRefusal }>,
+): Promise<Saved | undefined> {
+  const result = await write.catch(() => undefined);
+  if (result?.kind === "saved") return result;
+  showNotice(
+    result
+      ? refusalText(result.kind)
+      : t("That could not be saved on this device. Please try again."),
+  );
+  return undefined;
+}
+
+export interface ListActions {
+  /** Resolves with whether all of them were saved. */
+  setCells(edits: readonly CellEdit[]): Promise<boolean>;
+  addRows(list: DocumentId, rows: readonly NewRow[]): Promise<readonly DocumentId[] | undefined>;
+  removeRows(rows: readonly DocumentId[]): Promise<unknown>;
+  change(
+    source: ListSource,
+    change: DefinitionChange,
+  ): Promise<{ readonly id?: string } | undefined>;
+}
+
+export const listActions = (space: Space, lists: SpaceLists): ListActions => ({
+  async setCells(edits) {
+    const write = lists.setCells(edits);
+    return (
+      (await reported(write.then((kind) => (kind === "saved" ? { kind } : { kind })))) !== undefined
+    );
+  },
+  addRows: async (list, rows) => (await reported(lists.addRows(list, rows)))?.rows,
+  removeRows: (rows) => Promise.all(rows.map((row) => space.trashAndAnnounce(row, true))),
+  change: (source, change) => reported(lists.change(source, change)),
+});

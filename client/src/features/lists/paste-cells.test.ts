@@ -1,0 +1,42 @@
+import { expect, it } from "vitest";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { Roster } from "../../model/chat/roster.ts";
+import type { Column, Row } from "../../model/lists/list.ts";
+import { planPaste } from "./paste-cells.ts";
+
+const column = (id: string, isComputed = false): Column => ({
+  id,
+  label: id,
+  type: "text",
+  choices: [],
+  isComputed,
+});
+const row = { id: "r", title: "Dig", cells: new Map([["note.a", "old"]]) } as unknown as Row;
+const target = {
+  list: "l" as DocumentId,
+  rows: [row],
+  columns: [column("file.name"), column("note.a")],
+  roster: new Roster([]),
+};
+
+it("overwrites the rows from the selected cell on, and adds the rest", () => {
+  expect(
+    planPaste(
+      [
+        ["Sow", ""],
+        ["Weed", "007"],
+      ],
+      target,
+    ),
+  ).toEqual({
+    edits: [{ row: "r", cells: { "file.name": "Sow", "note.a": "" } }],
+    undo: [{ row: "r", cells: { "file.name": "Dig", "note.a": "old" } }],
+    added: [{ title: "Weed", cells: { "note.a": "007" } }],
+  });
+});
+
+it("refuses a block that would lose a cell", () => {
+  expect(planPaste([["a", "b", "c"]], target)).toBeUndefined();
+  expect(planPaste([["a"]], { ...target, columns: [column("formula.f", true)] })).toBeUndefined();
+  expect(planPaste([["a"], ["b"]], { ...target, list: undefined })).toBeUndefined();
+});
