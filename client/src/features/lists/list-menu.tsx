@@ -1,10 +1,12 @@
 /** The menu of a view. */
 import type { ReactNode } from "react";
-import { Columns2, MoreHorizontal, Settings, Trash2, X } from "lucide-react";
+import { Columns2, Download, MoreHorizontal, Settings, Trash2, X } from "lucide-react";
 import { t } from "../../language/t.ts";
+import { attempt } from "../../ui/attempt.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { Menu, type MenuEntry } from "../../ui/menu.tsx";
 import { showNotice } from "../../ui/notices.tsx";
+import { useSpace } from "../common/app-context.ts";
 import { useCells, useView } from "./list-context.ts";
 
 /** @param onRemove takes an embedded view out of its note. */
@@ -18,6 +20,17 @@ export function ListMenu({ onRemove }: { readonly onRemove: (() => void) | undef
       label: t("Undo"),
       run: () => void actions.change(source, { kind: "restore view", view: view.id }),
     });
+  };
+  const space = useSpace();
+  const saveCsv = async (): Promise<void> => {
+    const title = space.catalog.tree.get().get(shown.source.note)?.title ?? "";
+    (await import("./files/export-view.ts")).exportView(shown, title);
+  };
+  const download: MenuEntry = {
+    id: "csv",
+    label: t("Export as CSV"),
+    icon: <Download aria-hidden />,
+    onAction: () => attempt(saveCsv(), t("The list could not be exported.")),
   };
   const settings: MenuEntry[] = [];
   const removals: MenuEntry[] = [];
@@ -53,8 +66,7 @@ export function ListMenu({ onRemove }: { readonly onRemove: (() => void) | undef
       onAction: () => void deleteView(),
     });
   }
-  const groups = [settings, removals].filter(({ length }) => length > 0);
-  if (groups.length === 0) return null;
+  const groups = [settings, [download], removals].filter(({ length }) => length > 0);
   return (
     <Menu label={t("View options")} placement="bottom end" groups={groups}>
       <BareButton className="icon-button" aria-label={t("View options")}>

@@ -16,6 +16,9 @@ export function parseNumber(text: string, format?: ColumnFormat): number | undef
     .replaceAll(/\s/gu, " ")
     .replace("−", "-")
     .trim()
+    .replaceAll(/[！-～]/gu, (wide) => wide.normalize("NFKC"))
+    // Accountants write a negative amount as `(5)` or `5-`.
+    .replace(/^\((.+)\)$|^(.+)-$/u, "-$1$2")
     .replace(/^([+-]?)\p{Sc} ?| ?[\p{Sc}%]$/u, "$1");
   const [, whole = "", fraction = "", exponent = ""] =
     digits[format === "comma" ? "comma" : "point"].exec(bare.replace(/^[+-]/u, "")) ?? [];
@@ -84,6 +87,6 @@ export const localWallMs = (epochMs: number): number =>
   epochMs - new Date(epochMs).getTimezoneOffset() * 60_000;
 
 export function parseCheckbox(text: string): boolean | undefined {
-  if (/^(?:true|yes|x|1|✓|✔)$/iu.test(text)) return true;
-  return /^(?:false|no|0|)$/iu.test(text) ? false : undefined;
+  if (/^(?:true|yes|x|1|✓|✔)$/iu.test(text.trim())) return true;
+  return /^(?:false|no|0|)$/iu.test(text.trim()) ? false : undefined;
 }

@@ -14,6 +14,7 @@ it.each([
   'Name, Price\nÉclair, "1,50"\n"Two\nlines", 007\n',
   'Name;Price\nÉclair;1,50\n\n"Two\nlines";007\n;\n',
   'Name\tPrice\nÉclair\t1,50\n"Two\nlines"\t007',
+  '```csv\nName,Price\nÉclair,"1,50"\n"Two\nlines",007\n```\n',
   'sep=|\nName|Price\nÉclair|1,50\n"Two\nlines"|007',
 ])("reads %j", (text) => {
   expect(readCsv(text, 3)).toEqual({ kind: "cells", cells });
@@ -30,12 +31,12 @@ it("refuses more rows than the limit", () => {
 it("writes formulas as text, and negative numbers as numbers", () => {
   const row = ["=1+1", " @SUM(A1)", "+44 20 7946 0000", "-2+3", "'=1", "-5", "-1.5e3", "-"];
   expect(writeCsv([row])).toBe(
-    "\uFEFF'=1+1,' @SUM(A1),'+44 20 7946 0000,'-2+3,''=1,-5,-1.5e3,-\r\n",
+    `\uFEFF"'=1+1","' @SUM(A1)","'+44 20 7946 0000","'-2+3","''=1","-5","-1.5e3","-"\r\n`,
   );
   expect(writeTsv([["=1+1", "-5"]])).toBe("'=1+1\t-5");
 });
 
-it("reads back every value that it wrote", () => {
+it("reads back every value that it wrote", async () => {
   const value = fc.string({ unit: fc.constantFrom(..."a1'=-+\" ,;|\t\n") });
   const rows = fc.array(
     fc.tuple(
@@ -45,7 +46,7 @@ it("reads back every value that it wrote", () => {
     ),
     { minLength: 1 },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(rows, (body) => {
       const all = [["a", "b", "c"], ...body];
       expect(readCsv(normalizeText(writeCsv(all)), 99)).toEqual({ kind: "cells", cells: all });

@@ -20,8 +20,12 @@ const sampledRows = 50;
  * @param text Decoded, with LF line endings.
  */
 export function readCsv(text: string, rowsMax: number): ReadCsv {
-  const [hint = "", named] = /^"?sep=(.)"?\n/u.exec(text) ?? [];
-  const body = text.slice(hint.length);
+  const [hint = "", named] = /^"?sep=(.)"?\n|^```\w*\n/u.exec(text) ?? [];
+  // Text that was copied from Markdown is in a code fence.
+  const body = text.slice(
+    hint.length,
+    hint.startsWith("`") ? /```\s*$/u.exec(text)?.index : undefined,
+  );
   const delimiter = named ?? delimiterOf(body);
   const { data, errors } = parse(body, delimiter);
   const [error] = errors;
@@ -51,16 +55,12 @@ function delimiterOf(text: string): string {
   return best.score > 0 ? best.delimiter : ",";
 }
 
-/** With a byte order mark, without which Excel misreads UTF-8. */
-export function writeCsv(cells: Cells): string {
-  const text = papa.unparse(guarded(cells), {
-    delimiter: ",",
-    newline: "\r\n",
-    // A reader could take these for delimiters.
-    quotes: (value) => /[\t;|]/u.test(value),
-  });
-  return `\uFEFF${text}\r\n`;
-}
+/**
+ * With a byte order mark, without which Excel misreads UTF-8. Every cell is quoted, so that no
+ * reader takes one of its characters for the delimiter.
+ */
+export const writeCsv = (cells: Cells): string =>
+  `\uFEFF${papa.unparse(guarded(cells), { delimiter: ",", newline: "\r\n", quotes: true })}\r\n`;
 
 /** Reads cells that were copied from a spreadsheet. Empty rows keep their place. */
 export function readTsv(copied: string): Cells {

@@ -12,7 +12,7 @@ declare module "papaparse" {
     ): { data: string[][]; errors: { index: number }[] };
     unparse(
       rows: readonly (readonly string[])[],
-      options: { delimiter: string; newline: string; quotes?: (value: string) => boolean },
+      options: { delimiter: string; newline: string; quotes?: boolean },
     ): string;
   };
   export default papa;
