@@ -331,15 +331,17 @@ describe("sources", () => {
     expect(remarks).toEqual(["Empty.enex has nothing that Skein can import"]);
   });
 
-  it("Notion: a database is a table that links to its rows", async () => {
+  it("Notion: a database is a list of its rows’ pages", async () => {
     const { note, titles, remarks } = await imported(zip("notion-database"));
     expect([titles, remarks]).toEqual([["Kale", "Plot", "Radish", "Seeds"], []]);
     expect(note("Plot").attrs("noteLink")).toMatchObject([{ note: note("Seeds").id }]);
-    expect(note("Seeds").body.replaceAll(/\(.*\//gu, "(")).toBe(
-      "| Name | Stock |\n| --- | --- |\n| [Radish](Radish.md) | 12 |\n| [Kale](Kale.md) | 3 |\n",
-    );
+    expect(note("Seeds").body).toContain("```base");
+    expect([note("Radish").parent, note("Kale").parent]).toEqual([
+      note("Seeds").id,
+      note("Seeds").id,
+    ]);
     expect(note("Radish")).toMatchObject({
-      words: 'Created: March 2, 2019 9:00 AM\nTags: roots, quick\nStock: 12\nNext to: "[[Kale]]"',
+      words: 'Stock: 12\nCreated: March 2, 2019 9:00 AM\nTags: roots, quick\nNext to: "[[Kale]]"',
       tags: ["quick", "roots"],
     });
     expect(note("Radish").attrs("codeBlock")).toMatchObject([

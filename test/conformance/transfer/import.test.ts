@@ -295,7 +295,7 @@ describe("malicious or corrupted input", () => {
       "long: binary.md: is no text, and came as a file",
       "long: deep.md: is nested too deeply for a note, and came as a file",
       "long: long.md: is too long for a note, and came as a file",
-      "long: table.csv: came with notes, so it is an attachment: import it alone to get a table",
+      "long: table.csv: came with notes, so it is an attachment: import it alone to get a list",
       "properties: front.md: has invalid YAML, kept as typed",
     ]);
     expect(await xmlOf(space, "old")).toContain("café");

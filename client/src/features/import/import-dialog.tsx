@@ -10,6 +10,7 @@ import { Dialog } from "../../ui/dialog.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { ChatChoice, OtherFiles, Warnings } from "./chat-choice.tsx";
 import { ImportJob } from "./import-job.ts";
+import { SheetChoice } from "./sheet-choice.tsx";
 import { type Remark, remarkTitles } from "../../model/import/remarks.ts";
 import type { ImportProgress, ImportReport } from "../../runtime/api/transfer.ts";
 import { FormError } from "../../ui/form.tsx";
@@ -70,6 +71,13 @@ export function ImportDialog({ onClose }: { readonly onClose: () => void }) {
             onBack={() => job.chooseAgain()}
             onNotes={() => void job.importAsNotes(state.found)}
             onImport={(order, into) => void job.importAsChats(state.found, order, into)}
+          />
+        )}
+        {state.kind === "sheets" && (
+          <SheetChoice
+            guessed={state.sheets}
+            onBack={() => job.chooseAgain()}
+            onImport={(sheets) => void job.importWithSheets(state.vault, sheets)}
           />
         )}
         {state.kind === "chats done" && (

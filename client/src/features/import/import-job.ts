@@ -7,6 +7,8 @@ import { detectSource } from "../../model/import/detect-source.ts";
 import type { DateOrder } from "../../model/import/chats/chat-export.ts";
 import { commentsText } from "../../model/import/hidden-comments.ts";
 import { memoryFile } from "../../model/import/note-source.ts";
+import { previewSheets } from "../../model/import/preview-sheets.ts";
+import type { Sheet } from "../../model/import/sheet-files.ts";
 import { notesOfSpace } from "../../model/import/space-export.ts";
 import { keepNoteOf } from "../../model/import/sources/keep.ts";
 import { Unreadable, type Vault } from "../../model/import/vault-file.ts";
@@ -15,6 +17,7 @@ import { Cell } from "../../platform/observable.ts";
 import { photoLocationSetting } from "../../model/settings/photo-location.ts";
 import type { Engine } from "../../engine/engine.ts";
 import type { Space } from "../../engine/space.ts";
+import { rosterOf } from "../../runtime/api/roster.ts";
 import type { ImportOptions, ImportProgress, ImportReport } from "../../runtime/api/transfer.ts";
 import { showNotice } from "../../ui/notices.tsx";
 import { beginWork } from "../common/work.ts";
@@ -38,6 +41,7 @@ type State =
       readonly offered: readonly Destination[];
       readonly suggested: ChosenDestinations;
     }
+  | { readonly kind: "sheets"; readonly vault: Vault; readonly sheets: readonly Sheet[] }
   | { readonly kind: "chats done"; readonly report: ChatReport; readonly found: FoundChats }
   | { readonly kind: "done"; readonly report: ImportReport; readonly privateNotes?: number };
 
@@ -86,7 +90,7 @@ export class ImportJob {
     this.#abort?.abort();
   }
 
-  /** Imports notes at once. Chats wait for the user's choice. */
+  /** Imports notes at once. Chats and lists wait for the user's choice. */
   read(chosen: readonly File[]): Promise<void> {
     return this.#step(notesStopped, async (options) => {
       const vault = await readChosen(chosen);
@@ -124,6 +128,10 @@ export class ImportJob {
     );
   }
 
+  importWithSheets(vault: Vault, sheets: readonly Sheet[]): Promise<void> {
+    return this.#step(notesStopped, (options) => this.#importNotes(vault, options, sheets));
+  }
+
   chooseAgain(): void {
     this.state.set({ kind: "asking" });
   }
@@ -136,10 +144,18 @@ export class ImportJob {
     }));
   }
 
-  async #importNotes(vault: Vault, options: ImportOptions): Promise<State> {
+  async #importNotes(
+    vault: Vault,
+    options: ImportOptions,
+    sheets?: readonly Sheet[],
+  ): Promise<State> {
+    const guessed = sheets ? [] : await previewSheets(vault, rosterOf(this.space), options.signal);
+    if (guessed.length > 0) return { kind: "sheets", vault, sheets: guessed };
     let privateNotes = await this.#importPrivate(vault.privateParts ?? [], options);
     const isAllPrivate = privateNotes !== undefined && vault.files.length === 0;
-    const report = isAllPrivate ? nothing : await this.space.importNotes(vault, options);
+    const report = isAllPrivate
+      ? nothing
+      : await this.space.importNotes(vault, { ...options, sheets });
     if (report.hidden !== undefined) {
       const file = memoryFile(
         `${t("Hidden comments")}.txt`,
@@ -219,6 +235,8 @@ function missingAfter(state: State): string | undefined {
       return state.problem;
     case "chats":
       return t("Chats need your confirmation. Open “Import notes” again.");
+    case "sheets":
+      return t("Lists need your confirmation. Open “Import notes” again.");
     case "chats done": {
       const [first, ...others] = state.report.warnings;
       return others.length > 0

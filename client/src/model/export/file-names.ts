@@ -4,6 +4,8 @@
  */
 export function fileNames(): (title: string, folder?: string, ending?: string) => string {
   const given = new Set<string>();
+  /** The last number that each name got, because thousands of rows can share a title. */
+  const numbers = new Map<string, number>();
   return (title, folder = "", ending = "") => {
     const plain = title
       .toWellFormed()
@@ -17,11 +19,13 @@ export function fileNames(): (title: string, folder?: string, ending?: string) =
       .replace(/[. ]+$/u, "");
     // Untranslated: exports are the same in every language.
     const base = short === "" ? "Untitled" : short.replace(windowsDevice, "$&_");
-    for (let number = 1; ; number++) {
+    const wanted = `${folder}/${base}${ending}`;
+    for (let number = numbers.get(wanted) ?? 1; ; number++) {
       const name = `${number === 1 ? base : `${base} ${number}`}${ending}`;
       const key = `${folder}/${name}`.normalize("NFC").toLowerCase();
       if (given.has(key)) continue;
       given.add(key);
+      numbers.set(wanted, number);
       return name;
     }
   };

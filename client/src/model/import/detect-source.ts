@@ -10,7 +10,7 @@ export type DetectedSource =
   /** The message names the format and what to do. */
   | { readonly kind: "refused"; readonly message: string };
 
-const noteFile = /\.(?:md|markdown|mdown|txt|x?html?|enex|[ct]sv)$/iu;
+const noteFile = /\.(?:md|markdown|mdown|txt|x?html?|enex|base|[ct]sv)$/iu;
 
 export const isWhatsAppName = (path: string): boolean =>
   /(?:^_chat|whatsapp).*\.txt$/iu.test(nameOf(path));
@@ -65,8 +65,8 @@ const noteFormats: readonly (readonly [RegExp, string])[] = [
     }),
   ],
   [
-    /\.(?:canvas|base)$/iu,
-    t("is an Obsidian canvas or base: export it as an image or CSV to see it here", {
+    /\.canvas$/iu,
+    t("is an Obsidian canvas: export it as an image to see it here", {
       context: "remark after a file name",
     }),
   ],
@@ -78,7 +78,7 @@ const noteFormats: readonly (readonly [RegExp, string])[] = [
   ],
   [
     /\.[ct]sv$/iu,
-    t("came with notes, so it is an attachment: import it alone to get a table", {
+    t("came with notes, so it is an attachment: import it alone to get a list", {
       context: "remark after a file name",
     }),
   ],
@@ -92,7 +92,7 @@ const noteFormats: readonly (readonly [RegExp, string])[] = [
 const otherFormats: typeof noteFormats = [
   [
     /\.(?:xlsx?|ods|numbers)$/iu,
-    t("is a spreadsheet: save it as CSV to import it as a table", {
+    t("is a spreadsheet: save it as CSV to import it as a list", {
       context: "remark after a file name",
     }),
   ],

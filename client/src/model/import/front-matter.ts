@@ -55,5 +55,6 @@ export function frontOf(text: string): FrontMatter {
   const all = [yaml, ...added].join("\n");
   const known = knownProperties(all === "" ? new Map() : valuesIn(all));
   const others = entriesIn(yaml).filter((entry) => entry !== "" && !knownKey.test(entry));
-  return { ...known, yaml, isExported, others };
+  const isUntitled = added.includes('title: ""');
+  return { ...known, ...(isUntitled && { title: "" }), yaml, isExported, others };
 }

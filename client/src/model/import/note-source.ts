@@ -1,9 +1,11 @@
 /** The intermediate form of an import: a list of files, in which each note names the format that reads it. */
+import type { Roster } from "../chat/roster.ts";
 import type { SavedNode } from "../export/space-file.ts";
 import type { Surroundings } from "../export/surroundings.ts";
 import type { FileLedger } from "./file-ledger.ts";
 import type { TextHead } from "./foreign-text.ts";
 import type { Remark } from "./remarks.ts";
+import type { Sheet } from "./sheet-files.ts";
 import type { VaultFile } from "./vault-file.ts";
 
 export interface SourceFile extends VaultFile {
@@ -13,6 +15,11 @@ export interface SourceFile extends VaultFile {
   readonly linksFrom?: string;
   /** Content of the note that is not in its text or properties, so that a later import sees it change. */
   readonly revision?: string;
+  readonly isList?: boolean;
+  /** It is a row of the list whose file has this `open`. */
+  readonly row?: { readonly list: VaultFile["open"]; readonly position: number };
+  /** It never updates the note of an earlier import. */
+  readonly isNew?: boolean;
 }
 
 /** Gets decoded text with LF line endings. `head` is called for every note before `read` is for any. */
@@ -44,6 +51,9 @@ export interface AdapterContext {
   readonly remark: (kind: Remark["kind"], path: string, words: string) => void;
   /** Accounts for the files that an adapter does not pass on. */
   readonly ledger?: FileLedger;
+  readonly roster: Roster;
+  /** Returns the sheet as the user has confirmed it, or else the guess. */
+  readonly confirm: (guess: () => Sheet) => Sheet;
 }
 
 /** Claims, moves or unpacks the files of its source, and passes all others on. */

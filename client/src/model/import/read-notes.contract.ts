@@ -1,4 +1,5 @@
 /** Imports and exports notes without a space. */
+import { Roster } from "../chat/roster.ts";
 import { noteFileText } from "../export/note-head.ts";
 import { contentOf } from "../export/space-file.ts";
 import { memoryFile } from "./note-source.ts";
@@ -13,7 +14,7 @@ export async function readNotes(given: Readonly<Record<string, string | Uint8Arr
     true,
   );
   const files = Object.entries(given).map(([path, input]) => memoryFile(path, new Blob([input])));
-  await reader.open({ name: "", files, leftOut: [] });
+  await reader.open({ name: "", files, leftOut: [] }, { roster: new Roster([]) });
   for (const file of reader.files.values()) await reader.readHead(file);
   const titles = new Map<string, string>(
     Array.from(reader.notes.values(), ({ id, head }) => [id, head.title]),

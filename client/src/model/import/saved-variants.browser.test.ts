@@ -27,7 +27,8 @@ it.each([
   "imports %s identically with any encoding, line endings and spaces",
   async (path, text, expected) => {
     const read = async (saved: string | Uint8Array<ArrayBuffer>) => {
-      const { first, remarks } = await readNotes({ [path]: saved, [`Seeds ${id}.csv`]: "" });
+      const { notes, remarks } = await readNotes({ [path]: saved, [`Seeds ${id}.csv`]: "" });
+      const first = notes.find(({ title }) => title !== "Seeds");
       // Spaces within prose stay as they are.
       return [first?.text.replaceAll("\u00A0", " "), remarks];
     };

@@ -51,7 +51,12 @@ async function commentedNotes({
   );
   const file = readSpaceFile(text);
   if (typeof file === "string") return undefined;
-  const notes = file.notes.map(({ id, path, comments = [] }) => ({ id, path, comments }));
+  const notes = file.notes.map(({ id, path, parent, comments = [] }) => ({
+    id,
+    path,
+    parent,
+    comments,
+  }));
   const isOld = notes.some(({ path, comments }) => path === undefined && comments.length > 0);
   return isOld ? undefined : notes.map(({ path = "", ...note }) => ({ ...note, path }));
 }

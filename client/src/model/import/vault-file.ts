@@ -41,6 +41,8 @@ export interface CommentedNote {
   readonly path: string;
   /** The id by which comments link to it. */
   readonly id: string | undefined;
+  /** The id of its folder or list. */
+  readonly parent?: string | undefined;
   readonly comments: readonly SavedComment[];
 }
 

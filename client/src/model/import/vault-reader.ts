@@ -13,7 +13,10 @@ import { fileNode, importedCharsMax, tagsInText, type TextHead } from "./foreign
 import { type HiddenComments, withoutHiddenComments } from "./hidden-comments.ts";
 import { bytesOfBase64, memoryFile, type NoteFormat, type SourceFile } from "./note-source.ts";
 import { withPlainSyntax } from "./markdown-spaces.ts";
+import { NestedNotes } from "./nested-notes.ts";
 import type { Remark } from "./remarks.ts";
+import type { Sheet, SheetOptions } from "./sheet-files.ts";
+import { bases } from "./sources/bases.ts";
 import { csv } from "./sources/csv.ts";
 import { evernote } from "./sources/evernote.ts";
 import { html } from "./sources/html.ts";
@@ -27,7 +30,7 @@ import { isHiddenOrSystemFile, Unreadable, type Vault, type VaultFile } from "./
 import { type Item, nameOf, VaultMap } from "./vault-map.ts";
 
 /** The specific ones come before those that go by the file extension alone. */
-const adapters = [keep, textBundle, logseq, notion, markdown, html, evernote, csv];
+const adapters = [keep, textBundle, logseq, notion, markdown, html, evernote, bases, csv];
 
 /** Beyond this, unpacking a text again costs less than holding it in memory. */
 const charsHeldMax = 30_000_000;
@@ -57,6 +60,9 @@ export class VaultReader {
   readonly notes = new Map<string, VaultNote>();
   /** By path, the comments that were taken out of the notes. */
   readonly hidden = new Map<string, HiddenComments>();
+  /** The CSV files that become lists. */
+  readonly sheets: Sheet[] = [];
+  nested = new NestedNotes();
   readonly #keepsComments: boolean;
   readonly #signal: AbortSignal;
   readonly #newId: (source: string) => DocumentId;
@@ -87,8 +93,14 @@ export class VaultReader {
     this.#remarks.set(`${kind}\n${of}\n${words}`, { kind, of, words });
   };
 
-  async open(vault: Vault): Promise<void> {
+  async open(vault: Vault, { roster, sheets }: SheetOptions): Promise<void> {
     const { remark } = this;
+    const confirm = (guess: () => Sheet): Sheet => {
+      const sheet = sheets?.[this.sheets.length] ?? guess();
+      this.sheets.push(sheet);
+      return sheet;
+    };
+    this.nested = new NestedNotes(vault.notes);
     const { name, files: all, leftOut } = (await readSelection(vault, this.#signal)).notes;
     const ledger = new FileLedger(all);
     const hidden = all.filter(({ path }) => isHiddenOrSystemFile(path));
@@ -120,7 +132,7 @@ export class VaultReader {
     const shown = all.filter(({ path }) => !isHiddenOrSystemFile(path));
     let files: readonly SourceFile[] = shown.filter(({ isAttachment }) => !isAttachment);
     for (const adapt of adapters)
-      files = await adapt(files, { name, signal: this.#signal, remark, ledger });
+      files = await adapt(files, { name, signal: this.#signal, remark, ledger, roster, confirm });
     files = [...files, ...shown.filter(({ isAttachment }) => isAttachment)];
     for (const file of files) ledger.use(file);
     for (const { path, reason } of [
@@ -176,6 +188,7 @@ export class VaultReader {
     const aliases = [head.title, ...head.front.aliases];
     const inArchive = file.root === undefined ? path : path.slice(file.root.length + 1);
     const id = this.#newId([inArchive, head.front.yaml, file.revision, whole].join("\0"));
+    this.nested.add(file, text);
     this.notes.set(path, { path, isNote: true, aliases, id, file, format, head });
   }
 

@@ -7,6 +7,7 @@ import type { SpaceFiles } from "../files/api.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { HiddenComments } from "../../model/import/hidden-comments.ts";
 import type { Remark } from "../../model/import/remarks.ts";
+import type { Sheet } from "../../model/import/sheet-files.ts";
 import type { SpaceKind } from "@skein/shared/space/membership-operation.ts";
 
 export interface Backup {
@@ -70,6 +71,8 @@ export interface ImportOptions {
   readonly fileBytesMax: number;
   /** Whether photos and videos keep their metadata. */
   readonly keepsLocation?: boolean;
+  /** The CSV files that become lists, with the column types that the user has confirmed. */
+  readonly sheets?: readonly Sheet[] | undefined;
 }
 
 export interface ImportProgress {

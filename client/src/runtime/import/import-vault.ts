@@ -9,6 +9,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t, withoutIsolates } from "../../language/t.ts";
 import { type SavedComment, type SavedNode, contentOf } from "../../model/export/space-file.ts";
 import { previewOf } from "../../model/files/preview.ts";
+import { withMovedEmbeds } from "../../model/lists/files/moved-embeds.ts";
 import { removeMetadata } from "../../model/metadata/remove-metadata.ts";
 import type { FileAttributes } from "../../model/note/note-file.ts";
 import type { NotePlan, SpaceCatalog } from "../catalog/catalog.ts";
@@ -25,6 +26,8 @@ import { adviceFor } from "../../model/import/detect-source.ts";
 import { fileNode, line } from "../../model/import/foreign-text.ts";
 import { type Remark, remarksAsNote, reportPages } from "../../model/import/remarks.ts";
 import { type VaultNote, VaultReader } from "../../model/import/vault-reader.ts";
+import { withRoot } from "../../model/import/sources/bases.ts";
+import { rosterOf } from "../messages/member-roster.ts";
 import { importSavedComments } from "./saved-comments.ts";
 import type { Vault, VaultFile } from "../../model/import/vault-file.ts";
 import { folderOf, type Item, nameOf, withoutNotionId } from "../../model/import/vault-map.ts";
@@ -93,6 +96,8 @@ class VaultImport {
   /** The digest of each note's file. */
   readonly #sources = new Map<DocumentId, string>();
   #top: DocumentId | undefined;
+  /** The title of the folder that holds the import, if it has one. */
+  #root: string | undefined;
   #done = 0;
   #reportedAtMs = 0;
   #total = 0;
@@ -146,7 +151,10 @@ class VaultImport {
 
   async #run(): Promise<ImportReport> {
     const reader = this.#reader;
-    await reader.open(this.#vault);
+    await reader.open(this.#vault, {
+      roster: rosterOf(this.#place.core),
+      sheets: this.#options.sheets,
+    });
     const files = [...reader.files.values()];
     for (const { path } of files) {
       let folder = folderOf(path);
@@ -164,7 +172,10 @@ class VaultImport {
         this.#reportProgress(file.path);
       },
     );
-    const isAlone = reader.notes.size === 1 && files.length === 1;
+    reader.nested.checkSizes();
+    const [only, ...more] = files.filter(({ path }) => !reader.nested.of(path));
+    const alone = only && more.length === 0 && reader.notes.has(only.path) ? only.path : undefined;
+    const isAlone = alone !== undefined;
     const changed = await this.#findChanged(isAlone);
     const texts = [...reader.notes.values()].filter(({ id }) => !this.#earlier.found.has(id));
     const others = files.filter(({ path }) => !reader.notes.has(path));
@@ -174,8 +185,9 @@ class VaultImport {
       const id = reader.notes.get(path)?.id;
       if (id !== undefined) this.#notes.set(before, id);
     }
-    texts.sort(byPlace);
-    if (isAlone) this.#top = [...reader.notes.values()][0]?.id;
+    texts.sort(this.#parentsFirst);
+    if (isAlone) this.#top = reader.notes.get(alone)?.id;
+    else this.#root = this.#vault.name || defaultName;
     for (let at = 0; at < texts.length; at += catalogBatchSize) {
       const together = texts.slice(at, at + catalogBatchSize);
       const placed: PlacedText[] = [];
@@ -213,11 +225,15 @@ class VaultImport {
       ? [known]
       : earlier.all("folder ").filter((id) => tree.get(id)?.title === name);
     const changed: VaultNote[] = [];
-    for (const note of [...reader.notes.values()].filter(({ id }) => !earlier.found.has(id))) {
+    const unknown = [...reader.notes.values()].filter(
+      ({ id, file }) => !earlier.found.has(id) && !file.isNew,
+    );
+    for (const note of unknown.sort((a, b) => this.#depthOf(a) - this.#depthOf(b))) {
+      const list = this.#noteAround(note.path);
       const folders = earlier
         .all(`folder ${this.#home(note.path)}`)
         .filter((id) => tops.some((top) => id === top || tree.isWithin(id, top)));
-      const ids = (isAlone ? [undefined] : folders).flatMap((folder) =>
+      const ids = (list ? [list] : isAlone ? [undefined] : folders).flatMap((folder) =>
         earlier.withTitle(folder, note.head.title),
       );
       const source = this.#sources.get(note.id) ?? "";
@@ -238,6 +254,21 @@ class VaultImport {
     return changed;
   }
 
+  /** The id of the list or row that a note lies in. */
+  #noteAround(path: string): DocumentId | undefined {
+    const nesting = this.#reader.nested.of(path);
+    return nesting && this.#reader.notes.get(nesting.parent)?.id;
+  }
+
+  #depthOf({ path }: VaultNote): number {
+    return this.#reader.nested.of(path)?.depth ?? 0;
+  }
+
+  readonly #parentsFirst = (a: VaultNote, b: VaultNote): number => {
+    const [one = 0, other = 0] = [a, b].map(({ path }) => this.#reader.nested.of(path)?.position);
+    return this.#depthOf(a) - this.#depthOf(b) || one - other || byPlace(a, b);
+  };
+
   async #update(note: VaultNote): Promise<void> {
     const { id, nodes, files, tags } = await this.#placed(note);
     await this.#queueFiles();
@@ -257,7 +288,12 @@ class VaultImport {
     const { id, path } = note;
     const { nodes, tags } = await this.#reader.readBody(note);
     const files = new Map<string, AttachedFile>();
-    const placed = await this.#withFiles(nodes, files, path);
+    const root = note.file.root ?? this.#root;
+    const withViews = nodes.map((node) => {
+      if (note.head.front.isExported) return withMovedEmbeds(node, this.#notes);
+      return root === undefined ? node : withRoot(node, nameOf(root));
+    });
+    const placed = await this.#withFiles(withViews, files, path);
     for (const file of files.keys()) this.#holders.set(file, id);
     this.#reportProgress(path);
     return { id, path, nodes: placed, files: [...files.values()], tags };
@@ -397,7 +433,9 @@ class VaultImport {
       this.#reader.blobOf(file),
     );
     this.#done = this.#total - unnamed.length;
-    const byFolder = Map.groupBy(unnamed, ({ path }) => folderOf(path));
+    const byFolder = Map.groupBy(unnamed, ({ path }) =>
+      this.#reader.nested.folderFor(folderOf(path)),
+    );
     for (const [folder, inIt] of byFolder) {
       const files = new Map<string, AttachedFile>();
       const nodes: SavedNode[] = [];
@@ -433,7 +471,8 @@ class VaultImport {
       const { title, front } = head;
       const { createdMs = file.modifiedMs, icon, template, archived } = front;
       const tags = tagsOf.get(id) ?? [];
-      const to = isAlone ? undefined : this.#foldersTo(this.#home(path));
+      const list = this.#noteAround(path);
+      const to = isAlone || list ? undefined : this.#foldersTo(this.#home(path));
       plans.push(...(to?.plans ?? []));
       if (to && this.#earlier.withTitle(to.parent, title).length > 0)
         this.#reader.remark(
@@ -451,7 +490,7 @@ class VaultImport {
         icon,
         template,
         archived,
-        parent: to?.parent,
+        parent: list ?? to?.parent,
       });
     }
     await this.#create(plans);
@@ -464,11 +503,13 @@ class VaultImport {
 
   /**
    * The folder of a note. A note next to a folder of the same name goes into that folder, because
-   * that is how Notion exports nested pages.
+   * that is how Notion exports nested pages. A list takes the place of that folder.
    */
   #home(path: string): string {
     const own = path.replace(/\.[^./]+$/u, "");
-    return this.#filledFolders.has(own) ? own : folderOf(path);
+    return this.#filledFolders.has(own) && !this.#reader.nested.isHolder(path)
+      ? own
+      : folderOf(path);
   }
 
   /**

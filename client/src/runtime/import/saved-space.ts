@@ -15,6 +15,7 @@ import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { tagOf } from "@skein/shared/catalog/note-view.ts";
 import { markInitialText } from "@skein/shared/note/initial-text.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
+import { withMovedEmbeds } from "../../model/lists/files/moved-embeds.ts";
 import type { NotePlan } from "../catalog/catalog.ts";
 import { documentNamed, StoredDocument } from "../../engine/core/stored-document.ts";
 import type { Engine } from "../../engine/engine.ts";
@@ -72,7 +73,7 @@ export async function createFromSaved(
     plans.push({ id, title: folder.title, kind: "folder", ...place(folder) });
     if (folder.trashed === true) trashed.push(id);
   }
-  for (const note of file.notes) {
+  for (const note of parentsFirst(file.notes)) {
     const { title, createdAt, template, tags = [] } = note;
     const id = space.catalog.newNoteId();
     made.set(note, id);
@@ -124,6 +125,17 @@ export async function createFromSaved(
   return space;
 }
 
+/** An export can name a row before its list. Siblings keep their order. */
+function parentsFirst(notes: readonly SavedNote[]): ReadonlySet<SavedNote> {
+  const ids = new Set(notes.map(({ id }) => id));
+  const children = Map.groupBy(notes, ({ parent }) => (ids.has(parent) ? parent : undefined));
+  const ordered = new Set(children.get(undefined));
+  for (const { id } of ordered)
+    for (const child of (id && children.get(id)) || []) ordered.add(child);
+  // Only a corrupted file has notes in a cycle.
+  return new Set([...ordered, ...notes]);
+}
+
 async function restrict(space: Space, channel: DocumentId): Promise<void> {
   // The user is an owner once the log's first entry, which creates the space, is applied.
   await space.core.untilApplied(1);
@@ -151,7 +163,10 @@ async function fillNote(
       names.set(file.id, nameOfObject(attached.object));
     }
     const live = new LiveContent(open.doc.getXmlFragment(open.fragment));
-    live.put(contentOf(content.map((node) => remapReferences(names, node))), undefined);
+    live.put(
+      contentOf(content.map((node) => remapReferences(names, withMovedEmbeds(node, notes)))),
+      undefined,
+    );
     live.close();
     anchorImportedComments(open.doc, said);
     markInitialText(open.doc);

@@ -228,7 +228,7 @@ function convertNotion(root: Element): void {
   }
 }
 
-const format = htmlFormat(convertNotion);
+export const pageFormat = htmlFormat(convertNotion);
 
 export const html: SourceAdapter = (files) =>
-  files.map((file) => (/\.x?html?$/iu.test(file.path) ? { format, ...file } : file));
+  files.map((file) => (/\.x?html?$/iu.test(file.path) ? { format: pageFormat, ...file } : file));
