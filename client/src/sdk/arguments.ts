@@ -1,6 +1,8 @@
 /** The argument rules of the Node SDK's methods. */
+import { clipped } from "@skein/shared/catalog/catalog-view.ts";
 import { isEmoji } from "@skein/shared/chat/amendment.ts";
 import { isDay, isZone, lengthDaysMax } from "../model/events/event-time.ts";
+import { columnTypes } from "../model/lists/list.ts";
 import type { FullSkein, FullSpace } from "./types.ts";
 import {
   amount,
@@ -84,6 +86,24 @@ const eventOptions: Rules = {
   ...calendarOptions,
 };
 
+const cell = rule(
+  "a string, a finite number, a boolean, an array of strings or null",
+  (value) =>
+    value === null ||
+    typeof value === "boolean" ||
+    Number.isFinite(value) ||
+    [value].flat().every(isString),
+);
+const cells: Rule = (value, name) => {
+  for (const [key, each] of Object.entries(object(value, name) as object)) cell(each, key);
+  return value;
+};
+const rowTitle = rule(
+  "text of at most 1,024 bytes",
+  (value) => isString(value) && clipped(value) === value,
+);
+const row = fields({}, { title: rowTitle, cells });
+
 export const deviceSignatures: Signatures<FullSkein> = {
   ...baseDeviceSignatures,
   credential: { options: wait },
@@ -129,6 +149,13 @@ export const spaceSignatures: Signatures<FullSpace> = {
   moveNote: { note: text, folder: listOf(label) },
   trashNote: { note: text },
   restoreNote: { note: text },
+  createList: {
+    title: label,
+    columns: listOf(fields({ name: label, type: oneOf(...columnTypes) }, {})),
+  },
+  readList: { list: text, options: options({ view: text }) },
+  addRows: { list: text, rows: listOf(row) },
+  updateRow: { row: text, change: row },
   createEvent: { event: fields({ title: label }, eventOptions) },
   importCalendar: calendarImport,
   previewCalendar: calendarImport,

@@ -27,6 +27,17 @@ export type {
 } from "./event-types.ts";
 /** @public */
 export type {
+  CellInput,
+  CellOutput,
+  ListColumn,
+  ListColumnType,
+  ListContent,
+  ListRow,
+  NewListColumn,
+  RowInput,
+} from "./list-types.ts";
+/** @public */
+export type {
   Author,
   Authors,
   AutomergeHandle,

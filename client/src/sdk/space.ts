@@ -4,6 +4,7 @@ import type { Space } from "../engine/space.ts";
 import { chatFacade } from "./chat.ts";
 import { SkeinError } from "./errors.ts";
 import type { Lifetime } from "./lifetime.ts";
+import { listsFacade } from "./lists.ts";
 import { notesFacade } from "./notes.ts";
 import { subscribe } from "./subscribe.ts";
 import type { FullSpace } from "./types.ts";
@@ -56,6 +57,7 @@ export function spaceFacade(app: Engine, space: Space, life: Lifetime): FullSpac
     ...conversationsFacade(app, space, life),
     ...noteTreeFacade(space, life),
     ...eventsFacade(app, space, life),
+    ...listsFacade(space, life),
     ...documentsFacade(
       {
         core,

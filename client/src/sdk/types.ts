@@ -1,5 +1,6 @@
 /** The SDK's public types. They name nothing from the runtime, so that it can change freely. */
 import type { SpaceCalendar } from "./event-types.ts";
+import type { SpaceListMethods } from "./list-types.ts";
 import type { SpaceDocuments } from "./provider-types.ts";
 import type { DeviceTools, SpaceTools } from "./tool-types.ts";
 
@@ -90,7 +91,7 @@ export interface FullBrowserSpace extends SpaceTools, SpaceDocuments {
 }
 
 /** A space in Node, which also has chat, notes and events. Channels and notes are addressed by id or name. */
-export interface FullSpace extends FullBrowserSpace, SpaceCalendar {
+export interface FullSpace extends FullBrowserSpace, SpaceCalendar, SpaceListMethods {
   /** Includes the private channels and direct conversations that this device is in. */
   channels(): Promise<readonly Channel[]>;
   /** The ids of members whose new conversations exceed the number that is joined automatically. */

@@ -6,6 +6,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { parseFrontMatter } from "../../model/import/front-matter.ts";
 import { withPlainSyntax } from "../../model/import/markdown-spaces.ts";
 import { folderOf, nameOf } from "../../model/import/vault-map.ts";
+import { isListText } from "../../model/lists/files/list-text.ts";
 import type { NotePlan } from "../../runtime/catalog/catalog.ts";
 import { checkWritable } from "../../sdk/channels.ts";
 import { parseNote } from "../../sdk/note-text.ts";
@@ -35,6 +36,8 @@ export class StepRunner {
   readonly #folders = new Map<string, Folder>([["", { id: undefined, titles: [] }]]);
   /** New notes and folders that are not in the catalog (the space's note tree) yet. */
   readonly #plans: NotePlan[] = [];
+  /** The notes whose files have moved, by their new paths. */
+  readonly #moves = new Map<string, DocumentId>();
   /** Directories that notes have left. */
   readonly #left = new Set<string>();
 
@@ -69,6 +72,7 @@ export class StepRunner {
         ? (context.records.get(step.id) ?? [])
         : [],
     );
+    for (const step of steps) if (step.kind === "move note") this.#moves.set(step.path, step.id);
     await purgeTrash(context, deleted);
     await purgeDownloads(context, deleted);
     for (const batch of batchesOf(steps, createdTogether, context)) {
@@ -169,12 +173,23 @@ export class StepRunner {
     let folder = this.#folders.get(directory);
     if (folder === undefined) {
       const [above, title] = [this.#folderAt(folderOf(directory)), nameOf(directory)];
-      const id = this.#context.space.catalog.newNoteId();
-      this.#plans.push({ id, title, kind: "folder", parent: above.id });
+      const list = this.#listAt(`${directory}.md`);
+      const id = list ?? this.#context.space.catalog.newNoteId();
+      if (list === undefined) this.#plans.push({ id, title, kind: "folder", parent: above.id });
       folder = { id, titles: [...above.titles, title] };
       this.#folders.set(directory, folder);
     }
     return folder;
+  }
+
+  /** The list that a file holds. The files in the directory of its name are its rows. */
+  #listAt(path: string): DocumentId | undefined {
+    const { records, space } = this.#context;
+    const moved = this.#moves.get(path);
+    const record = moved === undefined ? records.at(path) : records.get(moved);
+    if (record === undefined || space.catalog.tree.get().is("trashed", record.id)) return undefined;
+    const text = this.#observed.texts.get(path) ?? record.base?.text ?? "";
+    return isListText(text) ? record.id : undefined;
   }
 
   async #createPlanned(): Promise<void> {
@@ -225,7 +240,9 @@ export class StepRunner {
     if (folderOf(path) !== folderOf(from)) {
       const folder = this.#folderAt(folderOf(path));
       await this.#createPlanned();
-      await write(() => catalog.moveNote(id, folder.id, "last"));
+      // A list that was renamed with its directory keeps the order of its rows.
+      if (catalog.tree.get().parentOf(id) !== folder.id)
+        await write(() => catalog.moveNote(id, folder.id, "last"));
       folders = folder.titles;
       this.#left.add(folderOf(from));
     }
