@@ -158,7 +158,7 @@ export function Aids({
         space={space}
         createNote={(title) => space.catalog.createNote(title)}
       />
-      <BlockTools editor={editor} />
+      <BlockTools editor={editor} note={note.id} />
       {asksDue && (
         <Meanwhile>
           <DueAtCaret

@@ -1,14 +1,19 @@
 /** The menu button at the corner of the table, code block or callout that contains the caret. */
-import { useLayoutEffect, useRef } from "react";
+import { useLayoutEffect, useRef, useState } from "react";
 import type { Editor } from "@tiptap/core";
-import { ChevronDown } from "lucide-react";
+import type { Node } from "@tiptap/pm/model";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { ChevronDown, Table2 } from "lucide-react";
 import { direction, t } from "../../../language/t.ts";
 import { BareButton } from "../../../ui/bare-button.tsx";
+import { later, Meanwhile } from "../../../ui/later.tsx";
 import { Menu, type MenuEntry } from "../../../ui/menu.tsx";
 import { type CalloutKind, calloutKinds, calloutName } from "../../../model/note/callout.ts";
 import { useEditorState } from "../editor/use-editor-state.ts";
 import { codeLanguages, languageOf } from "./code-languages.ts";
 import { tableActions } from "./table-actions.tsx";
+
+const TableToList = later(async () => (await import("./table-to-list.tsx")).TableToList);
 
 interface EnclosingBlock {
   readonly type: "table" | "codeBlock" | "callout";
@@ -18,19 +23,46 @@ interface EnclosingBlock {
   readonly what: string;
 }
 
-export function BlockTools({ editor }: { readonly editor: Editor }) {
+export function BlockTools({
+  editor,
+  note,
+}: {
+  readonly editor: Editor;
+  readonly note: DocumentId;
+}) {
+  const [table, setTable] = useState<Node | null>(null);
   const around = useEditorState(
     editor,
     innermost,
     (a, b) => JSON.stringify(a) === JSON.stringify(b),
   );
-  if (around === null) return null;
-  return <Tools editor={editor} around={around} />;
+  return (
+    <>
+      {around && (
+        <Tools
+          editor={editor}
+          around={around}
+          onList={() => setTable(editor.state.doc.nodeAt(around.at))}
+        />
+      )}
+      {table && (
+        <Meanwhile>
+          <TableToList editor={editor} note={note} table={table} onClose={() => setTable(null)} />
+        </Meanwhile>
+      )}
+    </>
+  );
 }
 
-function Tools({ editor, around }: { readonly editor: Editor; readonly around: EnclosingBlock }) {
+interface ToolsProps {
+  readonly editor: Editor;
+  readonly around: EnclosingBlock;
+  readonly onList: () => void;
+}
+
+function Tools({ editor, around, onList }: ToolsProps) {
   const box = useRef<HTMLDivElement>(null);
-  const { type, at, what } = around;
+  const { at } = around;
   // Re-render on every edit, because the block may have moved or grown.
   useEditorState(
     editor,
@@ -44,9 +76,9 @@ function Tools({ editor, around }: { readonly editor: Editor; readonly around: E
     const { top, left, right } = shown.getBoundingClientRect();
     box.current.style.top = `${top - page.top}px`;
     const inset = direction === "rtl" ? left - page.left : page.right - right;
-    box.current.style.insetInlineEnd = `${Math.max(0, inset)}px`;
+    box.current.style.insetInlineEnd = `${inset}px`;
   });
-  const { label, shown, groups } = offers(editor, type, what);
+  const { label, shown, groups } = offers(editor, around, onList);
   return (
     <div ref={box} className="block-tools">
       <Menu label={label} placement="bottom end" groups={groups}>
@@ -81,7 +113,7 @@ interface Offers {
   readonly groups: readonly (readonly MenuEntry[])[];
 }
 
-function offers(editor: Editor, type: EnclosingBlock["type"], what: string): Offers {
+function offers(editor: Editor, { type, what }: EnclosingBlock, onList: () => void): Offers {
   const entry = (label: string, run: () => void, isCurrent = false): MenuEntry => ({
     id: label,
     label,
@@ -96,9 +128,19 @@ function offers(editor: Editor, type: EnclosingBlock["type"], what: string): Off
       return {
         label: t("Rows and columns"),
         shown: t("Table"),
-        groups: tableActions.map((group) =>
-          group.map(({ name, icon, put }) => ({ ...entry(name, () => put(editor)), icon })),
-        ),
+        groups: [
+          ...tableActions.map((group) =>
+            group.map(({ name, icon, put }) => ({ ...entry(name, () => put(editor)), icon })),
+          ),
+          [
+            {
+              id: "list",
+              label: t("Turn into a list"),
+              icon: <Table2 aria-hidden />,
+              onAction: onList,
+            },
+          ],
+        ],
       };
     case "codeBlock": {
       const languages = [

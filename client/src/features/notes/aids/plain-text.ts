@@ -33,7 +33,7 @@ function findCellsBefore(content: Fragment, $from: ResolvedPos): void {
   }
 }
 
-const blocksIn = (content: Fragment, between: string): string =>
+export const blocksIn = (content: Fragment, between: string): string =>
   content.content.map(textOf).join(between);
 
 function textOf(node: Node): string {

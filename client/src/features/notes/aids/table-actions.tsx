@@ -1,6 +1,8 @@
 /** Table commands, offered in the table menu and in the `/` menu inside a table. */
 import {
+  ArrowDownNarrowWide,
   ArrowDownToLine,
+  ArrowDownWideNarrow,
   ArrowLeftToLine,
   ArrowRightToLine,
   ArrowUpToLine,
@@ -14,6 +16,7 @@ import {
 } from "lucide-react";
 import type { Editor } from "@tiptap/core";
 import { t } from "../../../language/t.ts";
+import { showNotice } from "../../../ui/notices.tsx";
 import type { BlockKind } from "./block-kinds.tsx";
 
 /** Each inner array is a section of the menu. */
@@ -43,6 +46,20 @@ export const tableActions: readonly (readonly BlockKind[])[] = [
       words: "add insert table before column to the left",
       icon: <ArrowLeftToLine aria-hidden />,
       put: (editor) => addColumn(editor, "left"),
+    },
+  ],
+  [
+    {
+      name: t("Sort ascending"),
+      words: "table order column sort ascending",
+      icon: <ArrowDownNarrowWide aria-hidden />,
+      put: (editor) => void sort(editor, false),
+    },
+    {
+      name: t("Sort descending"),
+      words: "table order column sort descending",
+      icon: <ArrowDownWideNarrow aria-hidden />,
+      put: (editor) => void sort(editor, true),
     },
   ],
   [
@@ -92,6 +109,12 @@ export const tableActions: readonly (readonly BlockKind[])[] = [
     },
   ],
 ];
+
+async function sort(editor: Editor, isDescending: boolean): Promise<void> {
+  const { sortTable } = await import("./sort-table.ts");
+  const problem = sortTable(editor, isDescending);
+  if (problem !== undefined) showNotice(problem);
+}
 
 function addColumn({ view, state, commands }: Editor, side: "left" | "right"): void {
   const { node } = view.domAtPos(state.selection.from);

@@ -16,9 +16,15 @@ export function shapeOf(before: NodeAt, after: NodeAt, steps: Mapping): Shape<No
   if (old === undefined || now === undefined) return undefined;
   const sameRows = new Map<unknown, number>();
   const rowAt = new Map(rows.map(({ at }, index) => [at, index]));
-  for (const [index, { at }] of oldRows.entries()) {
+  const deleted = new Set<Node>();
+  for (const [index, { node, at }] of oldRows.entries()) {
     const { pos, deletedAfter } = steps.mapResult(at);
-    if (!deletedAfter) sameRows.set(rowAt.get(pos), index);
+    if (deletedAfter) deleted.add(node);
+    else sameRows.set(rowAt.get(pos), index);
+  }
+  // A moved row is new. Paired with the row that it replaces, it would get that row's concurrent edits.
+  for (const [index, { node }] of rows.entries()) {
+    if (deleted.has(node) && !sameRows.has(index)) sameRows.set(index, -1);
   }
   const sameColumns = new Map<unknown, number>();
   const areaAt = new Map(now.areas.map((area) => [area.cell.at, area]));

@@ -111,7 +111,7 @@ function findReinserted(
     const ranges = deleted.get(node.nodeSize);
     const range =
       ranges &&
-      !isTablePart(node) &&
+      (!isTablePart(node) || node.type.name === "tableRow") &&
       isInserted(position) &&
       ranges.find(
         ([from, to]) =>

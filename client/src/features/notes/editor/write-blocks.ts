@@ -16,6 +16,7 @@ import {
   writeCellAttributes,
 } from "@skein/shared/note/reshape-table.ts";
 import type { TableLayout } from "@skein/shared/note/table-layout.ts";
+import { longestRise } from "../../../model/content/longest-rise.ts";
 import { type NodeAt, shapeOf } from "./table-shape.ts";
 import { isItem, isTablePart, type PlacedElement, whereabouts } from "./whereabouts.ts";
 
@@ -291,23 +292,5 @@ function inOrder(
   const indexes = new Map(old.map((type, index) => [type, index]));
   const types = wanted.filter((type) => type !== undefined && indexes.has(type));
   const order = types.map((type) => indexes.get(type as Y.XmlElement) ?? 0);
-  // Longest increasing subsequence: for each length, keep the lowest ending.
-  const ends: number[] = [];
-  const before: (number | undefined)[] = [];
-  for (const [at, index] of order.entries()) {
-    let [low, high] = [0, ends.length];
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if ((order[ends[middle] ?? 0] ?? 0) < index) low = middle + 1;
-      else high = middle;
-    }
-    before.push(ends[low - 1]);
-    ends[low] = at;
-  }
-  const kept = new Set<Y.XmlElement>();
-  for (let at = ends.at(-1); at !== undefined; at = before[at]) {
-    const type = types[at];
-    if (type !== undefined) kept.add(type);
-  }
-  return kept;
+  return new Set(Array.from(longestRise(order), (at) => types[at] as Y.XmlElement));
 }
