@@ -3,7 +3,8 @@
  * trashing the original, which retire-original.ts has erased. Also merges "late" edits, which reach the original afterwards.
  */
 import { removalBlocker } from "@skein/shared/catalog/note-lock.ts";
-import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
+import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { movedHeader } from "../../model/chat/imported.ts";
 import { type Content, isSame } from "../../model/content/content.ts";
@@ -12,6 +13,7 @@ import { NoteSchemaFilter } from "../../model/content/note-schema-filter.ts";
 import { withoutTitles } from "../../model/content/redact.ts";
 import { lineageOf } from "../../model/note/derived-ids.ts";
 import { NoteLocked } from "../api/note-locked.ts";
+import type { NotePlan } from "../catalog/catalog.ts";
 import type { CatalogEditFn } from "../catalog/catalog-engine.ts";
 import { SharingRefused } from "./sharing-api.ts";
 import { kindOf } from "../../engine/core/space-kind.ts";
@@ -21,6 +23,7 @@ import { copyComments } from "./copy-comments.ts";
 import { copyFiles } from "./copy-files.ts";
 import { copyHistory } from "./copy-history.ts";
 import { awaitsOtherHalf, countMerge } from "./merge-counts.ts";
+import { rowsMovingWith } from "./moved-rows.ts";
 import { basesOf, copyOrigin, type PairedNote, withNote, withPair } from "./note-pair.ts";
 import {
   editsOf,
@@ -40,6 +43,7 @@ const fileMissing = t(
   "A file in this note could not be downloaded. Connect and try again, or remove the file.",
 );
 
+/** A list's rows move with it. Resolves with the new id. */
 export async function moveNote(
   held: OpenSpaces,
   from: NoteRef,
@@ -52,46 +56,79 @@ export async function moveNote(
     throw new SharingRefused(t("You need to be able to edit in both places."));
   const blocker = removalBlocker(from.space.catalog.tree.get(), from.note);
   if (blocker !== undefined) throw new SharingRefused(new NoteLocked(blocker).message);
+  const rows = rowsMovingWith(from);
+  await untilReadable(core);
+  const list = await copyNote(held, from, space, isFromTrash);
+  const copies = [list];
+  const ids = new Map([[from.note, list.note]]);
+  for (const { id, parent, archived } of rows) {
+    const copy = await copyNote(held, { space: from.space, note: id }, space, isFromTrash);
+    ids.set(id, copy.note);
+    copies.push({ ...copy, plan: { ...copy.plan, parent: ids.get(parent), archived } });
+  }
+  const forAll = (step: (copy: Copy) => Promise<void>) => Promise.all(copies.map(step));
+  // In this order, a crash leaves each note in one place or in both.
+  await forAll(({ note, original }) =>
+    recordMove(space.core, { note, original, copied: new Map() }),
+  );
+  await space.catalog.createNotes(copies.map(({ plan }) => plan));
+  // A row that only its list kept in the trash would leave it when that original is erased.
+  await forAll(({ original }) => from.space.catalog.trashNote(original, true));
+  for (const { note, original, copied } of copies) {
+    copied.set(core.log, core.head.get());
+    if (narrows(from.space, space))
+      await copyComments({ space: from.space, note: original }, { space, note }, movedHeader);
+  }
+  await forAll(({ note, original, copied, comments }) =>
+    appendMove(core, { step: "move", original, copy: note, edits: copied, comments }),
+  );
+  // Late edits are never merged automatically into a note that the whole space can read.
+  if (space.within !== undefined) await forAll((copy) => recordMove(space.core, copy));
+  for (const { note, original } of copies) {
+    if (from.space.notes.favourites.get().includes(original))
+      await space.notes.setFavourite(note, true);
+  }
+  return list.note;
+}
+
+interface Copy {
+  readonly note: DocumentId;
+  readonly original: DocumentId;
+  readonly plan: NotePlan;
+  /** The original's edits and comments before it was copied. */
+  readonly copied: Map<ReplicaId, number>;
+  readonly comments: VersionVector;
+}
+
+/** Writes the copy's text, but does not list it yet. */
+async function copyNote(
+  held: OpenSpaces,
+  from: NoteRef,
+  space: Space,
+  isFromTrash: boolean,
+): Promise<Copy> {
   const note = unusedId(held, from);
   const to = { space, note };
-  const isNarrowing = narrows(from.space, space);
-  await untilReadable(core);
   // Read before the text: an edit that arrives in between then counts as late, and is not missed.
-  const [copied, comments] = [await editsOf(from), await lastComments(core, from.note)];
-  await withPair(from, to, async (original, copy) => {
+  const [copied, comments] = [await editsOf(from), await lastComments(from.space.core, from.note)];
+  return withPair(from, to, async (original, copy) => {
     const row = (isFromTrash && from.space.catalog.tree.get().get(from.note)) || requireNote(from);
     if (row.published !== undefined)
       throw new SharingRefused(t("Stop publishing this note first."));
     const [{ content }, labels] = [original.text, labelsOf(from)];
     if (!(await copyFiles(from, to, content))) throw new SharingRefused(fileMissing);
     // Storing the base is an edit too, which would join the last versions.
-    if (isNarrowing) await copyHistory(from, to, (each) => redacted(held, space, each));
+    if (narrows(from.space, space))
+      await copyHistory(from, to, (each) => redacted(held, space, each));
     original.createBase(note).put(content, copyOrigin);
     storeLabels(original, note, labels);
     copy.text.put(redacted(held, space, content), copyOrigin);
     markInitialText(copy.doc);
     await Promise.all([original.commit(), copy.commit()]);
-    // In this order, a crash leaves the note in one place or in both.
-    await recordMove(space.core, { note, original: from.note, copied: new Map() });
     const { title, icon, tags, template, createdMs } = row;
-    await space.catalog.createNotes([{ id: note, title, icon, tags, template, createdMs }]);
-    await from.space.catalog.trashNote(from.note, true);
+    const plan = { id: note, title, icon, tags, template, createdMs };
+    return { note, original: from.note, plan, copied, comments };
   });
-  copied.set(core.log, core.head.get());
-  if (isNarrowing) await copyComments(from, to, movedHeader);
-  await appendMove(core, {
-    step: "move",
-    original: from.note,
-    copy: note,
-    edits: copied,
-    comments,
-  });
-  // Late edits are never merged automatically into a note that the whole space can read.
-  if (space.within !== undefined)
-    await recordMove(space.core, { note, original: from.note, copied });
-  if (from.space.notes.favourites.get().includes(from.note))
-    await space.notes.setFavourite(note, true);
-  return note;
 }
 
 /** Copies the history and the comments that `to` lacks. */

@@ -37,7 +37,8 @@ export function ShareNoteDialog({ note, onClose }: ShareNoteProps): ReactNode {
   const space = useSpace();
   const sharing = useSharing(note);
   const mayWrite = useMayWrite();
-  const title = shownTitle(useObservable(space.catalog.tree).get(note)?.title);
+  const tree = useObservable(space.catalog.tree);
+  const title = shownTitle(tree.get(note)?.title);
   const description = useObservable(space.description);
   const audiences = useAudiences(description);
   const current = audienceOf(description);
@@ -91,6 +92,8 @@ export function ShareNoteDialog({ note, onClose }: ShareNoteProps): ReactNode {
                 readers: chosen.readers,
                 b: <b />,
               })}
+              {tree.childrenOf(note).some(({ trashed }) => !trashed) &&
+                ` ${t("All its rows move with it, including those that a filter hides.")}`}
             </p>
             <p>
               {originalText(description, isNarrowing, mayDelete)}{" "}
