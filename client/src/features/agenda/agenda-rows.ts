@@ -6,6 +6,7 @@ import { occurrencesIn } from "../../model/events/occurrences.ts";
 import { hasConflictAt } from "../../model/events/series-facts.ts";
 import type { Task } from "../../model/tasks/task.ts";
 import { derived, type Observable } from "../../platform/observable.ts";
+import { watchTasksAndRows } from "../../runtime/api/row-tasks.ts";
 import type { NoteAudience } from "../../runtime/audiences/api.ts";
 import type { TaskList } from "../../runtime/tasks/api.ts";
 
@@ -26,8 +27,8 @@ export async function agendaSources(
   audiences: readonly NoteAudience[],
 ): Promise<Observable<readonly AgendaSource[]>> {
   const opening = audiences.map(async (audience) => {
-    const tasks = await audience.space.tasks();
-    return derived([tasks.list], (list) => ({ ...list, audience }));
+    const tasks = await watchTasksAndRows(audience.space);
+    return derived([tasks], (list) => ({ ...list, audience }));
   });
   return derived(await Promise.all(opening), (...sources) => sources);
 }

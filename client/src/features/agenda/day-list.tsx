@@ -17,6 +17,7 @@ import { audienceSuffix } from "../notes/sharing/audience-text.ts";
 import { useOutsiders } from "../notes/sharing/use-sharing.ts";
 import { wantedAnchor } from "../notes/source/anchors.ts";
 import { type AgendaRow, rowsAtOnce } from "./agenda-rows.ts";
+import { FinishBox } from "./finish-box.tsx";
 
 interface DayListProps {
   readonly day: string;
@@ -24,8 +25,8 @@ interface DayListProps {
   readonly rows: readonly AgendaRow[];
 }
 
-const noteTitle = ({ audience, note }: AgendaRow): string =>
-  shownTitle(audience.space.catalog.tree.get().get(note)?.title);
+const noteTitle = ({ audience, note, task }: AgendaRow): string =>
+  shownTitle(audience.space.catalog.tree.get().get(task?.list ?? note)?.title);
 
 export const titleOf = (row: AgendaRow): string =>
   row.task
@@ -77,12 +78,12 @@ function Row({ row, day, namesSpace }: RowProps): ReactNode {
     namesSpace && outer.name.get(),
     audienceSuffix(audience, useOutsiders(audience.space, note)).replace(" · ", ""),
   ];
-  const choose = (): void =>
-    task
-      ? wantedAnchor.set({ note, anchor: "", task: task.position })
-      : wantedOccurrence.set({ note, key: occurrence.key });
+  const choose = (): void => {
+    if (task === undefined) wantedOccurrence.set({ note, key: occurrence.key });
+    else if (task.list === undefined) wantedAnchor.set({ note, anchor: "", task: task.position });
+  };
   return (
-    <li>
+    <li className="agenda-item">
       <a
         className="agenda-row"
         href={`#${pathOf({ kind: "note", space: audience.space.tag, note })}`}
@@ -101,6 +102,7 @@ function Row({ row, day, namesSpace }: RowProps): ReactNode {
           )}
         </span>
       </a>
+      {task && <FinishBox audience={audience} note={note} task={task} title={titleOf(row)} />}
     </li>
   );
 }

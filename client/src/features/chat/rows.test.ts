@@ -42,6 +42,20 @@ function drawn(rows: readonly Row[]): string {
 }
 
 describe("the rows of a channel", () => {
+  it("group imported messages by their original author, apart from the importer's own", () => {
+    const from = (key: string, author: string) => ({
+      ...message(key, "ana", noon),
+      text: `**${author}** (imported from Slack)\n${key}`,
+    });
+    const messages = [
+      from("a", "Ben"),
+      from("b", "Ben"),
+      from("c", "ana"),
+      message("d", "ana", noon),
+    ];
+    expect(drawn(rowsOf(messages, undefined))).toBe("|AbCD");
+  });
+
   it("are empty when there are no messages", () => {
     expect(rowsOf([], undefined)).toEqual([]);
   });

@@ -3,6 +3,8 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Space } from "../../engine/space.ts";
 import { t } from "../../language/t.ts";
 import { columnsMax, type DefinitionChange, rowsMax } from "../../model/lists/list.ts";
+import { announcingEdits } from "../../runtime/api/announce-rows.ts";
+import { notAnnounced } from "../../runtime/api/announce-task.ts";
 import type {
   CellEdit,
   ListRefusal,
@@ -10,6 +12,7 @@ import type {
   NewRow,
   SpaceLists,
 } from "../../runtime/lists/api.ts";
+import { attempt } from "../../ui/attempt.ts";
 import { showNotice } from "../../ui/notices.tsx";
 
 function refusalText(refusal: ListRefusal): string {
@@ -53,7 +56,13 @@ export interface ListActions {
   ): Promise<{ readonly id?: string } | undefined>;
 }
 
-export const listActions = (space: Space, lists: SpaceLists): ListActions => ({
+export const listActions = (space: Space, lists: SpaceLists): ListActions =>
+  reportingActions(space, {
+    ...lists,
+    ...announcingEdits(space, lists, (sending) => attempt(sending, notAnnounced)),
+  });
+
+const reportingActions = (space: Space, lists: SpaceLists): ListActions => ({
   async setCells(edits) {
     const write = lists.setCells(edits);
     return (

@@ -14,6 +14,7 @@ import type { Engine } from "../../engine/engine.ts";
 import { hasGuests } from "../../runtime/audiences/api.ts";
 import type { Space } from "../../engine/space.ts";
 import { audienceSuffix, outsidersOf } from "../notes/sharing/audience-text.ts";
+import { listHolding } from "./list-holding.ts";
 
 export interface TaskTarget {
   readonly value: string;
@@ -45,6 +46,7 @@ export async function taskTargets(app: Engine, from: Space): Promise<TaskTarget[
       (outer === from && (kind === "private" || kind === "direct"));
     return (isWritable(space) ? space.catalog.notes.get() : [])
       .filter(({ id }) => tree.isListed(id) && !tree.get(id)?.template)
+      .filter(({ id }) => listHolding(tree, id) === undefined)
       .map(({ id, title, published }) => ({
         value: id,
         label: noteLabel(tree, id) + audienceSuffix(audience, outsidersOf(space, id)),

@@ -52,6 +52,12 @@ export function TaskItem({ row, roster, isDone, onTick, onDate }: TaskItemProps)
       <div className="task-body">
         <p id={textId} className="task-text" dir="auto">
           {task.parts.map((part, at) => {
+            if (task.list !== undefined && at === 0)
+              return (
+                <a key={at} href={`#${pathOf({ kind: "note", space: space.tag, note })}`}>
+                  <OrderedDigits text={part.text} />
+                </a>
+              );
             const shown = <Part key={at} part={part} roster={roster} />;
             return part.isStruck ? <s key={at}>{shown}</s> : shown;
           })}
@@ -62,10 +68,10 @@ export function TaskItem({ row, roster, isDone, onTick, onDate }: TaskItemProps)
         )}
         <a
           className="task-note"
-          href={`#${pathOf({ kind: "note", space: space.tag, note })}`}
-          onClick={() => wantedAnchor.set({ note, anchor: "", task: task.position })}
+          href={`#${pathOf({ kind: "note", space: space.tag, note: task.list ?? note })}`}
+          onClick={() => task.list ?? wantedAnchor.set({ note, anchor: "", task: task.position })}
         >
-          <bdi>{noteLabel(space.catalog.tree.get(), note)}</bdi>
+          <bdi>{noteLabel(space.catalog.tree.get(), task.list ?? note)}</bdi>
           <bdi>{audienceSuffix(audience, outsiders)}</bdi>
         </a>
       </div>

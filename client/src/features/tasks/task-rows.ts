@@ -5,6 +5,7 @@ import type { Roster } from "../../model/chat/roster.ts";
 import { localDay } from "../../model/tasks/due-date.ts";
 import { assigneesOf, type Task } from "../../model/tasks/task.ts";
 import { derived, type Observable } from "../../platform/observable.ts";
+import { watchTasksAndRows } from "../../runtime/api/row-tasks.ts";
 import type { NoteAudience } from "../../runtime/audiences/api.ts";
 import type { TaskList } from "../../runtime/tasks/api.ts";
 
@@ -25,9 +26,9 @@ export interface TaskRows {
 
 export async function taskRows(audiences: readonly NoteAudience[]): Promise<Observable<TaskRows>> {
   const opening = audiences.map(async (audience) => {
-    const tasks = await audience.space.tasks();
+    const tasks = await watchTasksAndRows(audience.space);
     const isAlone = derived([audience.space.members], (all) => all.every(({ isMe }) => isMe));
-    return derived([tasks.list, isAlone], (list, isPrivate) => ({ ...list, audience, isPrivate }));
+    return derived([tasks, isAlone], (list, isPrivate) => ({ ...list, audience, isPrivate }));
   });
   return derived(await Promise.all(opening), (...lists) => {
     const rowsOf = (part: "byNote" | "finishedByNote"): TaskRow[] =>

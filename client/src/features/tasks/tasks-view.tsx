@@ -1,21 +1,21 @@
 /** The page of tasks from all notes that this user can read. */
 import { Fragment, type ReactNode, useCallback, useMemo, useState } from "react";
-import { ListChecks, Plus } from "lucide-react";
+import { ListChecks, ListFilter, Plus } from "lucide-react";
+import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
-import { unknownRuleWarning } from "../../model/tasks/task.ts";
 import { Cell } from "../../platform/observable.ts";
-import type { TaskChange } from "../../runtime/tasks/api.ts";
-import { attempt } from "../../ui/attempt.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { Button } from "../../ui/button.tsx";
 import { later, Meanwhile } from "../../ui/later.tsx";
-import { showNotice } from "../../ui/notices.tsx";
 import { useLate, useMaybeObservable, useNow, useObservable } from "../../ui/observable.ts";
 import { useOpen } from "../../ui/use-open.ts";
 import { useSpace } from "../common/app-context.ts";
 import { useRoster } from "../common/use-roster.ts";
+import { saveTask } from "./save-task.ts";
+import { isNarrowed, passes, type TaskFilter } from "./task-filter.ts";
+import { TaskFilterFields } from "./task-filter-fields.tsx";
 import { TaskItem } from "./task-item.tsx";
-import { byDate, headingOf, isMine, latestFirst, type TaskRow, taskRows } from "./task-rows.ts";
+import { byDate, headingOf, latestFirst, type TaskRow, taskRows } from "./task-rows.ts";
 import { localDay } from "../../model/tasks/due-date.ts";
 import "./tasks-view.css";
 
@@ -24,24 +24,16 @@ const AddTaskDialog = later(async () => (await import("./task-form.tsx")).AddTas
 
 const firstRows = 30;
 const moreRows = 200;
-const showsMine = new Cell(true);
+/** Kept here, so that Back from a note returns to the same filter. */
+const filters = new Cell<ReadonlyMap<SpaceTag, TaskFilter>>(new Map());
+const mine: TaskFilter = { person: "me" };
 const leaveOpen = (): void => {};
-const failed = t("The task could not be changed. Please try again.");
 const stateMessages = {
   reading: t("Checking notes for tasks…"),
   syncing: t("Some notes are still syncing, so tasks may be missing."),
   failed: t("Some notes could not be read. Open this page again to retry."),
   current: "",
 } as const;
-
-/** Applies a change to a task. Returns false if it was not saved. */
-async function save({ audience, note, task }: TaskRow, change: TaskChange): Promise<boolean> {
-  const result = await (await audience.space.tasks()).change(note, task, change);
-  if (result === "gone")
-    showNotice(t("This task was just edited or deleted, so nothing was changed."));
-  if (result === "refused") showNotice(t("This note is locked, or read-only on this device."));
-  return result === "saved";
-}
 
 export function TasksView(): ReactNode {
   const audiences = useObservable(useSpace().audiences);
@@ -56,7 +48,11 @@ export function TasksView(): ReactNode {
     state = "reading",
   } = useMaybeObservable(opening.kind === "open" ? opening.value : undefined) ?? {};
   const roster = useRoster();
-  const onlyMine = useObservable(showsMine);
+  const { tag } = useSpace();
+  const filter = useObservable(filters).get(tag) ?? mine;
+  const setFilter = (next: TaskFilter): void => filters.set(new Map(filters.get()).set(tag, next));
+  const [showsFields, setShowsFields] = useState(isNarrowed(filter));
+  const allRows = useMemo(() => [...(open ?? []), ...(finished ?? [])], [open, finished]);
   const nowMs = useNow(60_000);
   const isLate = useLate();
   const [countMax, setCountMax] = useState(firstRows);
@@ -64,19 +60,27 @@ export function TasksView(): ReactNode {
   const [isAdding, setAdding] = useState(false);
   const [showsFinished, setShowsFinished] = useState(false);
   /** Tasks that were ticked or unticked here stay on the page, so that a mistake can be undone. */
-  const [ticked, setTicked] = useState<readonly string[]>([]);
+  const [ticked, setTicked] = useState<readonly TaskRow[]>([]);
   const rows = useMemo(() => {
     const [listed = [], others = []] = showsFinished ? [finished, open] : [open, finished];
-    return [...listed, ...others.filter(({ key }) => ticked.includes(key))]
-      .filter((row) => !onlyMine || isMine(row, roster))
+    return [...listed, ...others.filter(({ key }) => ticked.some((row) => row.key === key))]
+      .filter((row) => passes(row, filter, roster))
       .sort(showsFinished ? latestFirst : byDate);
-  }, [open, finished, showsFinished, ticked, onlyMine, roster]);
+  }, [open, finished, showsFinished, ticked, filter, roster]);
   if (opening.kind === "failed") throw opening.error;
 
   const tick = async (row: TaskRow, isDone: boolean): Promise<void> => {
-    setTicked((keys) => [...keys, row.key]);
-    if ((await save(row, { isDone })) && isDone && row.task.hasUnknownRule)
-      showNotice(unknownRuleWarning);
+    setTicked((earlier) => [...earlier, row]);
+    // A list's row gets back the status that it had before the tick.
+    const before =
+      isDone || row.task.list === undefined ? row : ticked.findLast(({ key }) => key === row.key);
+    await saveTask(before ?? row, { isDone });
+  };
+  // A filter never applies unseen.
+  const hasFields = showsFields || isNarrowed(filter);
+  const toggleFields = (): void => {
+    if (hasFields) setFilter({ person: filter.person === "me" ? "me" : "anyone" });
+    setShowsFields(!hasFields);
   };
   const showFinished = (isOn: boolean): void => {
     setShowsFinished(isOn);
@@ -93,13 +97,13 @@ export function TasksView(): ReactNode {
         <ListChecks className="bar-icon" aria-hidden />
         <h1 className="bar-title">{t("Tasks")}</h1>
         <div className="tasks-filter">
-          {[true, false].map((mine) => (
+          {["me", "anyone"].map((person) => (
             <BareButton
-              key={String(mine)}
-              aria-pressed={mine === onlyMine}
-              onPress={() => showsMine.set(mine)}
+              key={person}
+              aria-pressed={person === filter.person}
+              onPress={() => setFilter({ ...filter, person })}
             >
-              {mine ? t("Mine") : t("Everyone’s")}
+              {person === "me" ? t("Mine") : t("Everyone’s")}
             </BareButton>
           ))}
         </div>
@@ -109,10 +113,21 @@ export function TasksView(): ReactNode {
           <Button icon={<Plus aria-hidden />} onPress={() => setAdding(true)}>
             {t("Add task")}
           </Button>
+          <BareButton
+            className="button button-quiet button-normal tasks-narrow"
+            aria-expanded={hasFields}
+            onPress={toggleFields}
+          >
+            <ListFilter aria-hidden />
+            {t("Filter")}
+          </BareButton>
           <Button look="quiet" onPress={() => showFinished(!showsFinished)}>
             {showsFinished ? t("Show open") : t("Show finished")}
           </Button>
         </div>
+        {hasFields && (
+          <TaskFilterFields rows={allRows} roster={roster} filter={filter} onChange={setFilter} />
+        )}
         <output className="text-caption">{isLate && stateMessages[state]}</output>
         {hasBlocked && (
           <p className="text-caption">
@@ -121,7 +136,7 @@ export function TasksView(): ReactNode {
         )}
         {rows.length === 0 && state === "current" && (
           <p className="panel-quiet">
-            {emptyText(showsFinished, onlyMine)}{" "}
+            {emptyText(showsFinished, filter)}{" "}
             {t("In a note, type [ ] to start a task, @ to assign it and /due to give it a date.")}
           </p>
         )}
@@ -138,7 +153,7 @@ export function TasksView(): ReactNode {
                   row={row}
                   roster={roster}
                   isDone={finished?.includes(row) === true}
-                  onTick={(isDone) => tick(row, isDone).catch(() => showNotice(failed))}
+                  onTick={(isDone) => tick(row, isDone)}
                   onDate={() => setDated(row)}
                 />
               ))}
@@ -157,7 +172,7 @@ export function TasksView(): ReactNode {
             onClose={() => setAdding(false)}
             onCreated={(isOwn) => {
               showFinished(false);
-              if (!isOwn) showsMine.set(false);
+              setFilter({ person: isOwn && filter.person === "me" ? "me" : "anyone" });
             }}
           />
         </Meanwhile>
@@ -166,8 +181,8 @@ export function TasksView(): ReactNode {
         <Meanwhile>
           <DueDialog
             due={dated.task.due}
-            task={dated.task}
-            onChoose={(due, repeat) => attempt(save(dated, { due, repeat }), failed)}
+            task={dated.task.list === undefined ? dated.task : undefined}
+            onChoose={(due, repeat) => void saveTask(dated, { due, repeat })}
             onClose={() => setDated(undefined)}
           />
         </Meanwhile>
@@ -176,8 +191,10 @@ export function TasksView(): ReactNode {
   );
 }
 
-function emptyText(showsFinished: boolean, onlyMine: boolean): string {
-  if (!onlyMine) return showsFinished ? t("No finished tasks.") : t("No open tasks.");
+function emptyText(showsFinished: boolean, filter: TaskFilter): string {
+  if (isNarrowed(filter)) return t("No tasks match this filter.");
+  if (filter.person === "anyone")
+    return showsFinished ? t("No finished tasks.") : t("No open tasks.");
   return showsFinished
     ? t("No finished tasks are assigned to you.")
     : t("No open tasks are assigned to you.");

@@ -262,10 +262,9 @@ export interface AssignedRow {
   readonly title: string;
   /** From all member columns. */
   readonly members: readonly MemberId[];
-  /** `YYYY-MM-DD`, from `dateColumn`. */
+  /** `YYYY-MM-DD`. task-columns.ts chooses the columns. */
   readonly due: string;
-  readonly dateColumn: ColumnId;
-  /** The checkbox that marks the row as done, if the list has one. */
-  readonly doneColumn: ColumnId | undefined;
   readonly isDone: boolean;
+  /** The value that finishing it would replace, such as "In progress". */
+  readonly openValue: CellValue | undefined;
 }

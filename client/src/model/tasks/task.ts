@@ -1,4 +1,5 @@
 /** A note's to-do item as task lists show it, and the members that it is assigned to. */
+import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { namesAfterAt } from "../chat/inlines.ts";
 import type { Roster } from "../chat/roster.ts";
@@ -25,6 +26,10 @@ export interface Task {
   readonly hasInvalidDate?: true;
   /** It has a repeat rule that Skein cannot follow. */
   readonly hasUnknownRule?: true;
+  /** Set if it stands for its whole note, which is a row of this list. */
+  readonly list?: DocumentId;
+  /** Of a row: the value that a tick replaces, and that unticking this task restores. */
+  readonly openValue?: string | readonly string[] | undefined;
 }
 
 export const unknownRuleWarning = t(

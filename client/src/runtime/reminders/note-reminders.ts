@@ -15,6 +15,7 @@ import { localDay } from "../../model/tasks/due-date.ts";
 import { assigneesOf, type Task, taskText } from "../../model/tasks/task.ts";
 import { taskSummary } from "../../model/tasks/task-summary.ts";
 import { dateText, shownSummary } from "../../model/text/date-text.ts";
+import { withAssignedRows } from "../api/row-tasks.ts";
 import type { TaskList } from "../tasks/api.ts";
 import type { Space } from "../../engine/space.ts";
 import { rosterOf } from "../messages/member-roster.ts";
@@ -35,12 +36,13 @@ export async function readNoteReminders(
   const isNeeded = notes.some(({ id }) => wantsTasks || chosen.has(eventReminderKey(space, id)));
   const list = isNeeded ? await (await space.events()).read() : undefined;
   if (list === undefined) return { sources: [], isComplete: true };
+  const tasks = wantsTasks ? await withAssignedRows(space, list) : undefined;
   return {
     sources: [
       ...(await eventSources(space, list, chosen)),
-      ...(wantsTasks ? taskSources(space, list) : []),
+      ...(tasks ? taskSources(space, tasks) : []),
     ],
-    isComplete: list.state === "current",
+    isComplete: (tasks ?? list).state === "current",
   };
 }
 
