@@ -2,6 +2,7 @@
 import * as Automerge from "@automerge/automerge";
 import { afterAll, expect, it } from "vitest";
 import { asText, textIn } from "../../support/recoverable.ts";
+import { listSteps } from "./list-steps.ts";
 import type { AppOptions, Step } from "./options.ts";
 import { plantedBugs } from "./planted.ts";
 import { failureOf, shrinkApp } from "./shrink.ts";
@@ -35,7 +36,16 @@ const findings: Record<string, readonly [seed: number, summary: RegExp]> = {
   "a deleted note's title stays in the catalog": [6, /a newcomer recovers deleted content/],
 };
 
+/** No fixed seed has lists, so these are found in a list of steps. */
+const listFindings: Record<string, RegExp> = {
+  "a cell hides one of two concurrent values": /a cell value is not shown/,
+  "a moved list leaves its rows behind": /a row does not move with its list/,
+};
+
 it.each(Object.keys(plantedBugs))("finds the planted bug: %s", async (name) => {
+  const inLists = listFindings[name];
+  if (inLists !== undefined)
+    return expect(failureOf(await thread.run({ ...listSteps, planted: name }))).toMatch(inLists);
   const [seed, summary] = findings[name]!;
   const found = await thread.hunt(name, seed, 300);
   expect(found && failureOf(found)).toMatch(summary);

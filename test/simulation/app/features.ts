@@ -16,6 +16,8 @@ import { exporting } from "./actions/export.ts";
 import { files } from "./actions/files.ts";
 import { guests } from "./actions/guests.ts";
 import { labels } from "./actions/labels.ts";
+import { listEdits } from "./actions/list-edits.ts";
+import { lists } from "./actions/lists.ts";
 import { logLimit } from "./actions/log-limit.ts";
 import { endingLinks, invites, roles } from "./actions/members.ts";
 import { blocking, moderation } from "./actions/moderation.ts";
@@ -57,6 +59,10 @@ const withoutEvictionSeedMax = 600;
 const withoutPasskeysSeedMax = 700;
 const withoutReplacementSeedMax = 800;
 const withoutCatchingUpSeedMax = 5_000;
+const withoutListsSeedMax = 100_000_000;
+
+/** One feature, because edits and moves should meet. */
+const listsAndEdits: Feature = { ...lists, ...listEdits };
 
 export function featuresOf(seed: number): readonly Feature[] {
   if (seed <= baseSeedMax) return baseFeatures;
@@ -66,7 +72,9 @@ export function featuresOf(seed: number): readonly Feature[] {
   if (seed <= withoutPasskeysSeedMax) return [...allFeatures, calls, watching, eviction];
   const withPasskeys = [...allFeatures, calls, watching, eviction, passkeys];
   if (seed <= withoutReplacementSeedMax) return withPasskeys;
-  return [...withPasskeys, replacement, ...(seed <= withoutCatchingUpSeedMax ? [] : [catchingUp])];
+  if (seed <= withoutCatchingUpSeedMax) return [...withPasskeys, replacement];
+  if (seed <= withoutListsSeedMax) return [...withPasskeys, replacement, catchingUp];
+  return [...withPasskeys, replacement, catchingUp, listsAndEdits];
 }
 
 /** Every long seed uses these. They need many people, or enough entries for a snapshot. */
@@ -83,6 +91,7 @@ export const actions: Feature = Object.fromEntries(
     passkeys,
     replacement,
     catchingUp,
+    listsAndEdits,
     ...longFeatures,
     logLimit,
     labels,

@@ -2,6 +2,7 @@
 import { afterAll, expect, it } from "vitest";
 import { excessExcuses } from "./excuses.ts";
 import { neverEffective, sumOf, type Tally } from "./tally.ts";
+import { listSteps } from "./list-steps.ts";
 import { AppThread } from "./thread.ts";
 
 const seedsWithCalls = [406, 427];
@@ -70,7 +71,9 @@ it("exercises every action at least once across the fixed seeds", async () => {
   const world = { seed: 1, people: 2, diskMsMax: 0, cryptoMsMax: 0 };
   const replacing = await thread.run({ ...world, steps: [["replaceMember", 6, 0]] });
   expect(replacing.violations).toEqual([]);
-  const total = sumOf([...tallies, replacing.tally]);
+  const listing = await thread.run(listSteps);
+  expect(listing.violations).toEqual([]);
+  const total = sumOf([...tallies, replacing.tally, listing.tally]);
   process.stdout.write(`${JSON.stringify(total, undefined, 2)}\n`);
   expect(tallies).toHaveLength(seeds.length);
   expect(neverEffective(total)).toEqual([]);

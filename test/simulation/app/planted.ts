@@ -94,6 +94,12 @@ export const plantedBugs: Readonly<Record<string, readonly Reversal[]>> = {
   "concurrent moves mix an event's times": [
     { file: "/write-content.ts", fixed: "writer.wholeWords && isProperties", reverted: "false" },
   ],
+  "a cell hides one of two concurrent values": [
+    { file: "/list-reader.ts", fixed: "cell.length > 2", reverted: "false" },
+  ],
+  "a moved list leaves its rows behind": [
+    { file: "/move-note.ts", fixed: "rowsMovingWith(from)", reverted: "[]" },
+  ],
   "the original of a note that moved to fewer readers stays": [
     { file: "/retire-original.ts", fixed: "isNarrowing && space.core.mayWrite", reverted: "false" },
   ],

@@ -1,6 +1,8 @@
 /** Conversations, private notes, and moving a note to other readers. */
 import type { Role } from "@skein/client/engine/api/members.ts";
-import type { SpaceTag } from "@skein/shared/id/id.ts";
+import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
+import type { Act } from "../model/history.ts";
+import { fieldsByNote } from "../model/lists.ts";
 import { Audience, Channel, type Model, Note, type Person } from "../model/model.ts";
 import { counts, hasRole } from "../model/rules.ts";
 import { all, any, surelyIf, type Verdict } from "../model/verdict.ts";
@@ -76,6 +78,9 @@ function erasesOriginal(model: Model, original: Note, { created: act, audience }
     model.events
       .flatMap(({ note, changes }) => (note === original ? changes : []))
       .every((change) => change.device.person === device.person) &&
+    (fieldsByNote(model.lists).get(original) ?? [])
+      .flatMap(({ entries }) => entries)
+      .every((entry) => entry.act.device.person === device.person) &&
     // A move stores its base in the original.
     model.notes.every(
       (moved) => moved.original !== original || moved.created.device.person === device.person,
@@ -97,6 +102,38 @@ function erasesOriginal(model: Model, original: Note, { created: act, audience }
         (isOwn && hasOwner && keeps(original.audience, ["editor"])),
     ),
   );
+}
+
+/** Resolves with the moved note. */
+export async function move(turn: Turn, note: Note, to: Audience): Promise<Note> {
+  const { model } = turn;
+  skipUnless(to !== note.audience);
+  const sharing = await turn.attempt(
+    turn.app.sharing.open(note.place.space, note.place.note),
+    "yes",
+  );
+  const rows = model.lists.find((list) => list.note === note)?.rows ?? [];
+  const moving = [note, ...rows.map((row) => row.note)];
+  // Its guest links have to be revoked first.
+  const isUnshared = surelyIf(model.links.every((link) => !moving.includes(link.note)));
+  // Its files may have to be downloaded first.
+  const hasFiles = model.lines.some(({ file, note: of }) => file && note.lineage.includes(of));
+  const reachesFiles = surelyIf(!hasFiles || turn.sim.isConnected(turn.device));
+  const id = await turn.attempt(
+    sharing.move(to.tag).finally(() => sharing.close()),
+    all(mayChange(turn, note), turn.is("editor", to), isUnshared, reachesFiles),
+  );
+  const act = turn.did(`moves ${note.title} from ${note.audience.name} to ${to.name}`);
+  return recordMove(model, act, note, to, id);
+}
+
+export function recordMove(model: Model, act: Act, note: Note, to: Audience, id: DocumentId): Note {
+  const copy = new Note(note.title, to, id, act, note);
+  model.notes.push(copy);
+  note.isTrashed.write(act, true, () => counts(model, act, note.audience, "editor"));
+  if (note.audience.kind !== "only me" && to !== model.workspace)
+    note.isDeleted.write(act, true, () => erasesOriginal(model, note, copy));
+  return copy;
 }
 
 export const startDirect = (turn: Turn): Promise<void> => converse(turn, "direct");
@@ -144,27 +181,7 @@ export const audiences: Feature = {
     weight: 3,
     needs: ["labelNote"],
     async run(turn) {
-      const [note, to, { model }] = [await pickNote(turn), pickAudience(turn), turn];
-      skipUnless(to !== note.audience);
-      const sharing = await turn.attempt(
-        turn.app.sharing.open(note.place.space, note.place.note),
-        "yes",
-      );
-      // Its guest links have to be revoked first.
-      const isUnshared = surelyIf(model.links.every((link) => link.note !== note));
-      // Its files may have to be downloaded first.
-      const hasFiles = model.lines.some(({ file, note: of }) => file && note.lineage.includes(of));
-      const reachesFiles = surelyIf(!hasFiles || turn.sim.isConnected(turn.device));
-      const id = await turn.attempt(
-        sharing.move(to.tag).finally(() => sharing.close()),
-        all(mayChange(turn, note), turn.is("editor", to), isUnshared, reachesFiles),
-      );
-      const act = turn.did(`moves ${note.title} from ${note.audience.name} to ${to.name}`);
-      const copy = new Note(note.title, to, id, act, note);
-      model.notes.push(copy);
-      note.isTrashed.write(act, true, () => counts(model, act, note.audience, "editor"));
-      if (note.audience.kind !== "only me" && to !== model.workspace)
-        note.isDeleted.write(act, true, () => erasesOriginal(model, note, copy));
+      await move(turn, await pickNote(turn), pickAudience(turn));
     },
   },
 };

@@ -5,7 +5,7 @@ import { Register } from "../model/register.ts";
 import { counts, isLinkOpen, isUnrevoked, rotatesAtOnce } from "../model/rules.ts";
 import { all } from "../model/verdict.ts";
 import { type Feature, Refused, skipUnless, Turn } from "../turn.ts";
-import { listedNotes, mayChange, pickNote, type } from "./notes.ts";
+import { isListed, mayChange, pickNote, type } from "./notes.ts";
 
 const guestNames = ["Gus", "Hal"];
 
@@ -22,7 +22,7 @@ function withLink(
   turn: Turn,
   task: (link: Link, shown: GuestLink, sharing: NoteSharing) => Promise<void>,
 ): Promise<void> {
-  const link = turn.pick(turn.model.links.filter(({ note }) => listedNotes(turn).includes(note)));
+  const link = turn.pick(turn.model.links.filter(({ note }) => isListed(turn, note)));
   return withSharing(turn, link.note, (sharing) => {
     const shown = sharing.links.get().filter(({ space }) => space === link.guests.tag);
     return task(link, turn.pick(shown), sharing);

@@ -2,6 +2,7 @@
 import { Element, Text } from "@skein/client/model/content/content.ts";
 import { guestNoteId } from "@skein/client/model/note/derived-ids.ts";
 import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
+import { fieldsByNote } from "../model/lists.ts";
 import { type Audience, type Line, type Link, Note } from "../model/model.ts";
 import { counts } from "../model/rules.ts";
 import { all, surelyIf, type Verdict } from "../model/verdict.ts";
@@ -14,16 +15,19 @@ export const pickAudience = (turn: Turn): Audience =>
     turn.model.audiences.filter((each) => each.kind !== "guests" && turn.offersWriting(each)),
   );
 
-/** The notes that the tab lists and lets its user change, in or outside the trash. */
-export const listedNotes = (turn: Turn, isTrashed = false): Note[] =>
-  turn.model.notes.filter(
-    ({ audience, place }) =>
-      turn.offersWriting(audience) &&
-      turn
-        .space(audience)
-        .catalog.notes.get()
-        .some(({ id, trashed }) => id === place.note && trashed === isTrashed),
-  );
+/** Whether the tab lists the note and lets its user change it, in or outside the trash. */
+export const isListed = (turn: Turn, { audience, place }: Note, isTrashed = false): boolean =>
+  turn.offersWriting(audience) &&
+  turn
+    .space(audience)
+    .catalog.notes.get()
+    .some(({ id, trashed }) => id === place.note && trashed === isTrashed);
+
+/** Without lists and their rows, which move together and have their own actions. */
+export function listedNotes(turn: Turn, isTrashed = false): Note[] {
+  const inLists = fieldsByNote(turn.model.lists);
+  return turn.model.notes.filter((note) => !inLists.has(note) && isListed(turn, note, isTrashed));
+}
 
 /** Whether the app must accept a command on a listed note, which others may be moving or deleting. */
 export function mayChange(turn: Turn, { audience, isTrashed, isDeleted }: Note): Verdict {

@@ -7,6 +7,7 @@ import type { Simulation } from "../simulation.ts";
 import { readersOf, type Survey, type View } from "../survey.ts";
 import { checkDocument } from "./documents.ts";
 import { checkEvents } from "./events.ts";
+import { checkLists } from "./lists.ts";
 import { checkAssignment } from "./tasks.ts";
 
 export async function checkDelivery(sim: Simulation, survey: Survey): Promise<void> {
@@ -16,6 +17,7 @@ export async function checkDelivery(sim: Simulation, survey: Survey): Promise<vo
   for (const line of sim.model.lines) await checkAssignment(sim, survey, line);
   await checkDocument(sim, survey);
   await checkEvents(sim, survey);
+  await checkLists(sim, survey);
 }
 
 function checkMessage(sim: Simulation, survey: Survey, message: Message): void {

@@ -1,4 +1,5 @@
 /** Lists every token that people wrote, with the places that may rightly hold it. */
+import { choices, fieldsByNote } from "./lists.ts";
 import type { Audience, Model, Note, Person } from "./model.ts";
 import { Register } from "./register.ts";
 import { endsTrue } from "./rules.ts";
@@ -30,6 +31,13 @@ export function marksOf(model: Model): Mark[] {
     add([note.title, ...note.labels.flatMap(({ tokens }) => tokens)], placesOf(model, note));
   for (const { token, file, note } of model.lines)
     add([token, file && nameOfFile(file)], placesOf(model, note));
+  for (const [note, fields] of fieldsByNote(model.lists)) {
+    const values = fields.flatMap(({ entries }) => entries.map(({ value }) => value));
+    add(
+      values.filter((value) => choices.every((choice) => choice !== value)),
+      placesOf(model, note),
+    );
+  }
   // A card and its updates are messages of their own, which quote the event's title.
   for (const { note, card } of model.events)
     if (card)

@@ -8,6 +8,7 @@ import type { DocumentId, MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { Device } from "../device.ts";
 import type { PlannedEvent } from "./events.ts";
 import { type Act, History } from "./history.ts";
+import type { PlannedList } from "./lists.ts";
 import { Register } from "./register.ts";
 import type { Verdict } from "./verdict.ts";
 
@@ -155,6 +156,7 @@ export class Model {
   readonly events: PlannedEvent[] = [];
   /** How many times have been made up for events. */
   eventTimes = 0;
+  readonly lists: PlannedList[] = [];
   /** The removals that end links. */
   readonly endings: Act[] = [];
   readonly invites: (Invite & { readonly id: string })[] = [];
