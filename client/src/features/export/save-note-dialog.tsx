@@ -1,6 +1,6 @@
 /** A dialog to save, copy or print a note. All of its options work offline. */
 import { useState } from "react";
-import { ClipboardCopy, Code, FileText, Link2, Printer, Type } from "lucide-react";
+import { ClipboardCopy, Code, FileText, FileType, Link2, Printer, Type } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { saveBlob } from "../files/save-file.ts";
@@ -16,6 +16,7 @@ import {
   savedMarkdown,
   savedPage,
   savedText,
+  savedWord,
   type SavedAs,
 } from "./save-note.ts";
 import { FormError } from "../../ui/form.tsx";
@@ -89,6 +90,12 @@ export function SaveNoteDialog({ note, isShown, onClose }: SaveNoteDialogProps) 
             name={t("Web page")}
             hint={t("One file, including images")}
             onPress={save(savedPage)}
+          />
+          <SaveOption
+            icon={<FileType aria-hidden />}
+            name="Word"
+            hint={t("Includes images, and only the names of other files")}
+            onPress={save(savedWord)}
           />
           <SaveOption
             icon={<Type aria-hidden />}

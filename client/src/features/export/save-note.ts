@@ -1,4 +1,4 @@
-/** Converts one note to Markdown, HTML or plain text, using only the data on this device. */
+/** Converts one note to Markdown, HTML, Word or plain text, using only the data on this device. */
 import { DOMSerializer } from "@tiptap/pm/model";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
@@ -6,6 +6,7 @@ import { t } from "../../language/t.ts";
 import type { Content } from "../../model/content/content.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
 import { readPictureKind } from "../../model/files/picture-format.ts";
+import { isPicture } from "../../model/files/voice.ts";
 import { textColours, markerColours } from "../../model/note/colour-marks.ts";
 import type { Space } from "../../engine/space.ts";
 import { pathOf } from "../../model/places/place.ts";
@@ -18,6 +19,8 @@ import type { Addresses } from "../../model/export/write-source.ts";
 import { nodesOf, type SavedNode } from "../../model/export/space-file.ts";
 import type { SpaceFiles } from "../../runtime/files/api.ts";
 import { withPlainMentions } from "../../model/export/plain-mentions.ts";
+import type { WordPicture } from "../../model/export/write-word.ts";
+import { wordPicture } from "./word-picture.ts";
 import { rosterOf } from "../../runtime/api/roster.ts";
 
 export interface SavedAs {
@@ -127,6 +130,30 @@ export async function savedText(space: Space, id: DocumentId): Promise<SavedAs> 
   });
   const blob = new Blob([`${title}\n\n${text}\n`], { type: "text/plain" });
   return { name: `${fileNames()(title)}.txt`, blob, missing: 0 };
+}
+
+/** Returns a Word file with the pictures. Other attachments appear by name. */
+export async function savedWord(space: Space, id: DocumentId): Promise<SavedAs> {
+  const { title, content, files } = await read(space, id);
+  const spaceFiles = await space.files();
+  const pictures = new Map<string, WordPicture>();
+  let missing = 0;
+  for (const [key, file] of files) {
+    if (!isPicture(file) || file.preview === undefined) continue;
+    // The preview stands in for a format such as HEIC, and for an original that is not downloaded.
+    const picture =
+      (await wordPicture(await wholeOf(spaceFiles, file))) ??
+      (await wordPicture(await wholeOf(spaceFiles, { ...file, object: file.preview.object })));
+    if (picture === undefined) missing++;
+    else pictures.set(key, picture);
+  }
+  const nodes = noteNodes(content, {
+    note: (other) => addressOfNote(space, other),
+    file: (key) => key,
+  });
+  const { writeWord } = await import("../../model/export/write-word.ts");
+  const blob = await writeWord(title, nodes, pictures);
+  return { name: `${fileNames()(title)}.docx`, blob, missing };
 }
 
 const style = `body{max-width:42rem;margin:3rem auto;padding:0 1rem;font:1rem/1.6 system-ui,sans-serif}

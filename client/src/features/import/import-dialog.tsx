@@ -42,7 +42,7 @@ export function ImportDialog({ onClose }: { readonly onClose: () => void }) {
           <>
             <p>
               {rich(
-                "Import notes from Obsidian, Notion, Logseq, Evernote or Google Keep, or Markdown, TextBundle, HTML and CSV files. Everybody in {space} will see them, except for the private notes of a Skein export. You can also choose a Slack, Telegram or WhatsApp export.",
+                "Import notes from Obsidian, Notion, Logseq, Evernote or Google Keep, or Markdown, Word, TextBundle, HTML and CSV files. Everybody in {space} will see them, except for the private notes of a Skein export. You can also choose a Slack, Telegram or WhatsApp export.",
                 { space: <bdi>{job.space.name.get()}</bdi> },
               )}
             </p>

@@ -10,7 +10,7 @@ export type DetectedSource =
   /** The message names the format and what to do. */
   | { readonly kind: "refused"; readonly message: string };
 
-const noteFile = /\.(?:md|markdown|mdown|txt|x?html?|enex|base|[ct]sv)$/iu;
+const noteFile = /\.(?:md|markdown|mdown|txt|x?html?|enex|docx|base|[ct]sv)$/iu;
 
 export const isWhatsAppName = (path: string): boolean =>
   /(?:^_chat|whatsapp).*\.txt$/iu.test(nameOf(path));
@@ -71,8 +71,8 @@ const noteFormats: readonly (readonly [RegExp, string])[] = [
     }),
   ],
   [
-    /\.(?:docx?|odt|rtf|pages)$/iu,
-    t("is a word processor document: save it as HTML to import it as a note", {
+    /\.(?:doc|odt|rtf|pages)$/iu,
+    t("is a word processor document: save it as .docx to import it as a note", {
       context: "remark after a file name",
     }),
   ],

@@ -20,6 +20,8 @@ export interface SourceFile extends VaultFile {
   readonly row?: { readonly list: VaultFile["open"]; readonly position: number };
   /** It never updates the note of an earlier import. */
   readonly isNew?: boolean;
+  /** It is stored only if a note refers to it. */
+  readonly isOnlyIfLinked?: boolean;
 }
 
 /** Gets decoded text with LF line endings. `head` is called for every note before `read` is for any. */

@@ -25,12 +25,13 @@ import { logseq } from "./sources/logseq.ts";
 import { markdown } from "./sources/markdown.ts";
 import { notion } from "./sources/notion.ts";
 import { textBundle } from "./sources/textbundle.ts";
+import { word } from "./sources/word.ts";
 import { decodeText } from "../text/decode-text.ts";
 import { isHiddenOrSystemFile, Unreadable, type Vault, type VaultFile } from "./vault-file.ts";
 import { type Item, nameOf, VaultMap } from "./vault-map.ts";
 
 /** The specific ones come before those that go by the file extension alone. */
-const adapters = [keep, textBundle, logseq, notion, markdown, html, evernote, bases, csv];
+const adapters = [word, keep, textBundle, logseq, notion, markdown, html, evernote, bases, csv];
 
 /** Beyond this, unpacking a text again costs less than holding it in memory. */
 const charsHeldMax = 30_000_000;

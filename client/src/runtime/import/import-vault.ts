@@ -155,7 +155,7 @@ class VaultImport {
       roster: rosterOf(this.#place.core),
       sheets: this.#options.sheets,
     });
-    const files = [...reader.files.values()];
+    const files = [...reader.files.values()].filter(({ isOnlyIfLinked }) => !isOnlyIfLinked);
     for (const { path } of files) {
       let folder = folderOf(path);
       for (; folder !== "" && !this.#filledFolders.has(folder); folder = folderOf(folder)) {
@@ -568,7 +568,7 @@ class VaultImport {
   }
 }
 
-const noNotes = t("is not a note: export notes as Markdown, HTML, ENEX, TextBundle or CSV", {
+const noNotes = t("is not a note: export notes as Markdown, Word, HTML, ENEX, TextBundle or CSV", {
   context: "remark after a file name",
 });
 
