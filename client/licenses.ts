@@ -9,7 +9,13 @@ import { noticesOf, packagesOf } from "../scripts/package/notices.ts";
 import { root } from "../scripts/workspace.ts";
 
 /** Plugins copy these packages' files without importing them. Vite adds code that loads chunks. */
-const copied = ["@mermaid-js/tiny", "cldr-annotations-full", "emojibase-data", "vite"];
+const copied = [
+  "@mermaid-js/tiny",
+  "cldr-annotations-full",
+  "emojibase-data",
+  "pdfjs-dist",
+  "vite",
+];
 
 export interface LicensePlugins {
   /** Add this to each build: the page, the workers and the service worker. */

@@ -43,18 +43,30 @@ addEventListener("message", async ({ data, source, ports: [port] }) => {
   }
 });`;
 
+/** A script element for a sandboxed page, and the `meta` element that allows only this script. */
+export function inlineScript(
+  code: string,
+  restOfPolicy = "",
+): { readonly element: string; readonly policy: string; readonly hash: Buffer } {
+  const script = code
+    .replaceAll(/<(?=!--|\/?script)/gi, "\\x3C")
+    // The HTML parser changes these characters, and with them the hash.
+    .replaceAll(/\r\n?/g, "\n")
+    .replaceAll("\0", "\\x00");
+  const hash = createHash("sha256").update(script).digest();
+  const sources = `'sha256-${hash.toString("base64")}'${restOfPolicy}`;
+  const policy = `<meta http-equiv="Content-Security-Policy" content="script-src ${sources}">`;
+  return { element: `<script>${script}</script>`, policy, hash };
+}
+
 /**
  * Emits Mermaid's prebuilt file inside one page, because a sandboxed frame gets no further files from the service
  * worker. The relay sends the page with a sandbox policy (server/src/http/http.ts).
  */
 export function mermaidPage(): Plugin {
   const path = createRequire(import.meta.url).resolve("@mermaid-js/tiny/dist/mermaid.tiny.js");
-  const library = readFileSync(path, "utf8").replaceAll(/<(?=!--|\/?script)/gi, "\\x3C");
-  // The HTML parser changes these characters, and with them the hash.
-  const script = `${library};${frameScript}`.replaceAll(/\r\n?/g, "\n").replaceAll("\0", "\\x00");
-  const hash = createHash("sha256").update(script).digest();
-  const policy = `script-src 'sha256-${hash.toString("base64")}'`;
-  const source = `<!doctype html><meta charset="utf-8"><meta http-equiv="Content-Security-Policy" content="${policy}"><body><script>${script}</script>`;
+  const { element, policy, hash } = inlineScript(`${readFileSync(path, "utf8")};${frameScript}`);
+  const source = `<!doctype html><meta charset="utf-8">${policy}<body>${element}`;
   const fileName = `assets/mermaid-${hash.toString("hex", 0, 4)}.html`;
   return {
     name: "mermaid-page",

@@ -13,6 +13,7 @@ import { classicFirstLoad } from "./classic-first-load.ts";
 import { invitedPage, invitedPageName } from "./invited-page.ts";
 import { licensePlugins } from "./licenses.ts";
 import manifest from "./package.json" with { type: "json" };
+import { pdfPage } from "./pdf-page.ts";
 import { katexWithinPolicy, mermaidPage } from "./renderers.ts";
 import { membersText } from "./translation/members-text.ts";
 import { translation } from "./translation/plugin.ts";
@@ -186,6 +187,7 @@ export default defineConfig({
     emojiData(),
     katexWithinPolicy(),
     mermaidPage(),
+    pdfPage(),
     react(),
     classicFirstLoad(),
     invitedPage(webManifest),

@@ -6,6 +6,14 @@ import { readManifest, root } from "../workspace.ts";
 /** Notices outside a package's top folder. The LGPL must be accompanied by the GPL. */
 const nestedNotices: Readonly<Record<string, readonly string[]>> = {
   "libheif-js": ["libheif-wasm/LICENSE"],
+  "pdfjs-dist": [
+    "cmaps/LICENSE",
+    "standard_fonts/LICENSE_FOXIT",
+    "wasm/LICENSE_JBIG2",
+    "wasm/LICENSE_PDFJS_JBIG2",
+    "wasm/LICENSE_OPENJPEG",
+    "wasm/LICENSE_PDFJS_OPENJPEG",
+  ],
 };
 
 /** The folders of the packages that a bundle's modules come from. */

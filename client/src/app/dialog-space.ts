@@ -36,6 +36,7 @@ export function dialogSpace(
 const hasOwnSpace = (overlay: Overlay) =>
   overlay.kind === "day" ||
   overlay.kind === "pictures" ||
+  overlay.kind === "pdf" ||
   overlay.kind === "channel" ||
   overlay.kind === "stays" ||
   overlay.kind === "primary owner" ||

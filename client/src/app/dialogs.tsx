@@ -49,6 +49,10 @@ const ChannelPictures = later(
   async () => (await import("../features/files/channel-pictures.tsx")).ChannelPictures,
 );
 
+const PdfDialog = later(
+  async () => (await import("../features/files/pdf/pdf-dialog.tsx")).PdfDialog,
+);
+
 const DeviceStorageDialog = later(
   async () => (await import("../features/settings/device-storage-dialog.tsx")).DeviceStorageDialog,
 );
@@ -156,6 +160,8 @@ function Dialogs({ overlay, onClose }: DialogsProps) {
           onShortcuts={() => show({ kind: "shortcuts" })}
         />
       );
+    case "pdf":
+      return <PdfDialog file={overlay.file} onClose={onClose} />;
     case "pictures":
       return <ChannelPictures {...overlay} onClose={onClose} />;
     case "call":

@@ -21,11 +21,14 @@ interface PrecacheEntry {
 
 declare const self: ServiceWorkerGlobalScope;
 
-/** Languages, the formula and diagram renderers and the HEIC decoder are cached when first needed. */
+/** Names a file's language, or the PDF reader. A device that has used one keeps it across updates. */
+const keptPartOf = (url: string) => languageOfFile(url) ?? /\/pdf-reader-/.exec(url)?.[0];
+/** Those, the formula and diagram renderers and the HEIC decoder are cached when first needed. */
 const isOnDemand = (url: string) =>
-  /katex|mermaid|heic-worker|libheif/i.test(url) || languageOfFile(url) !== undefined;
+  /katex|mermaid|heic-worker|libheif/i.test(url) || keptPartOf(url) !== undefined;
 const isDeferred = ({ url }: PrecacheEntry) =>
-  isOnDemand(url) || /automerge|\/containers-|\/detect-encoding-|\.wasm$/.test(url);
+  isOnDemand(url) ||
+  /automerge|\/containers-|\/detect-encoding-|\/(?:read|write)-word-|\.wasm$/.test(url);
 
 // The build emits only objects, never the bare URL strings that Workbox also accepts.
 const files = self.__WB_MANIFEST as readonly PrecacheEntry[];
@@ -63,7 +66,7 @@ const pageCache = `${pageCachePrefix}${files.find(({ url }) => url === "index.ht
 const reloadMarker = `${pageCachePrefix}updates-on-reload`;
 
 self.addEventListener("install", (event) => {
-  event.waitUntil(Promise.all([addStaticRoutes(event), cacheLanguages(), replaceStuckVersion()]));
+  event.waitUntil(Promise.all([addStaticRoutes(event), cacheKeptParts(), replaceStuckVersion()]));
 });
 
 /** Without this, reloading a page that the relay refuses would load the same version again. */
@@ -71,12 +74,12 @@ async function replaceStuckVersion(): Promise<void> {
   if (!(await caches.has(reloadMarker))) void self.skipWaiting();
 }
 
-/** Caches this version's files for the languages that pages have loaded, so an update keeps them offline. */
-async function cacheLanguages(): Promise<void> {
+/** Caches this version's files for the parts that pages have loaded, so an update keeps them offline. */
+async function cacheKeptParts(): Promise<void> {
   const cache = await caches.open(deferredCache);
-  const used = new Set((await cache.keys()).map(({ url }) => languageOfFile(url)));
+  const used = new Set((await cache.keys()).map(({ url }) => keptPartOf(url)));
   used.delete(undefined);
-  for (const path of deferredPaths.filter((each) => used.has(languageOfFile(each)))) {
+  for (const path of deferredPaths.filter((each) => used.has(keptPartOf(each)))) {
     if ((await cache.match(path)) === undefined) await cache.add(path);
   }
 }
@@ -152,7 +155,7 @@ async function cacheDeferred(): Promise<void> {
   for (const path of deferredPaths.filter((each) => !isOnDemand(each))) {
     if ((await cache.match(path)) === undefined) await cache.add(path).catch(() => {});
   }
-  await cacheLanguages().catch(() => {});
+  await cacheKeptParts().catch(() => {});
 }
 
 async function deleteOldCaches(): Promise<void> {

@@ -229,6 +229,7 @@ class Routes {
     if (!isRead(request)) return refuseMethod(response, "GET, HEAD");
     const { app } = this.#options;
     if (diagramPage.test(path)) response.setHeader("Content-Security-Policy", diagramPolicy);
+    if (pdfPage.test(path)) response.setHeader("Content-Security-Policy", pdfPolicy);
     if (app?.serve(request, response, path) === true) return;
     response.setHeader("Cache-Control", "no-cache");
     if (app === undefined && path === "/") return answerPage(response, 503, notBuilt);
@@ -370,12 +371,22 @@ function openerPolicy({ headers }: IncomingMessage): string {
 
 /** The frame that draws diagrams has no origin and loads nothing. Its own page narrows scripts to one hash. */
 const diagramPage = /^\/assets\/mermaid-\w+\.html$/;
-const diagramPolicy = [
+const sandbox = [
   "sandbox allow-scripts",
   "default-src 'none'",
-  "script-src 'unsafe-inline'",
   "style-src 'unsafe-inline'",
   "frame-ancestors 'self'",
+];
+const diagramPolicy = [...sandbox, "script-src 'unsafe-inline'"].join("; ");
+
+/** So does the frame that shows PDFs. It makes its worker, pictures and fonts from its own bytes. */
+const pdfPage = /^\/assets\/pdf-reader-\w+\.html$/;
+const pdfPolicy = [
+  ...sandbox,
+  "script-src 'unsafe-inline' 'wasm-unsafe-eval'",
+  "worker-src blob:",
+  "img-src blob: data:",
+  "font-src data:",
 ].join("; ");
 
 /** Lists the origins' WebSocket URLs too, since `'self'` covers those only in some browsers. */

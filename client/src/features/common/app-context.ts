@@ -1,5 +1,6 @@
 /** React contexts for every view: the app, the current space, navigation, dialogs and panels. */
 import { createContext, useContext } from "react";
+import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { BlobId, DeviceId, DocumentId, MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { Engine } from "../../engine/engine.ts";
 import type { OwnDevice } from "../../engine/api/devices.ts";
@@ -15,6 +16,7 @@ export type Overlay =
   | { readonly kind: "member history" }
   | { readonly kind: "member"; readonly member: MemberId }
   | { readonly kind: "space profile" }
+  | { readonly kind: "pdf"; readonly space: SpaceTag; readonly file: AttachedFile }
   | ({ readonly kind: "forward" | "message task" } & MessagePlace)
   /** `expiresMs` is when the message disappears. */
   | ({ readonly kind: "remind"; readonly expiresMs: number | undefined } & MessagePlace)

@@ -26,6 +26,7 @@ import { isVoice } from "../../model/files/voice-name.ts";
 import type { SpaceFiles } from "../../runtime/files/api.ts";
 import { hasMediaName, hasVideoName } from "../../model/files/media-kind.ts";
 import { MediaPlayer } from "./media-player.tsx";
+import { hasPdfName, PdfButton } from "./pdf/pdf-button.tsx";
 import { SaveAlbumButton } from "./save-album-button.tsx";
 import "./message-files.css";
 
@@ -202,6 +203,12 @@ export function FileCard({ files, file, isStop, channel }: FileCardProps) {
   const moving = sending ?? coming;
   const transfer = moving && describeTransfer(moving);
   const [isPlaying, setPlaying] = useState(false);
+  const about = (
+    <span className="file-about">
+      <bdi className="file-name">{name}</bdi>
+      <span className="text-caption">{transfer ?? formatBytes(file.object.size)}</span>
+    </span>
+  );
   return (
     <>
       {file.preview && hasVideoName(file.name) && !isPlaying && (
@@ -215,6 +222,10 @@ export function FileCard({ files, file, isStop, channel }: FileCardProps) {
             preview={voice}
             playLabel={t("Play {file}", { file: name })}
           />
+        ) : hasPdfName(file.name) ? (
+          <PdfButton file={file} isHere={place.kind === "here"} isStop={isStop}>
+            {about}
+          </PdfButton>
         ) : (
           <>
             {hasMediaName(plainName(file.name)) ? (
@@ -230,10 +241,7 @@ export function FileCard({ files, file, isStop, channel }: FileCardProps) {
             ) : (
               <FileText aria-hidden />
             )}
-            <p className="file-about">
-              <bdi className="file-name">{name}</bdi>
-              <span className="text-caption">{transfer ?? formatBytes(file.object.size)}</span>
-            </p>
+            {about}
           </>
         )}
         {moving && <TryNow transfer={moving} name={name} isStop={isStop} />}
