@@ -144,6 +144,23 @@ describe("an imported Word file", () => {
     expect(named.filter((words) => !remarks.join().includes(words))).toEqual([]);
   });
 
+  it("keeps the columns of a row that starts late, and attaches a table with too many cells", async () => {
+    const cell = (text: string) => `<w:tc>${paragraph(run(text))}</w:tc>`;
+    const table = (columns: number) =>
+      wordFile(
+        `<w:tbl><w:tr>${cell("a").repeat(columns)}</w:tr><w:tr><w:trPr><w:gridBefore w:val="1"/></w:trPr>${cell("b")}</w:tr></w:tbl>`,
+      );
+    const { notes, remarks } = await readNotes({
+      "small.docx": await table(2),
+      "wide.docx": await table(1_001),
+      "~$small.docx": "Word's lock file",
+    });
+    const cells = notes[0]?.nodes[0]?.content?.[1]?.content;
+    expect(cells?.map(({ content }) => content?.[0]?.content?.[0]?.text)).toEqual([undefined, "b"]);
+    expect(notes[1]?.nodes).toEqual([{ type: "file", attrs: { file: "wide.docx" } }]);
+    expect(remarks).toEqual(["is a system file", expect.stringContaining("too many cells")]);
+  });
+
   it.each([
     [
       "is encrypted or old",

@@ -83,7 +83,7 @@ export const pathFault = (path: string): string =>
 export const isHiddenOrSystemFile = (path: string): boolean =>
   /(?:^|\/)(?:__MACOSX\/|\._|\.(?:[a-z][\w.-]*|Trash[^/]*)\/|\.[\w.-]+(?<!\.(?:md|txt|html))$)/u.test(
     path,
-  ) || /(?:^|\/)(?:thumbs\.db|desktop\.ini|icon\r)$/iu.test(path);
+  ) || /(?:^|\/)(?:thumbs\.db|desktop\.ini|icon\r|~\$[^/]*\.docx)$/iu.test(path);
 
 /** Builds a vault from the folder or files that the user chose in the browser. */
 export function chosenVault(chosen: readonly File[]): Vault {

@@ -2,6 +2,7 @@
 import { t } from "../../../language/t.ts";
 import { documentOf } from "../../export/note-markdown.ts";
 import type { SavedNode } from "../../export/space-file.ts";
+import { gapsOf, type Spans } from "../../note/attributes.ts";
 import { pasteCellsMax } from "../../note/paste-slices.ts";
 import { fileNode, finishedNodes, headOf, importedCharsMax } from "../foreign-text.ts";
 import {
@@ -95,9 +96,14 @@ async function wordFiles(
   ];
 }
 
+/** The editor fills the gaps of a table with cells. */
+function cellCount(rows: readonly SavedNode[]): number {
+  const spans = rows.map(({ content = [] }) => content.map(({ attrs }) => attrs as Spans));
+  return spans.flat().length + gapsOf(spans);
+}
+
 const hasLargeTable = (nodes: readonly SavedNode[]): boolean =>
   nodes.some(
     ({ type, content = [] }) =>
-      (type === "table" && content.flatMap((row) => row.content ?? []).length > pasteCellsMax) ||
-      hasLargeTable(content),
+      (type === "table" && cellCount(content) > pasteCellsMax) || hasLargeTable(content),
   );

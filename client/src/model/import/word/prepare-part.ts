@@ -58,6 +58,12 @@ export function preparePart(text: string, { roles, lose, addParagraph }: Prepara
   convertEquations(part, lose);
   for (const field of descendants(part, "w:fldSimple", "w:dir", "w:bdo", "m:oMathPara"))
     replaceWith(field, field.children);
+  // A row can start in a later column.
+  for (const gap of descendants(part, "w:gridBefore")) {
+    const span = Number(valueAt(gap));
+    const cell = `<w:tc><w:tcPr><w:gridSpan w:val="${span}"/></w:tcPr></w:tc>`;
+    if (span > 0) DomUtils.append(gap.parent as Xml, xmlOf(cell));
+  }
   for (const end of descendants(part, "w:cr")) end.name = "w:br";
   for (const tab of descendants(part, "w:ptab")) tab.name = "w:tab";
   for (const paragraph of descendants(part, "w:p")) {

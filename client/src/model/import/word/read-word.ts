@@ -1,4 +1,6 @@
 /** Opens a Word file (.docx), which is a zip archive of XML parts and pictures. Loaded lazily, with Mammoth. */
+// oxlint-disable-next-line typescript/triple-slash-reference -- other projects compile this file too.
+/// <reference path="./mammoth.d.ts" />
 import { BlobReader, type FileEntry, ZipReader } from "@zip.js/zip.js/lib/zip-core-native.js";
 import { type Document, read } from "mammoth/lib/docx/docx-reader.js";
 import { formatBytes } from "../../../language/formatting.ts";
@@ -93,6 +95,8 @@ async function readEntries(entries: WordFile["entries"]): Promise<WordFile> {
     // A picture is unpacked only when it is stored.
     read: (name, encoding) => (encoding === undefined ? name : prepared(name)),
   });
+  // Word always writes the prefix `w:`. With another, `preparePart` has not removed hidden text.
+  if (roles.length === 0 && document.children.length > 0) throw new Error("Unknown XML prefix.");
   if (document.comments.length > 0) losses.add("comments");
   for (const { message } of messages) {
     const ignored = /^An unrecognised element was ignored: (.*)|^A w:sym/u.exec(message);
