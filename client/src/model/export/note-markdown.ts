@@ -11,6 +11,8 @@ import {
 } from "prosemirror-markdown";
 import { type Content, Element, isLine, normalized, type Run, Text } from "../content/content.ts";
 import { NoteSchemaFilter } from "../content/note-schema-filter.ts";
+import { baseText } from "../lists/base-yaml.ts";
+import { baseLanguage } from "../lists/list.ts";
 import { isLinkAddress } from "../note/links.ts";
 import type { FileAttributes } from "../note/note-file.ts";
 import { noteKit } from "../note/note-kit.ts";
@@ -126,7 +128,7 @@ const codeBlock: WriteNode = (state, node) => {
   const inside = node.textContent.match(runs) ?? [];
   const fence = sign.repeat(Math.max(2, ...inside.map((each) => each.length)) + 1);
   state.write(`${fence}${head.startsWith(sign) ? " " : ""}${head}\n`);
-  state.text(node.textContent, false);
+  state.text(language === baseLanguage ? baseText(node.textContent) : node.textContent, false);
   state.write("\n");
   state.write(fence);
   state.closeBlock(node);

@@ -4,6 +4,7 @@
  */
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import { type Document, isMap, isScalar, isSeq, type Pair, parseDocument, visit } from "yaml";
+import { t } from "../../language/t.ts";
 
 export const definitionLengthMax = 200_000;
 const depthMax = 40;
@@ -119,5 +120,10 @@ export function baseText(stored: string): string {
     views.items = views.items
       .filter((view) => !isRemoved(treeOf(view)))
       .toSorted((a, b) => positionOf(treeOf(a)) - positionOf(treeOf(b)));
+  for (const view of isSeq(views) ? views.items : []) {
+    if (!isMap(view) || !view.has("id")) continue;
+    if (!view.has("type")) view.set("type", "table");
+    if (!view.has("name")) view.set("name", t("Table"));
+  }
   return print() === before ? stored : print();
 }

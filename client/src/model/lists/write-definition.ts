@@ -262,12 +262,12 @@ class DefinitionWriter {
     return { id };
   }
 
-  /** Stores the view and its id, if they were only implied. */
-  #viewPath({ id, name }: View): Path {
+  /** Stores the view's id if it was only implied. A stored default would undo a concurrent change. */
+  #viewPath({ id }: View): Path {
     const path = ["views", id];
     if (!this.#storedViews.has(id)) {
-      this.#storedViews.set(id, mapping({ id, type: "table", name }));
-      this.#editor.addView(mapping({ id, type: "table", name }));
+      this.#storedViews.set(id, mapping({ id }));
+      this.#editor.addView(mapping({ id }));
     }
     this.#editor.set([...path, "id"], id);
     this.#editor.set([...path, "removed"], undefined);
