@@ -152,7 +152,7 @@ it.each([
       if (steps.filter((other) => other[1] === writes).length === 1)
         expect(isShown(definitionIn(merged)), JSON.stringify(change) + yamlIn(merged)).toBe(true);
   });
-  await fc.assert(property, { numRuns: 100 });
+  await fc.assert(property, { numRuns: Number(process.env.RUNS ?? 100) });
 }, 60_000);
 
 it("a change leaves comments, unknown settings and their spelling as they were", () => {

@@ -65,7 +65,8 @@ export class YamlEditor {
   set(path: Path, value: Tree | undefined): void {
     const [parent, key = ""] = [path.slice(0, -1), path.at(-1)];
     const found = this.#find(path).map(({ node }) => treeKey(treeOf(node)));
-    if (found.join() === (value === undefined ? "" : treeKey(value))) return;
+    const wanted = value === undefined ? undefined : treeKey(value);
+    if (found.length > 0 ? found.every((each) => each === wanted) : wanted === undefined) return;
     this.#open(parent, "map");
     const text = value === undefined ? "" : yamlText(new Map([[key, value]]));
     if (found.length === 0) return this.#prepend(parent, text);

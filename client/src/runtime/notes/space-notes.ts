@@ -59,27 +59,17 @@ export class SpaceNotes {
     this.loaded.renamed(note);
   }
 
-  /** Adds a copy after the note. Undefined if it would lose parts that a newer app wrote. */
+  /**
+   * Adds a copy after the note, with its rows if it is a list. Undefined if it would lose parts that
+   * a newer app wrote.
+   */
   async duplicate(note: DocumentId, title: string): Promise<DocumentId | undefined> {
-    const { duplicateNote } = await import("./duplicate-note.ts");
-    const { catalog } = this.#space;
-    const tree = catalog.tree.get();
-    const { icon, tags } = tree.get(note) ?? {};
-    // A locked folder takes no new notes.
-    const after = tree.highest("locked", note) ?? note;
-    const place = { parent: tree.parentOf(after), place: { after } };
-    return duplicateNote(this.loaded, note, () =>
-      catalog.createNote(title, { ...place, icon, ...(tags && { tags }) }),
-    );
+    return (await import("./duplicate-rows.ts")).duplicateAfter(this.#space, note, title);
   }
 
   /** Resolves with undefined in the same case as `duplicate`. */
   async newFromTemplate(template: DocumentId): Promise<DocumentId | undefined> {
-    const { duplicateNote } = await import("./duplicate-note.ts");
-    const { catalog } = this.#space;
-    const { title = "", icon, tags } = catalog.tree.get().get(template) ?? {};
-    const more = { icon, ...(tags && { tags }) };
-    return duplicateNote(this.loaded, template, () => catalog.createNote(title, more));
+    return (await import("./duplicate-rows.ts")).duplicateWithRows(this.#space, template);
   }
 
   async locks(): Promise<NoteLocks> {
