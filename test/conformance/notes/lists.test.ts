@@ -40,7 +40,10 @@ async function create(space: Space, rows = shifts) {
   ] as const;
   const result = await lists.create({ title: "Shifts", columns, rows });
   if (result.kind !== "saved") throw new Error(result.kind);
-  const ids = space.catalog.tree.get().childrenOf(result.list).map(({ id }) => id);
+  const ids = space.catalog.tree
+    .get()
+    .childrenOf(result.list)
+    .map(({ id }) => id);
   return { lists, note: result.list, rows: ids as [DocumentId, DocumentId] };
 }
 
@@ -63,14 +66,19 @@ async function view(space: Space, note: DocumentId) {
   onTestFinished(watched.subscribe(() => {}));
   return {
     lines: () => linesOf(watched.get()),
-    shows: (...lines: string[]) => expect.poll(() => linesOf(watched.get()), eventually).toEqual(lines),
+    shows: (...lines: string[]) =>
+      expect.poll(() => linesOf(watched.get()), eventually).toEqual(lines),
     rows: () => (watched.get() as Extract<ViewState, { kind: "shown" }>).rows,
   };
 }
 
 it("offline changes to cells survive each other and the renaming of their column and choice", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
-  const { lists, note, rows: [dig, sow] } = await create(ana.space);
+  const {
+    lists,
+    note,
+    rows: [dig, sow],
+  } = await create(ana.space);
   const [anas, bens] = [await view(ana.space, note), await view(ben.space, note)];
   await bens.shows("Name|Status|Hours", "Dig|Open|007", "Sow|Done|1,5");
   await ben.tab.app.setOffline(true);
@@ -80,9 +88,14 @@ it("offline changes to cells survive each other and the renaming of their column
   expect(bens.lines()[1]).toBe("Dig|Done|007");
   expect(bens.rows()[1]).toBe(unchanged);
   await his.change({ note }, { kind: "add column", column: { label: "Tool", type: "text" } });
-  await his.addRows(note, [{ title: "Mow", cells: { "note.Status": "Done", "note.Tool": "Scythe" } }]);
+  await his.addRows(note, [
+    { title: "Mow", cells: { "note.Status": "Done", "note.Tool": "Scythe" } },
+  ]);
   await lists.change({ note }, { kind: "rename column", column: "note.Status", label: "Stage" });
-  await lists.change({ note }, { kind: "rename choice", column: "note.Status", value: "Done", label: "Over" });
+  await lists.change(
+    { note },
+    { kind: "rename choice", column: "note.Status", value: "Done", label: "Over" },
+  );
   await lists.setCells([
     { row: dig, cells: { "note.Hours": "ask" } },
     { row: sow, cells: { "file.name": "Plant" } },
@@ -94,7 +107,11 @@ it("offline changes to cells survive each other and the renaming of their column
 
 it("two values for one cell are offered to both members until one chooses", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
-  const { lists, note, rows: [row] } = await create(ana.space);
+  const {
+    lists,
+    note,
+    rows: [row],
+  } = await create(ana.space);
   const [anas, bens] = [await view(ana.space, note), await view(ben.space, note)];
   await expect.poll(bens.lines, eventually).toHaveLength(3);
   await ben.tab.app.setOffline(true);
@@ -102,7 +119,9 @@ it("two values for one cell are offered to both members until one chooses", asyn
   await (await ben.space.lists()).setCells([{ row, cells: { "note.Hours": "34" } }]);
   await ben.tab.app.setOffline(false);
   for (const { rows } of [anas, bens])
-    await expect.poll(() => rows()[0]?.conflicts.get("note.Hours")?.toSorted(), eventually).toEqual(["12", "34"]);
+    await expect
+      .poll(() => rows()[0]?.conflicts.get("note.Hours")?.toSorted(), eventually)
+      .toEqual(["12", "34"]);
   await lists.setCells([{ row, cells: { "note.Hours": "34" } }]);
   await expect.poll(() => bens.rows()[0]?.conflicts.size, eventually).toBe(0);
   expect(bens.lines()[1]).toBe("Dig|Open|34");
@@ -110,7 +129,11 @@ it("two values for one cell are offered to both members until one chooses", asyn
 
 it("refuses too many or too long rows before adding any, and every change to a locked list", async () => {
   const [{ space }] = await together(world, "Ana");
-  const { lists, note, rows: [row] } = await create(space);
+  const {
+    lists,
+    note,
+    rows: [row],
+  } = await create(space);
   const head = space.core.head.get();
   const many = (count: number) => Array.from({ length: count }, () => ({ title: "Weed" }));
   const long = { "note.Status": "x".repeat(100_001) };
@@ -142,7 +165,9 @@ it("a view shows no note of another audience, and a guest gets no rows", async (
   const sharing = await ana.tab.app.sharing.open(ana.space.tag, note);
   onTestFinished(() => sharing.close());
   const copy = await joined(gus.tab, await sharing.createLink("editor"));
-  await expect.poll(() => copy.catalog.notes.get().map(({ title }) => title), eventually).toEqual(["Shifts"]);
+  await expect
+    .poll(() => copy.catalog.notes.get().map(({ title }) => title), eventually)
+    .toEqual(["Shifts"]);
   const guests = await copy.lists();
   expect(await guests.read({ note: guestNoteId(copy.tag) })).toEqual({ kind: "missing" });
   expect(await guests.addRows(guestNoteId(copy.tag), shifts)).toEqual({ kind: "refused" });
@@ -150,8 +175,15 @@ it("a view shows no note of another audience, and a guest gets no rows", async (
 
 it("a new tab shows a list from the stored index, and an edit rereads and stores only its row", async () => {
   const [ana] = await together(world, "Ana");
-  const many = Array.from({ length: 150 }, (_, at) => ({ title: `Bed ${at}`, cells: { "note.Hours": "1" } }));
-  const { lists, note, rows: [row] } = await create(ana.space, many);
+  const many = Array.from({ length: 150 }, (_, at) => ({
+    title: `Bed ${at}`,
+    cells: { "note.Hours": "1" },
+  }));
+  const {
+    lists,
+    note,
+    rows: [row],
+  } = await create(ana.space, many);
   await lists.read({ note });
   await untilIdle(ana.browser);
   const { space } = await another(ana);
@@ -166,7 +198,9 @@ it("a new tab shows a list from the stored index, and an edit rereads and stores
   const before = new Set((await stored()).map((each) => JSON.stringify(each)));
   await (await space.lists()).setCells([{ row, cells: { "note.Hours": "2" } }]);
   await untilIdle(ana.browser);
-  const read = reads.mock.calls.map(([, id]) => id).filter((id) => space.catalog.tree.get().get(id));
+  const read = reads.mock.calls
+    .map(([, id]) => id)
+    .filter((id) => space.catalog.tree.get().get(id));
   expect(new Set(read)).toEqual(new Set([row]));
   expect(before.size).toBeGreaterThan(50);
   expect((await stored()).filter((each) => !before.has(JSON.stringify(each)))).toHaveLength(1);
@@ -174,7 +208,9 @@ it("a new tab shows a list from the stored index, and an edit rereads and stores
 
 it("a permanently deleted list leaves nothing in the index, nor in the row of an earlier release", async () => {
   const [{ space }] = await together(world, "Ana");
-  const { lists, note } = await create(space, [{ title: "Call", cells: { "note.Hours": "555 0142" } }]);
+  const { lists, note } = await create(space, [
+    { title: "Call", cells: { "note.Hours": "555 0142" } },
+  ]);
   await lists.read({ note });
   const { kv } = space.core.device;
   const oldRow = () => kv.read([stores.words], (tx) => tx.get(stores.words, [space.tag, "tasks"]));
@@ -191,7 +227,11 @@ it("a permanently deleted list leaves nothing in the index, nor in the row of an
 
 it("a duplicate of a list has rows of its own", async () => {
   const [{ space }] = await together(world, "Ana");
-  const { lists, note, rows: [dig, sow] } = await create(space);
+  const {
+    lists,
+    note,
+    rows: [dig, sow],
+  } = await create(space);
   await space.catalog.trashNote(sow, true);
   const copy = await space.notes.duplicate(note, "Copy");
   await lists.setCells([{ row: dig, cells: { "note.Hours": "9" } }]);
@@ -205,7 +245,9 @@ it("a note with children but no block is a table, which its first change stores"
   await space.catalog.createNote("Pea", { parent: note });
   const { shows } = await view(space, note);
   await shows("Name|kind", "Bean|runner", "Pea|");
-  await (await space.lists()).change({ note }, { kind: "rename column", column: "note.kind", label: "Kind" });
+  await (
+    await space.lists()
+  ).change({ note }, { kind: "rename column", column: "note.kind", label: "Kind" });
   await shows("Name|Kind", "Bean|runner", "Pea|");
 });
 

@@ -43,7 +43,15 @@ it.each([
 });
 
 it("keeps and marks a value that does not fit, and never links to a script", () => {
-  for (const type of ["number", "date", "checkbox", "choice", "choices", "member", "link"] as const) {
+  for (const type of [
+    "number",
+    "date",
+    "checkbox",
+    "choice",
+    "choices",
+    "member",
+    "link",
+  ] as const) {
     const column = { type, choices: [] };
     const cell = readCell("javascript:go()", column, roster);
     expect(cell).toMatchObject({ text: "javascript:go()", fits: false });
@@ -67,7 +75,20 @@ it("reads back the text of choices and members, also after a rename", () => {
 });
 
 it("any text keeps its spelling in a row's properties", async () => {
-  const awkward = fc.constantFrom("007", "null", "~", "a: b", "#", "- ", " ", "\n", '"', "[[", "é", "\\");
+  const awkward = fc.constantFrom(
+    "007",
+    "null",
+    "~",
+    "a: b",
+    "#",
+    "- ",
+    " ",
+    "\n",
+    '"',
+    "[[",
+    "é",
+    "\\",
+  );
   const text = fc.oneof(
     fc.string({ minLength: 1, unit: "grapheme" }),
     fc.string({ minLength: 1, maxLength: 4, unit: awkward }),

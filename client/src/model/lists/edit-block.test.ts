@@ -91,31 +91,69 @@ function stepOf({ columns, views }: Definition, kind: number, pick: number, name
       `exists note.${name}`,
       (now) => now.columns.some(({ id, choices }) => id === `note.${name}` && choices.length > 0),
     ],
-    [{ kind: "rename column", column, label: name }, `label ${column}`, inColumn(({ label }) => label === name)],
-    [{ kind: "add choice", column, label: name }, `choice ${column} ${name}`, inColumn((now) => now.choices.some(({ value }) => value === name))],
+    [
+      { kind: "rename column", column, label: name },
+      `label ${column}`,
+      inColumn(({ label }) => label === name),
+    ],
+    [
+      { kind: "add choice", column, label: name },
+      `choice ${column} ${name}`,
+      inColumn((now) => now.choices.some(({ value }) => value === name)),
+    ],
     [
       { kind: "add view", view: { name } },
       `exists ${name}`,
       (now) => now.views.some(({ id }) => id === name),
     ],
     [set({ name }), `name ${view}`, inView((now) => now.name === name)],
-    [set({ filters: [...settings.filters, filter] }), `filter ${name}`, inView((now) => now.filters.includes(filter))],
-    [set({ sort: [title] }), `sort ${view}`, inView((now) => now.sort[0]?.isDescending === title.isDescending)],
-    [set({ groupBy: title }), `group ${view}`, inView((now) => now.groupBy?.isDescending === title.isDescending)],
+    [
+      set({ filters: [...settings.filters, filter] }),
+      `filter ${name}`,
+      inView((now) => now.filters.includes(filter)),
+    ],
+    [
+      set({ sort: [title] }),
+      `sort ${view}`,
+      inView((now) => now.sort[0]?.isDescending === title.isDescending),
+    ],
+    [
+      set({ groupBy: title }),
+      `group ${view}`,
+      inView((now) => now.groupBy?.isDescending === title.isDescending),
+    ],
     [set({ sort: [] }), `sort ${view}`, inView((now) => now.sort.length === 0)],
     [set({ layout: "calendar" }), `layout ${view}`, inView((now) => now.layout === "calendar")],
-    [set({ widths: { ...settings.widths, "file.name": 100 + pick } }), `width ${view}`, inView((now) => now.widths["file.name"] === 100 + pick)],
-    [set({ columns: settings.columns.toReversed() }), `order ${view}`, inView((now) => now.columns.length > 0)],
+    [
+      set({ widths: { ...settings.widths, "file.name": 100 + pick } }),
+      `width ${view}`,
+      inView((now) => now.widths["file.name"] === 100 + pick),
+    ],
+    [
+      set({ columns: settings.columns.toReversed() }),
+      `order ${view}`,
+      inView((now) => now.columns.length > 0),
+    ],
   ];
   if (column !== "file.name")
-    steps.push([{ kind: "remove column", column }, `exists ${column}`, (now) => now.columns.every(({ id }) => id !== column)]);
+    steps.push([
+      { kind: "remove column", column },
+      `exists ${column}`,
+      (now) => now.columns.every(({ id }) => id !== column),
+    ]);
   if (views.length > 1 && view !== views[0]?.id)
-    steps.push([{ kind: "remove view", view }, `exists ${view}`, (now) => now.views.every(({ id }) => id !== view)]);
+    steps.push([
+      { kind: "remove view", view },
+      `exists ${view}`,
+      (now) => now.views.every(({ id }) => id !== view),
+    ]);
   if (choice)
     steps.push([
       { kind: "rename choice", column, value: choice.value, label: name },
       `choice label ${column} ${choice.value}`,
-      inColumn((now) => now.choices.some(({ value, label }) => value === choice.value && label === name)),
+      inColumn((now) =>
+        now.choices.some(({ value, label }) => value === choice.value && label === name),
+      ),
     ]);
   return steps[kind % steps.length]!;
 }
@@ -131,35 +169,45 @@ it.each([
   ["that Skein wrote", own],
   ["that another app wrote", foreign],
   ["without columns or views", `filters: ${listFilter}`],
-])("concurrent changes to a definition %s merge into valid YAML with every change", async (_, yaml) => {
-  const property = fc.property(fc.array(turn, { minLength: 2, maxLength: 8 }), (turns) => {
-    const docs = devices(yaml, 3);
-    const steps = turns.map(({ by, kind, pick, hears }, at) => {
-      const doc = docs[by]!;
-      if (hears !== null) receive(doc, docs[hears]!);
-      const step = stepOf(definitionIn(doc), kind, pick, `n${at}`);
-      apply(doc, step[0], `n${at}`);
-      expect(step[2](definitionIn(doc)), yamlIn(doc)).toBe(true);
-      return step;
+])(
+  "concurrent changes to a definition %s merge into valid YAML with every change",
+  async (_, yaml) => {
+    const property = fc.property(fc.array(turn, { minLength: 2, maxLength: 8 }), (turns) => {
+      const docs = devices(yaml, 3);
+      const steps = turns.map(({ by, kind, pick, hears }, at) => {
+        const doc = docs[by]!;
+        if (hears !== null) receive(doc, docs[hears]!);
+        const step = stepOf(definitionIn(doc), kind, pick, `n${at}`);
+        apply(doc, step[0], `n${at}`);
+        expect(step[2](definitionIn(doc)), yamlIn(doc)).toBe(true);
+        return step;
+      });
+      const merged = device(50);
+      for (const doc of docs) receive(merged, doc);
+      const exported = baseText(yamlIn(merged));
+      // This parser refuses repeated keys.
+      expect(parse(exported)).toHaveProperty("filters");
+      expect(readDefinition(exported)).toEqual(definitionIn(merged));
+      for (const [change, writes, isShown] of steps)
+        if (steps.filter((other) => other[1] === writes).length === 1)
+          expect(isShown(definitionIn(merged)), JSON.stringify(change) + yamlIn(merged)).toBe(true);
     });
-    const merged = device(50);
-    for (const doc of docs) receive(merged, doc);
-    const exported = baseText(yamlIn(merged));
-    // This parser refuses repeated keys.
-    expect(parse(exported)).toHaveProperty("filters");
-    expect(readDefinition(exported)).toEqual(definitionIn(merged));
-    for (const [change, writes, isShown] of steps)
-      if (steps.filter((other) => other[1] === writes).length === 1)
-        expect(isShown(definitionIn(merged)), JSON.stringify(change) + yamlIn(merged)).toBe(true);
-  });
-  await fc.assert(property, { numRuns: Number(process.env.RUNS ?? 100) });
-}, 60_000);
+    await fc.assert(property, { numRuns: 100 });
+  },
+  60_000,
+);
 
 it("a change leaves comments, unknown settings and their spelling as they were", () => {
   const [doc] = devices(foreign, 1);
   apply(doc!, { kind: "add column", column: { label: "Due", type: "date" } });
   apply(doc!, { kind: "change view", view: "Board", set: { name: "Cards" } });
-  for (const kept of ["# Kept by the garden club", "  twice: 'Hours * 2'   # as typed", 'rowHeight: "tall"', "type: cards", "image: note.cover"])
+  for (const kept of [
+    "# Kept by the garden club",
+    "  twice: 'Hours * 2'   # as typed",
+    'rowHeight: "tall"',
+    "type: cards",
+    "image: note.cover",
+  ])
     expect(yamlIn(doc!)).toContain(kept);
   expect(definitionIn(doc!).views.map(({ id, name }) => [id, name])).toEqual([
     ["All", "All"],
@@ -172,7 +220,10 @@ it("two members who add a column each see both in the table", () => {
   apply(ana, { kind: "add column", column: { label: "Due", type: "date" } });
   apply(ben, { kind: "add column", column: { label: "Title", type: "text" } });
   receive(ana, ben);
-  expect(definitionIn(ana).views[0]?.columns.slice(3).toSorted()).toEqual(["note.Due", "note.Title 2"]);
+  expect(definitionIn(ana).views[0]?.columns.slice(3).toSorted()).toEqual([
+    "note.Due",
+    "note.Title 2",
+  ]);
 });
 
 it("a removed column keeps its id, and comes back with its settings", () => {

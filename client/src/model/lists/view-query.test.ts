@@ -59,7 +59,8 @@ const place = { host: idOf(0), root: undefined };
 
 const queryOf = (set: Partial<ViewSettings>, search?: string) =>
   new ViewQuery(definition, { ...definition.views[0]!, ...set }, search);
-const run = (set: Partial<ViewSettings>, search?: string) => queryOf(set, search).run(rows, notes, place);
+const run = (set: Partial<ViewSettings>, search?: string) =>
+  queryOf(set, search).run(rows, notes, place);
 const titles = (result: { rows: readonly Row[] }) => result.rows.map(({ title }) => title).join();
 const by = (column: string, isDescending = false) => ({ column, isDescending });
 
@@ -87,7 +88,9 @@ it.each([
 });
 
 it("combines filters with and, or and not", () => {
-  expect(titles(run({ filters: [{ not: ["paid", "year"] }, { or: ["see", "paid"] }] }))).toBe("Äpfel");
+  expect(titles(run({ filters: [{ not: ["paid", "year"] }, { or: ["see", "paid"] }] }))).toBe(
+    "Äpfel",
+  );
 });
 
 it.each([
@@ -110,12 +113,24 @@ it.each([
 });
 
 it("keeps a filter that YAML reads as a tag, or that has an unknown shape", () => {
-  expect(readDefinition("filters:\n  and:\n    - !paid\n    - xor: [a]")?.filters).toEqual(["!paid", "xor: "]);
+  expect(readDefinition("filters:\n  and:\n    - !paid\n    - xor: [a]")?.filters).toEqual([
+    "!paid",
+    "xor: ",
+  ]);
 });
 
 it("still shows the rows if a formula or a total is not supported", () => {
-  const result = run({ columns: ["formula.loop", "formula.twice"], totals: { "note.price": "Mode" } });
-  expect(result.rows.map(({ cells }) => cells.get("formula.twice"))).toEqual(["2469", "0.2", undefined, "0.4", undefined]);
+  const result = run({
+    columns: ["formula.loop", "formula.twice"],
+    totals: { "note.price": "Mode" },
+  });
+  expect(result.rows.map(({ cells }) => cells.get("formula.twice"))).toEqual([
+    "2469",
+    "0.2",
+    undefined,
+    "0.4",
+    undefined,
+  ]);
   expect(result.problems.map(({ part }) => part)).toEqual(["formula", "total"]);
 });
 
@@ -130,8 +145,14 @@ it.each([
 });
 
 it("totals each lane of a board, and counts the cells that it leaves out", () => {
-  const { groups, totals } = run({ layout: "board", groupBy: by("note.status"), totals: { "note.price": "Sum" } });
-  expect(groups?.map((group) => [group.label, titles(group), group.totals.get("note.price")?.value])).toEqual([
+  const { groups, totals } = run({
+    layout: "board",
+    groupBy: by("note.status"),
+    totals: { "note.price": "Sum" },
+  });
+  expect(
+    groups?.map((group) => [group.label, titles(group), group.totals.get("note.price")?.value]),
+  ).toEqual([
     ["To do", "Äpfel", 0.1],
     ["doing", "", undefined],
     ["done", "Zucchini,Bean 9", 1234.7],
@@ -159,13 +180,22 @@ it("searches the shown text without regard to case or accents", () => {
 it("follows a changed row, and a change to another note that a filter reads", () => {
   const query = queryOf({ filters: ["status == this.status"], sort: [by("note.price")] });
   expect(titles(query.run(rows, notes, place))).toBe("Bean 9,Zucchini");
-  const now = rows.with(0, { ...rows[0]!, cells: new Map([["note.status", "open"], ["note.price", "0"]]) });
+  const now = rows.with(0, {
+    ...rows[0]!,
+    cells: new Map([
+      ["note.status", "open"],
+      ["note.price", "0"],
+    ]),
+  });
   const rowOf = (id: DocumentId) => now[Number(id)];
   expect(titles(query.run(now, { ...notes, rowOf }, place))).toBe("Zucchini,Äpfel");
 });
 
 it("every condition of a menu is read back from its filter, and can be applied", () => {
-  const values = { number: "-1.5", date: "2027-03-04", checkbox: "false" } as Record<string, string>;
+  const values = { number: "-1.5", date: "2027-03-04", checkbox: "false" } as Record<
+    string,
+    string
+  >;
   for (const column of definition.columns.filter(({ isComputed }) => !isComputed)) {
     for (const operator of operatorsFor(column.type)) {
       const value = operator.endsWith("empty") ? "" : (values[column.type] ?? '") || ("\\\n');

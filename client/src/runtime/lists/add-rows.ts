@@ -3,7 +3,7 @@
  * leaves only whole rows. Importing this file loads Yjs.
  */
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { hostsGuests } from "../../engine/core/space-kind.ts";
+import { kindOf } from "../../engine/core/space-kind.ts";
 import type { Space } from "../../engine/space.ts";
 import { definitionLengthMax } from "../../model/lists/base-yaml.ts";
 import type { Content } from "../../model/content/content.ts";
@@ -53,7 +53,7 @@ export async function addRows(
   const refusal = tree.get(list)?.kind === "page" ? refusalOf(space, list) : "gone";
   if (refusal !== undefined) return { kind: refusal };
   // Only the shared note is copied back from a guest's space.
-  if (hostsGuests(space.core)) return { kind: "refused" };
+  if (kindOf(space.core) === "guest copy") return { kind: "refused" };
   const count = tree.childrenOf(list).filter(({ trashed }) => !trashed).length + rows.length;
   const notes = count > rowsMax ? undefined : notesOf(space, list, rows);
   if (notes === undefined) return { kind: "too large" };

@@ -4,7 +4,7 @@ import type { CatalogNote } from "@skein/shared/catalog/catalog-view.ts";
 import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { shownMs } from "../../engine/core/shown-ms.ts";
-import { hostsGuests } from "../../engine/core/space-kind.ts";
+import { kindOf } from "../../engine/core/space-kind.ts";
 import type { Space } from "../../engine/space.ts";
 import { ownBlockIn } from "../../model/lists/base-block.ts";
 import { impliedYaml, readDefinition } from "../../model/lists/definition.ts";
@@ -96,7 +96,7 @@ export class ListReader {
 
   isList(note: DocumentId): boolean {
     const tree = this.#tree;
-    if (tree.get(note)?.kind !== "page" || hostsGuests(this.#space.core)) return false;
+    if (tree.get(note)?.kind !== "page" || kindOf(this.#space.core) === "guest copy") return false;
     return tree.childrenOf(note).length > 0 || ownBlockIn(this.factsOf(note)?.bases ?? []) >= 0;
   }
 
@@ -115,7 +115,7 @@ export class ListReader {
 
   definitionOf({ note, block }: ListSource): Definition | "reading" | "missing" | "invalid" {
     // A guest's copy has the block, but none of the notes that it selects.
-    if (hostsGuests(this.#space.core)) return "missing";
+    if (kindOf(this.#space.core) === "guest copy") return "missing";
     if (this.#tree.get(note) === undefined)
       return this.#space.catalog.isLoading.get() ? "reading" : "missing";
     if (!this.#index.knows(note)) return "reading";

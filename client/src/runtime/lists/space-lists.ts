@@ -20,7 +20,7 @@ export async function openLists(space: Space): Promise<SpaceLists> {
     index,
     reader: new ListReader(space, index),
     cells: derived([people], () => new CellCache(rosterOf(space))),
-    changes: derived([catalog.tree, catalog.isLoading, index.status], () => ({})),
+    changes: derived([catalog.tree, catalog.isLoading, index.status, people], () => ({})),
   };
   const assigned = watchAssigned(context);
   const catchUp = async (): Promise<void> => {

@@ -7,7 +7,11 @@ import { duplicateNote } from "./duplicate-note.ts";
 /** The number of notes that are copied at once. */
 const batchSize = 32;
 
-export function duplicateAfter(space: Space, note: DocumentId, title: string): Promise<DocumentId | undefined> {
+export function duplicateAfter(
+  space: Space,
+  note: DocumentId,
+  title: string,
+): Promise<DocumentId | undefined> {
   const tree = space.catalog.tree.get();
   // A locked folder takes no new notes.
   const after = tree.highest("locked", note) ?? note;

@@ -157,6 +157,8 @@ export class NoteIndex {
     for (const document of catalogDocuments) last.delete(document);
     for (const [note, update] of last)
       if (this.indexed.get(note)?.[0] !== update) this.#stale.add(note);
+    for (const note of this.indexed.keys())
+      if (!last.has(note) && this.#space.catalog.deleted.get().has(note)) this.indexed.delete(note);
     this.#wasCompared = true;
     this.#changes.factChanges++;
   }
