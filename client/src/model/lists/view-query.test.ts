@@ -73,6 +73,7 @@ it.each([
   ['date("2027-01-31") + "1M" == "2027-02-28" && status != "done" && price', "Äpfel,bean 10"],
   ['kinds.containsAny("runner", "x")', "bean 10"],
   ['kinds.filter(value.startsWith("d")).length == 1', "bean 10"],
+  [`note["due date"].format("YY-MM-DD [W]WW") == "27-03-04 W09"`, "Äpfel"],
   ["year > 1000", "bean 10"],
   ['file.hasTag("Veg")', "Cress"],
   ['file.inFolder("Beds") && file.path != this.file.path', "Äpfel"],

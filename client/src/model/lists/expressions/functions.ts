@@ -104,6 +104,13 @@ const file: Builtin = (scope, target) => {
   return note === undefined ? null : { type: "file", note };
 };
 
+/** A week belongs to the year of its Thursday. */
+function isoWeekOf(wallMs: number): number {
+  const thursday = new Date(wallMs + (4 - (new Date(wallMs).getUTCDay() || 7)) * dayMs);
+  const sinceNewYearMs = thursday.getTime() - Date.UTC(thursday.getUTCFullYear(), 0);
+  return Math.floor(sinceNewYearMs / (7 * dayMs)) + 1;
+}
+
 /** The common tokens of Moment.js formats. */
 function formatDate(wallMs: number, pattern: string): string {
   const date = new Date(wallMs);
@@ -114,6 +121,7 @@ function formatDate(wallMs: number, pattern: string): string {
     ["M", date.getUTCMonth() + 1],
     ["D", date.getUTCDate()],
     ["d", date.getUTCDay()],
+    ["W", isoWeekOf(wallMs)],
     ["H", date.getUTCHours()],
     ["h", date.getUTCHours() % 12 || 12],
     ["m", date.getUTCMinutes()],
@@ -135,7 +143,7 @@ function formatDate(wallMs: number, pattern: string): string {
 
 /** Whether `formatDate` knows every token. */
 export const isKnownDateFormat = (pattern: string): boolean =>
-  pattern.length <= 64 && !/[^\P{L}YMDdHhmsAT]|DDD/u.test(pattern.replaceAll(/\[[^\]]*\]/gu, ""));
+  pattern.length <= 64 && !/[^\P{L}YMDdWHhmsAT]|DDD/u.test(pattern.replaceAll(/\[[^\]]*\]/gu, ""));
 
 const relative: Builtin = (scope, self) => {
   const date = dateOf(self);
