@@ -1,6 +1,7 @@
 /**
  * Importing and exporting Word files.
  * @module-tag real-time
+ * @module-tag slow
  */
 import { describe, expect, it, onTestFinished } from "vitest";
 import { readMarkdown } from "@skein/client/model/export/read-markdown.ts";

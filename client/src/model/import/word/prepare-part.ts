@@ -64,6 +64,12 @@ export function preparePart(text: string, { roles, lose, addParagraph }: Prepara
     const cell = `<w:tc><w:tcPr><w:gridSpan w:val="${span}"/></w:tcPr></w:tc>`;
     if (span > 0) DomUtils.append(gap.parent as Xml, xmlOf(cell));
   }
+  // Mammoth knows only the symbol fonts. In any other, the code is Unicode's.
+  for (const symbol of descendants(part, "w:sym")) {
+    const { "w:char": code = "", "w:font": font = "" } = symbol.attribs;
+    if (/^[1-9a-c][\da-f]{3}$/iu.test(code) && !/symbol$|dings/iu.test(font))
+      replaceWith(symbol, [xmlOf(`<w:t>&#x${code};</w:t>`)]);
+  }
   for (const end of descendants(part, "w:cr")) end.name = "w:br";
   for (const tab of descendants(part, "w:ptab")) tab.name = "w:tab";
   for (const paragraph of descendants(part, "w:p")) {
