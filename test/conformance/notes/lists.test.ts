@@ -234,6 +234,7 @@ it("a duplicate of a list has rows of its own", async () => {
   } = await create(space);
   await space.catalog.trashNote(sow, true);
   const copy = await space.notes.duplicate(note, "Copy");
+  expect(space.catalog.tree.get().childrenOf(copy)).toHaveLength(1);
   await lists.setCells([{ row: dig, cells: { "note.Hours": "9" } }]);
   await (await view(space, copy!)).shows("Name|Status|Hours", "Dig|Open|007");
 });
@@ -245,9 +246,8 @@ it("a note with children but no block is a table, which its first change stores"
   await space.catalog.createNote("Pea", { parent: note });
   const { shows } = await view(space, note);
   await shows("Name|kind", "Bean|runner", "Pea|");
-  await (
-    await space.lists()
-  ).change({ note }, { kind: "rename column", column: "note.kind", label: "Kind" });
+  const rename = { kind: "rename column", column: "note.kind", label: "Kind" } as const;
+  expect(await (await space.lists()).change({ note }, rename)).toEqual({ kind: "saved" });
   await shows("Name|Kind", "Bean|runner", "Pea|");
 });
 

@@ -15,7 +15,7 @@ export type Tree = string | readonly Tree[] | ReadonlyMap<string, Tree>;
 export const mapOf = (tree: Tree | undefined): ReadonlyMap<string, Tree> =>
   tree instanceof Map ? tree : new Map();
 export const listOf = (tree: Tree | undefined): readonly Tree[] =>
-  Array.isArray(tree) ? tree : [];
+  Array.isArray(tree) ? (tree as readonly Tree[]) : [];
 export const textIn = (tree: Tree | undefined): string => (typeof tree === "string" ? tree : "");
 
 /** Undefined unless it is a mapping. Aliases are refused, because they can expand without bound. */

@@ -113,7 +113,7 @@ function concurrently(doc: Y.Doc, ...edits: Cells[]) {
   });
   for (const update of updates) Y.applyUpdate(doc, update);
   const cells = factsIn(noteContent(doc))?.cells ?? [];
-  return Object.fromEntries(cells.map(([id, ...all]) => [id, all.map(String).toSorted()]));
+  return Object.fromEntries(cells.map(([id, ...all]) => [id, all.map(String).sort()]));
 }
 
 function row(cells?: Cells): Y.Doc {

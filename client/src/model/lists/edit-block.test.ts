@@ -75,7 +75,7 @@ type Step = readonly [DefinitionChange, writes: string, isShown: (now: Definitio
 
 function stepOf({ columns, views }: Definition, kind: number, pick: number, name: string): Step {
   const stored = columns.filter(({ id }) => id.startsWith("note."));
-  const { id: column = "file.name", choices = [] } = stored[pick % stored.length] ?? {};
+  const { id: column, choices } = stored[pick % stored.length] ?? columns[0]!;
   const { id: view, ...settings } = views[pick % views.length]!;
   const inColumn = (has: (each: Definition["columns"][0]) => boolean) => (now: Definition) =>
     now.columns.filter(({ id }) => id === column).every(has);
@@ -130,7 +130,7 @@ function stepOf({ columns, views }: Definition, kind: number, pick: number, name
       inView((now) => now.widths["file.name"] === 100 + pick),
     ],
     [
-      set({ columns: settings.columns.toReversed() }),
+      set({ columns: [...settings.columns].reverse() }),
       `order ${view}`,
       inView((now) => now.columns.length > 0),
     ],
@@ -179,7 +179,7 @@ it.each([
         if (hears !== null) receive(doc, docs[hears]!);
         const step = stepOf(definitionIn(doc), kind, pick, `n${at}`);
         apply(doc, step[0], `n${at}`);
-        expect(step[2](definitionIn(doc)), yamlIn(doc)).toBe(true);
+        expect(step[2](definitionIn(doc))).toBe(true);
         return step;
       });
       const merged = device(50);
@@ -188,9 +188,11 @@ it.each([
       // This parser refuses repeated keys.
       expect(parse(exported)).toHaveProperty("filters");
       expect(readDefinition(exported)).toEqual(definitionIn(merged));
-      for (const [change, writes, isShown] of steps)
-        if (steps.filter((other) => other[1] === writes).length === 1)
-          expect(isShown(definitionIn(merged)), JSON.stringify(change) + yamlIn(merged)).toBe(true);
+      const unopposed = steps.filter(
+        ([, writes]) => steps.filter((other) => other[1] === writes).length === 1,
+      );
+      const lost = unopposed.filter(([, , isShown]) => !isShown(definitionIn(merged)));
+      expect(lost.map(([change]) => change)).toEqual([]);
     });
     await fc.assert(property, { numRuns: 100 });
   },
@@ -220,10 +222,7 @@ it("two members who add a column each see both in the table", () => {
   apply(ana, { kind: "add column", column: { label: "Due", type: "date" } });
   apply(ben, { kind: "add column", column: { label: "Title", type: "text" } });
   receive(ana, ben);
-  expect(definitionIn(ana).views[0]?.columns.slice(3).toSorted()).toEqual([
-    "note.Due",
-    "note.Title 2",
-  ]);
+  expect(definitionIn(ana).views[0]?.columns.slice(3).sort()).toEqual(["note.Due", "note.Title 2"]);
 });
 
 it("a removed column keeps its id, and comes back with its settings", () => {

@@ -110,7 +110,8 @@ it.each([
 ])("a view reports filter %#, which it cannot apply, and shows no rows", (filter, reason) => {
   const { rows: shown, problems } = run({ filters: ["true", filter] });
   expect(shown).toEqual([]);
-  expect(problems).toMatchObject([{ part: "filter", reason: expect.stringContaining(reason) }]);
+  expect(problems.map(({ part }) => part)).toEqual(["filter"]);
+  expect(problems[0]?.reason).toContain(reason);
 });
 
 it("keeps a filter that YAML reads as a tag, or that has an unknown shape", () => {
@@ -181,13 +182,14 @@ it("searches the shown text without regard to case or accents", () => {
 it("follows a changed row, and a change to another note that a filter reads", () => {
   const query = queryOf({ filters: ["status == this.status"], sort: [by("note.price")] });
   expect(titles(query.run(rows, notes, place))).toBe("Bean 9,Zucchini");
-  const now = rows.with(0, {
+  const changed: Row = {
     ...rows[0]!,
     cells: new Map([
       ["note.status", "open"],
       ["note.price", "0"],
     ]),
-  });
+  };
+  const now = [changed, ...rows.slice(1)];
   const rowOf = (id: DocumentId) => now[Number(id)];
   expect(titles(query.run(now, { ...notes, rowOf }, place))).toBe("Zucchini,Äpfel");
 });

@@ -111,13 +111,13 @@ export class ViewQuery {
     return this.#cells.find(({ column }) => column.id === id);
   }
 
-  /** Calls `use` with the compiled expression. Undefined, with a problem, if either fails. */
+  /** Calls `apply` with the compiled expression. Undefined, with a problem, if either fails. */
   #attempt<T>(
     part: Problem["part"],
     filter: Filter,
     rowCount: number,
     { notes, place, problems }: Run,
-    use: (compiled: Compiled, scope: NoteScope) => T,
+    apply: (compiled: Compiled, scope: NoteScope) => T,
   ): T | undefined {
     const source = typeof filter === "string" ? filter : JSON.stringify(filter);
     const steps = baseSteps + stepsPerRow * rowCount;
@@ -125,7 +125,7 @@ export class ViewQuery {
     try {
       const known = getOrInsert(this.#compiled, source, () => this.#compiler.filter(filter));
       if (known instanceof Unsupported) throw known;
-      return use(known, scope);
+      return apply(known, scope);
     } catch (error) {
       const failure =
         error instanceof TooCostly ? new Unsupported(source, t("It is too complex.")) : error;
