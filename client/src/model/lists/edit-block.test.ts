@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { preserveConcurrentText } from "@skein/shared/note/lines.ts";
 import { noteContent } from "@skein/shared/note/note-schema.ts";
 import * as fc from "fast-check";
@@ -248,4 +249,20 @@ it("a new choice gets another value than a choice that was renamed from its labe
 
 it.each(["a: [", "- a", "{views: []}", "a: &x [1]\nb: *x"])("refuses to change %j", (yaml) => {
   expect(changeDefinition(yaml, { kind: "add view", view: {} }, "x")).toEqual({ kind: "invalid" });
+});
+
+it("reads a stored definition of version 1", () => {
+  const yaml = readFileSync(new URL("fixtures/version-1.txt", import.meta.url), "utf8");
+  expect(readDefinition(yaml)).toMatchObject({
+    isList: true,
+    columns: [
+      { id: "file.name" },
+      { label: "Stage", type: "choice", choices: [{ value: "Open", label: "To do" }] },
+      { label: "Due", type: "date", format: "dmy" },
+    ],
+    views: [
+      { id: "table", name: "All", columns: ["file.name", "note.Status"] },
+      { id: "5f0c21aa", layout: "calendar", dateColumn: "note.Due" },
+    ],
+  });
 });
