@@ -50,7 +50,7 @@ const awkward = [
   ["Code", "Name", "Phone", "Amount", "Day", "title", "Note", "Note", "", "a: b"],
   ["007", "Kim", "+44 20 7946 0000", "1.234,50", "03/04/2027", "Dr", "=1+1", " x ", "#", "null"],
   ["008", "Kim", "+44 20 7946 0001", "-5", "23/04/2027", "", "two\nlines", '"q"', "~", "- a"],
-  ["009", "", "", "0,5", "", "'", "---", "%%a%%", "[[b]]", "1e3"],
+  ["009", "", "", "0,5", "", "'\u00A0", "---", "%%a%%", "[[b]]", "1e3"],
 ];
 
 it("a CSV file becomes one list, whose export has every value as it was spelled", async () => {
@@ -108,7 +108,7 @@ it("skips the same file, and makes a new list of a changed one", async () => {
 });
 
 it("a Notion database gets its rows' pages, subpages and relations, and a later export updates it", async () => {
-  const [db, one, two, sub] = [..."abcd"].map((digit) => digit.repeat(32));
+  const [db, one, two, sub] = ["a", "b", "c", "d"].map((digit) => digit.repeat(32));
   const files = (stock: string) => ({
     [`Seeds ${db}.csv`]: `Name,Stock,Beside\nKale,${stock},\nKale,2,Kale (Seeds/Kale%20${two}.md)\nLeek,3,`,
     [`Seeds/Kale ${one}.md`]: `# Kale\n\nStock: 2\nBeside: Kale (Kale%20${two}.md)\n\nRed`,
@@ -132,9 +132,12 @@ it("a .base file shows the notes of its own vault", async () => {
   const { space } = await imported({
     "Reading.base": 'filters: file.folder == "Books"\nviews:\n  - type: table\n    order: [year]',
     "Books/Emma.md": "---\nyear: 1815\n---",
+    "Plans.base": 'filters: file.name == "Status"',
+    "Shed/Status.md": "---\ntitle: Roof\n---",
     "Films/Up.md": "---\nyear: 2009\n---",
   });
   expect((await view(space, "Reading")).cells.slice(1)).toEqual([["Emma", "1815"]]);
+  expect((await view(space, "Plans")).rows).toHaveLength(1);
 });
 
 it("a list and a view of it survive an export, and a copy of the space", async () => {

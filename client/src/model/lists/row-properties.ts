@@ -77,7 +77,7 @@ function entryOf(key: string, value: CellValue): string {
   const isPlainKey = /^[\p{L}\p{N}_][\p{L}\p{M}\p{N} _-]*$/u.test(key) && key === key.trim();
   const name = isPlainKey ? key : JSON.stringify(key);
   const scalar = (text: string): string =>
-    /[\p{Cc}\u2028\u2029]/u.test(text) ? JSON.stringify(text) : yamlOf([["k", text]]).slice(3);
+    /[\p{Cc}\u2028\u2029]|\s$/u.test(text) ? JSON.stringify(text) : yamlOf([["k", text]]).slice(3);
   if (value.length === 0) return `${name}:`;
   if (typeof value === "string") return `${name}: ${scalar(value.toWellFormed())}`;
   return [`${name}:`, ...value.map((item) => `  - ${scalar(item.toWellFormed())}`)].join("\n");

@@ -9,7 +9,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t, withoutIsolates } from "../../language/t.ts";
 import { type SavedComment, type SavedNode, contentOf } from "../../model/export/space-file.ts";
 import { previewOf } from "../../model/files/preview.ts";
-import { withMovedEmbeds } from "../../model/lists/files/moved-embeds.ts";
+import { withMovedEmbeds } from "../../model/import/moved-embeds.ts";
 import { removeMetadata } from "../../model/metadata/remove-metadata.ts";
 import type { FileAttributes } from "../../model/note/note-file.ts";
 import type { NotePlan, SpaceCatalog } from "../catalog/catalog.ts";

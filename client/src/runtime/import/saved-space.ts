@@ -15,7 +15,7 @@ import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { tagOf } from "@skein/shared/catalog/note-view.ts";
 import { markInitialText } from "@skein/shared/note/initial-text.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
-import { withMovedEmbeds } from "../../model/lists/files/moved-embeds.ts";
+import { withMovedEmbeds } from "../../model/import/moved-embeds.ts";
 import type { NotePlan } from "../catalog/catalog.ts";
 import { documentNamed, StoredDocument } from "../../engine/core/stored-document.ts";
 import type { Engine } from "../../engine/engine.ts";

@@ -158,7 +158,10 @@ export function BlockHandle({ editor }: { readonly editor: Editor }) {
       element.hidden = found === undefined;
       if (found === undefined) return;
       const page = around.getBoundingClientRect();
-      element.style.top = `${found.getBoundingClientRect().top - page.top}px`;
+      const { top, width } = found.getBoundingClientRect();
+      element.style.top = `${top - page.top}px`;
+      // A wide table extends into both margins.
+      element.style.marginInlineStart = `${Math.min(0, page.width - width) / 2}px`;
     };
     const hide = () => {
       if (grip.current?.hidden === false) grip.current.hidden = true;

@@ -5,9 +5,7 @@ import type { Node } from "@tiptap/pm/model";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Space } from "../../../engine/space.ts";
 import { t } from "../../../language/t.ts";
-import { embedYaml } from "../../../model/lists/base-block.ts";
 import { guessPlan, plannedList, rowsOf } from "../../../model/lists/files/sheet.ts";
-import { baseLanguage } from "../../../model/lists/list.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { TextField } from "../../../ui/field.tsx";
@@ -16,7 +14,8 @@ import { showNotice } from "../../../ui/notices.tsx";
 import { useSpace } from "../../common/app-context.ts";
 import { useRoster } from "../../common/use-roster.ts";
 import { PlanFields } from "../../lists/files/plan-fields.tsx";
-import { hasMoreThanText, isHeaderRow, tableCells } from "./table-text.ts";
+import { replaceTable } from "./replace-table.ts";
+import { isHeaderRow, tableCells } from "./table-text.ts";
 
 interface TableToListProps {
   readonly editor: Editor;
@@ -79,23 +78,4 @@ function folderAround(space: Space, note: DocumentId): DocumentId | undefined {
   while (parent !== undefined && tree.get(parent)?.kind !== "folder")
     parent = tree.parentOf(parent);
   return parent;
-}
-
-/** Returns false if the table stays, because it has changed meanwhile or is more than text. */
-function replaceTable(editor: Editor, table: Node, list: DocumentId): boolean {
-  if (editor.isDestroyed || !editor.isEditable) return false;
-  const { doc, selection } = editor.state;
-  const places: number[] = [];
-  doc.descendants((node, at) => {
-    if (node.type === table.type && node.eq(table)) places.push(at);
-  });
-  // Of equal tables, take the one with the caret.
-  const from = places.findLast((at) => at < selection.from) ?? places[0];
-  const isReplaced = from !== undefined && !hasMoreThanText(table);
-  const content = [{ type: "text", text: embedYaml(list) }];
-  editor.commands.insertContentAt(
-    isReplaced ? { from, to: from + table.nodeSize } : selection.$from.after(1),
-    { type: "codeBlock", attrs: { language: baseLanguage }, content },
-  );
-  return isReplaced;
 }

@@ -75,3 +75,15 @@ it("a table is a tab stop only for read-only users, who have no caret to scroll 
   expect(all("[tabindex]")).toEqual([]);
   expect(state()[0]?.[1]).toBe(true);
 });
+
+it("only a table with many columns extends into the page's margins", () => {
+  const page = document.body.appendChild(document.createElement("div"));
+  onTestFinished(() => page.remove());
+  page.innerHTML = `<div class="note-scroll" style="width: 1000px"><div class="note"></div></div>`;
+  const widthOf = (columns: number) => {
+    const { editor, all } = show(`<tr>${"<td>a".repeat(columns)}`, 600);
+    page.querySelector(".note")?.append(editor.view.dom);
+    return all(".tableWrapper")[0]?.offsetWidth;
+  };
+  expect([widthOf(3), widthOf(8)]).toEqual([600, 904]);
+});

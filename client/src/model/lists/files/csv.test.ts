@@ -37,7 +37,7 @@ it("writes formulas as text, and negative numbers as numbers", () => {
 });
 
 it("reads back every value that it wrote", async () => {
-  const value = fc.string({ unit: fc.constantFrom(..."a1'=-+\" ,;|\t\n") });
+  const value = fc.string({ unit: fc.constantFrom(..."a1'=-+\" ,;|\t\n".split("")) });
   const rows = fc.array(
     fc.tuple(
       value.map((each) => `${each}x`),

@@ -1,6 +1,6 @@
 /** An import gives notes new ids, which the views that are embedded in them have to follow. */
-import type { SavedNode } from "../../export/space-file.ts";
-import { baseLanguage } from "../list.ts";
+import type { SavedNode } from "../export/space-file.ts";
+import { baseLanguage } from "../lists/list.ts";
 
 /** @param ids the new id of each note, by its old one. */
 export function withMovedEmbeds(node: SavedNode, ids: ReadonlyMap<string, string>): SavedNode {

@@ -1,4 +1,6 @@
 import { expect, it } from "vitest";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { replaceTable } from "../../../client/src/features/notes/aids/replace-table.ts";
 import { sortTable } from "../../../client/src/features/notes/aids/sort-table.ts";
 import { line, table, Writer } from "./headless-writer.ts";
 import { tableIn } from "./intent-cases.ts";
@@ -76,4 +78,17 @@ it("refuses dates whose order depends on how they are read", () => {
   const [ana] = pair([["Day"], ["03/04/2027"], ["04/03/2027"]]);
   expect(sort(ana, "Day", true)).toContain("can be read in two ways");
   expect(tableIn(ana.shown)).toBe("Day / 03/04/2027 / 04/03/2027");
+});
+
+it("replaces a table with its list, unless the table has changed since the list was made", () => {
+  const list = "0123456789abcdef" as DocumentId;
+  const blocks = ({ shown }: Writer) => shown.children.map(({ type }) => type.name).join();
+  const [ana, ben] = pair();
+  for (const { editor } of [ana, ben]) Object.assign(editor.view, { isDestroyed: false });
+  expect(replaceTable(ana.after("Awl").editor, ana.shown.child(1), list)).toBe(true);
+  expect(blocks(ana)).toBe("paragraph,codeBlock,paragraph,paragraph");
+  const read = ben.shown.child(1);
+  expect(replaceTable(ben.after("Awl").type("s").editor, read, list)).toBe(false);
+  expect(blocks(ben)).toBe("paragraph,table,codeBlock,paragraph,paragraph");
+  expect(merged(ana, ben)).toContain("s");
 });
