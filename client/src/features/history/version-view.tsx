@@ -10,7 +10,7 @@ import { showNotice } from "../../ui/notices.tsx";
 import { useNow, useObservable } from "../../ui/observable.ts";
 import { formatDateTime } from "../../ui/time-text.ts";
 import { compare, type Shown, withAuthors } from "../../model/history/compare.ts";
-import { personClass, ShownText } from "./shown-text.tsx";
+import { personClass, ShownText } from "../notes/changes/shown-text.tsx";
 import { bylineText } from "./version-text.ts";
 import type {
   Author,

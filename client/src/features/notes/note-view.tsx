@@ -60,7 +60,7 @@ const loadSharing = () => import("./sharing/sharing-status.tsx");
 const AudienceButton = later(async () => (await loadSharing()).AudienceButton);
 const MoveNews = later(async () => (await loadSharing()).MoveNews);
 const ChangedWhileAway = later(
-  async () => (await import("../history/unseen-changes.tsx")).ChangedWhileAway,
+  async () => (await import("./changes/unseen-changes.tsx")).ChangedWhileAway,
 );
 const EditorView = later(async () => (await import("./editor/editor-view.tsx")).EditorView);
 

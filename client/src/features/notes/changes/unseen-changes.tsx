@@ -5,22 +5,21 @@
 import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import { ChevronDown, X } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { formatNames } from "../../language/formatting.ts";
-import { t } from "../../language/t.ts";
-import { sizeOf } from "../../model/content/content.ts";
-import { changeSizeOf } from "../../model/history/change-size.ts";
-import { compare } from "../../model/history/compare.ts";
-import { shownTitle } from "../../model/note/note-labels.ts";
-import { growsPastLimit } from "../../model/note/note-size.ts";
-import type { UnreadNotes, UnseenChanges } from "../../runtime/unread/api.ts";
-import { Button, IconButton } from "../../ui/button.tsx";
-import { focusWhenFree } from "../../ui/focus-when-free.ts";
-import { useMaybeObservable, useObservable, useShown } from "../../ui/observable.ts";
-import { useSpace } from "../common/app-context.ts";
-import { changesRequest } from "../unread/changes-request.ts";
-import { actionText, sizeTexts } from "../unread/note-news-text.ts";
+import { formatNames } from "../../../language/formatting.ts";
+import { t } from "../../../language/t.ts";
+import { sizeOf } from "../../../model/content/content.ts";
+import { changeSizeOf } from "../../../model/history/change-size.ts";
+import { compare } from "../../../model/history/compare.ts";
+import { shownTitle } from "../../../model/note/note-labels.ts";
+import { growsPastLimit } from "../../../model/note/note-size.ts";
+import type { UnreadNotes, UnseenChanges } from "../../../runtime/unread/api.ts";
+import { Button, IconButton } from "../../../ui/button.tsx";
+import { focusWhenFree } from "../../../ui/focus-when-free.ts";
+import { useMaybeObservable, useObservable, useShown } from "../../../ui/observable.ts";
+import { useSpace } from "../../common/app-context.ts";
+import { changesRequest } from "../../unread/changes-request.ts";
+import { actionText, sizeTexts } from "../../unread/note-news-text.ts";
 import { ShownText } from "./shown-text.tsx";
-import "./history-panel.css";
 import "./unseen-changes.css";
 
 export function ChangedWhileAway({ note }: { readonly note: DocumentId }): ReactNode {

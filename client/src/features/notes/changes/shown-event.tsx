@@ -1,9 +1,9 @@
 /** Shows an event's properties in a version as dates and places, with the changed ones marked. */
 import type { ReactNode } from "react";
-import { t } from "../../language/t.ts";
-import { propertiesOf, readEvent } from "../../model/events/event-properties.ts";
-import type { Change, Shown } from "../../model/history/compare.ts";
-import { propertyDay, propertyText } from "../events/property-text.ts";
+import { t } from "../../../language/t.ts";
+import { propertiesOf, readEvent } from "../../../model/events/event-properties.ts";
+import type { Change, Shown } from "../../../model/history/compare.ts";
+import { propertyDay, propertyText } from "../../events/property-text.ts";
 
 /** The lines of the older version without `added`, and of the newer without `gone`. */
 function linesOf(parts: readonly Shown<unknown>[], without: Change): string[] {

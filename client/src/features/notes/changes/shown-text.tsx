@@ -1,15 +1,16 @@
 /** Renders a note version as the editor would, with insertions and deletions marked. */
 import { type ReactNode, useState } from "react";
-import { t } from "../../language/t.ts";
-import type { Attributes } from "../../model/content/content.ts";
-import { isEventBlock } from "../../model/events/event-content.ts";
-import { isAllowedAttribute } from "../../model/note/attributes.ts";
-import { hueClass } from "../../ui/hue.ts";
-import { type Change, isChanged, type Shown } from "../../model/history/compare.ts";
-import type { Author } from "../../runtime/history/api.ts";
-import { OrderedDigits } from "../common/ordered-digits.tsx";
+import { t } from "../../../language/t.ts";
+import type { Attributes } from "../../../model/content/content.ts";
+import { isEventBlock } from "../../../model/events/event-content.ts";
+import { isAllowedAttribute } from "../../../model/note/attributes.ts";
+import { hueClass } from "../../../ui/hue.ts";
+import { type Change, isChanged, type Shown } from "../../../model/history/compare.ts";
+import type { Author } from "../../../runtime/history/api.ts";
+import { OrderedDigits } from "../../common/ordered-digits.tsx";
 import { ShownEvent } from "./shown-event.tsx";
-import "../notes/editor/editor.css";
+import "../editor/editor.css";
+import "./shown-text.css";
 
 type Part = Shown<Author | undefined>;
 
