@@ -62,11 +62,13 @@ export function ChatChoice({
             {hidden > 0 &&
               ` ${t("It adds {count, plural, one {# private channel} other {# private channels}} that only you can read until you add people.", { count: hidden })}`}
           </p>
-          <p>
-            {t(
-              "If you imported a chat before, its new messages go to the same channel, where everyone in that channel can read them.",
-            )}
-          </p>
+          {apart.length > 0 && (
+            <p>
+              {t(
+                "If you imported a chat before, its new messages go to the same channel, where everyone in that channel can read them.",
+              )}
+            </p>
+          )}
           <DestinationFields chats={chats} offered={offered} chosen={into} onChange={setInto} />
         </>
       )}
