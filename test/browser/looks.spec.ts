@@ -168,7 +168,7 @@ async function walk(
   await page.getByRole("menuitem", { name: "Reading view" }).click();
   await expect(ana.editor).toHaveAttribute("contenteditable", "false");
   await screen.check("a note that is just read");
-  await page.getByRole("button", { name: "Edit note" }).click();
+  await page.getByRole("button", { name: onPhone ? "Edit" : "Edit note", exact: true }).click();
   await expect(ana.editor).toHaveAttribute("contenteditable", "true");
   await aids(ana, screen, onPhone);
   await comments(ana, ben, screen);

@@ -62,9 +62,9 @@ class Note implements CarriedNote {
   }
 }
 
-function carry(note: CarriedNote, to = address()): Carrier {
+function carry(note: CarriedNote, to = address(), isLocked = new Cell(false)): Carrier {
   const onBug = (error: unknown) => bugs.push(error);
-  const carrier = new Carrier({ note, address: to, env: systemEnv, newSocket, onBug });
+  const carrier = new Carrier({ note, isLocked, address: to, env: systemEnv, newSocket, onBug });
   carriers.add(carrier);
   carrier.setOnline(true);
   return carrier;
@@ -102,6 +102,25 @@ it("a published note syncs edits both ways with its Yjs room, including an older
   lineOf(note.content, 0).insert(0, "now ");
   await until(() => note.text === "now from the note, changed|from Fred");
   await until(() => textOf(contentOf(old)) === note.text);
+  expect(textOf(contentOf(fred))).toBe(note.text);
+});
+
+it("outside edits of a locked note wait in its room until it is unlocked", async () => {
+  room = "locked";
+  const [note, isLocked] = [new Note(), new Cell(true)];
+  write(note.content, "approved");
+  carry(note, address(), isLocked);
+  const fred = await stranger();
+  await until(() => textOf(contentOf(fred)) === "approved");
+  write(contentOf(fred), "from Fred");
+  // Once Fred has a later change, a merge has run.
+  const other = await stranger();
+  await until(() => textOf(contentOf(other)) === "approved|from Fred");
+  write(note.content, "late", 0);
+  await until(() => textOf(contentOf(fred)) === "late|approved|from Fred");
+  expect(note.text).toBe("late|approved");
+  isLocked.set(false);
+  await until(() => note.text === "late|approved|from Fred");
   expect(textOf(contentOf(fred))).toBe(note.text);
 });
 

@@ -10,7 +10,7 @@ import type { Space } from "@skein/client/engine/space.ts";
 import { fileNamesIn } from "@skein/client/runtime/audiences/copy-files.ts";
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
-import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 
 export interface ShownMessage extends Pick<Message, "text" | "isPinned" | "rewordsAtMs"> {
   readonly channel: DocumentId;
@@ -28,6 +28,7 @@ export interface ShownNote {
   readonly id: DocumentId;
   readonly title: string;
   readonly trashed: boolean;
+  readonly lockedBy: MemberId | undefined;
   readonly text: string;
   readonly files: readonly string[];
 }
@@ -50,7 +51,8 @@ export async function readScreen(space: Space): Promise<Screen> {
   for (const { id } of channels) messages.push(...(await readChannel(space, id)));
   const notes: ShownNote[] = [];
   for (const { id, title, trashed } of space.catalog.notes.get()) {
-    notes.push({ id, title, trashed, ...(await readNote(space, id)) });
+    const lockedBy = space.catalog.tree.get().get(id)?.locked;
+    notes.push({ id, title, trashed, lockedBy, ...(await readNote(space, id)) });
   }
   return { channels, messages, notes };
 }

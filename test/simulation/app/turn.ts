@@ -8,7 +8,7 @@ import type { Device } from "./device.ts";
 import type { Act } from "./model/history.ts";
 import type { Audience, Model, Person } from "./model/model.ts";
 import { appearsAs, hasRole } from "./model/rules.ts";
-import { surelyIf, type Verdict } from "./model/verdict.ts";
+import { all, surelyIf, type Verdict } from "./model/verdict.ts";
 import type { Simulation } from "./simulation.ts";
 
 export interface Action {
@@ -126,7 +126,12 @@ export class Turn {
       return await command;
     } catch (error) {
       if (error instanceof TypeError || !(error instanceof Error)) throw error;
-      throw new Refused(error.message, isAllowed);
+      const isLocked = this.model.notes.some(
+        ({ title, lockedBy }) =>
+          lockedBy.ever.some(Boolean) &&
+          new RegExp(`${title}.* is locked`, "u").test(error.message),
+      );
+      throw new Refused(error.message, isLocked ? all(isAllowed, "maybe") : isAllowed);
     }
   }
 

@@ -24,16 +24,24 @@ export const isListed = (turn: Turn, { audience, place }: Note, isTrashed = fals
     .some(({ id, trashed }) => id === place.note && trashed === isTrashed);
 
 /** Without lists and their rows, which move together and have their own actions. */
-export function listedNotes(turn: Turn, isTrashed = false): Note[] {
+export function listedNotes(turn: Turn, isTrashed = false, isLocked = false): Note[] {
   const inLists = fieldsByNote(turn.model.lists);
-  return turn.model.notes.filter((note) => !inLists.has(note) && isListed(turn, note, isTrashed));
+  return turn.model.notes
+    .filter((note) => !inLists.has(note) && isListed(turn, note, isTrashed))
+    .filter(
+      ({ audience, place }) =>
+        isTrashed || turn.space(audience).catalog.tree.get().is("locked", place.note) === isLocked,
+    );
 }
 
 /** Whether the app must accept a command on a listed note, which others may be moving or deleting. */
-export function mayChange(turn: Turn, { audience, isTrashed, isDeleted }: Note): Verdict {
+export function mayChange(turn: Turn, { audience, isTrashed, isDeleted, lockedBy }: Note): Verdict {
   const known = turn.model.history.knownTo(turn.device);
   const mayBeGone = [...isTrashed.since(known), ...isDeleted.since(known)].includes(true);
-  return all(turn.is("editor", audience), surelyIf(!mayBeGone));
+  return all(
+    turn.is("editor", audience),
+    surelyIf(!mayBeGone && !lockedBy.since(known).some(Boolean)),
+  );
 }
 
 async function createNote(turn: Turn): Promise<Note> {
@@ -73,6 +81,10 @@ export async function type(turn: Turn, note: Note, typing: Typing = {}): Promise
   if (link === undefined && turn.space(audience).myRole.get() === "reader") {
     await open.close();
     throw new Refused("The note is read-only.", turn.is("editor", audience));
+  }
+  if (turn.space(audience).catalog.tree.get().is("locked", open.id)) {
+    await open.close();
+    throw new Refused("The note is locked.", note.lockedBy.ever.some(Boolean) ? "maybe" : "yes");
   }
   const token = turn.sim.token("line");
   const blocks = [new Element("paragraph", {}, [new Text([{ text: token, marks: {} }])])];

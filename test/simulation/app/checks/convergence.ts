@@ -85,7 +85,7 @@ const sharedState = ({ channels, messages, notes }: View, edited: readonly strin
       if (edited.includes(tokenOf(text))) return [[tokenOf(text), isPinned, poll?.votes]];
       return [[call ?? text, isPinned, poll]];
     }),
-    notes.map(({ title, trashed, text }) => [title, trashed, text]),
+    notes.map(({ title, trashed, lockedBy, text }) => [title, trashed, lockedBy, text]),
   ]);
 
 export async function checkQuiet(sim: Simulation): Promise<void> {

@@ -51,7 +51,10 @@ function checkView(sim: Simulation, view: View): void {
   }
   for (const note of model.notes.filter((each) => each.audience === audience)) {
     const shown = view.notes.find(({ id }) => id === note.place.note);
-    if (shown !== undefined) expectValue("the trash", note.title, shown.trashed, note.isTrashed);
+    if (shown === undefined) continue;
+    expectValue("the trash", note.title, shown.trashed, note.isTrashed);
+    const locker = shown.lockedBy && model.people.find(({ id }) => id === shown.lockedBy);
+    expectValue("a lock", note.title, locker, note.lockedBy);
   }
   // Its author keeps such text in a private note.
   const isKept = ({ act }: Line): boolean =>

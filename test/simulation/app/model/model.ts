@@ -92,6 +92,7 @@ export class Note {
   readonly original: Note | undefined;
   readonly isTrashed = new Register(false);
   readonly isDeleted = new Register(false);
+  readonly lockedBy = new Register<Person | undefined>(undefined);
   /** Each has the tokens of a later title, a tag and a comment. */
   readonly labels: { readonly tokens: readonly string[]; readonly act: Act }[] = [];
 

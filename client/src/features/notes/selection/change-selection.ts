@@ -14,7 +14,7 @@ export function toggleSelected(space: SpaceTag, note: DocumentId): void {
 }
 
 /**
- * Selects the rows from the anchor to `to`, in place of the range that touched the anchor before.
+ * Selects the rows from the anchor to `to`, in place of the previous range.
  * @param start the anchor if nothing is selected yet.
  */
 export function selectRange(
@@ -25,12 +25,10 @@ export function selectRange(
 ): void {
   const selection = selectionIn(space);
   const anchor = [selection?.anchor, start].find((id) => id && rows.includes(id)) ?? to;
-  const notes = new Set(selection?.notes);
+  const base = selection?.base ?? selection?.notes ?? new Set();
   const [from, end] = [rows.indexOf(anchor), rows.indexOf(to)];
-  for (const side of [rows.slice(from + 1), rows.slice(0, from).reverse()])
-    for (const id of side) if (!notes.delete(id)) break;
-  for (const id of rows.slice(Math.min(from, end), Math.max(from, end) + 1)) notes.add(id);
-  selectedNotes.set({ space, notes, anchor });
+  const range = rows.slice(Math.min(from, end), Math.max(from, end) + 1);
+  selectedNotes.set({ space, notes: new Set([...base, ...range]), anchor, base });
 }
 
 export const clearSelection = (): void => selectedNotes.set(undefined);

@@ -7,6 +7,8 @@ export interface NoteSelection {
   readonly notes: ReadonlySet<DocumentId>;
   /** Where a range starts. */
   readonly anchor: DocumentId;
+  /** The notes that were selected before the current range. By default, all of them. */
+  readonly base?: ReadonlySet<DocumentId>;
 }
 
 export const selectedNotes = new Cell<NoteSelection | undefined>(undefined);
