@@ -1,5 +1,10 @@
 /** A group's handbook. conformance/notes/unread-notes.test.ts checks what *Unread* leaves out. */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { expect } from "@playwright/test";
+import { root } from "../../scripts/workspace.ts";
+import { UserCommand } from "../support/command.ts";
 import { untilIdle } from "../support/idle.ts";
 import { faultsOf } from "./harness/accessibility.ts";
 import { openTab } from "./harness/device.ts";
@@ -117,3 +122,129 @@ test("a member who returns finds each change to the notes from Unread", async ({
   await expect(page.getByText("You’re all caught up.")).toBeVisible();
   await expect(sidebar.locator("[data-changed]")).toHaveCount(0);
 });
+
+test("a locked note resists typing, pasting, ticking, moving, a script and a synced file", async ({
+  browser,
+  relay,
+  sdk,
+}) => {
+  const ana = await (await sdk.open(relay, "Ana")).createSpace("Rowing club");
+  const approved = "The fee is 230.\n\n- [ ] Pay\n";
+  for (const [title, text] of [["Fees", approved], ["Boats", "- [ ] Wash\n"], ["Oars", "Eight\n"]])
+    await ana.moveNote((await ana.createNote(title, text)).id, ["Rules"]);
+  for (const title of ["Rota", "Safety"]) await ana.createNote(title, "Ask Ana.");
+  await using stack = new AsyncDisposableStack();
+  const home = mkdtempSync(join(tmpdir(), "skein-handbook-"));
+  stack.defer(() => rmSync(home, { recursive: true }));
+  const command = [process.execPath, join(root, "scripts/cli/main.ts"), "sync", "notes"];
+  const sync = new UserCommand(home, [...command, "--link", await ana.invite()]);
+  stack.defer(async () => void (await sync.stop("SIGKILL")));
+  const { tab } = await arrive(browser, relay, "Ben", { reducedMotion: "reduce" });
+  await tab.join(await ana.invite());
+  const { page, editor } = tab;
+  const list = page.getByRole("region", { name: "Notes", exact: true });
+  const row = (title: string) => list.locator(".row-link", { hasText: title });
+  const press = (name: string) => page.getByRole("button", { name, exact: true }).click();
+  const choose = async (title: string, name: string) => {
+    await press(`Options for ${title}`);
+    await page.getByRole("menuitem", { name, exact: true }).click();
+  };
+  const notice = page.locator(".notice");
+  const refusal = "“Fees” is locked. Unlock it first.";
+  const expectRefusal = async () => {
+    await expect(notice).toContainText(/Fees.*is locked. Unlock it first./u);
+    await press("Close notice");
+  };
+
+  await row("Rules").click();
+  await tab.openNote("Fees");
+  await choose("Fees", "Lock note");
+  await expect(page.getByRole("main")).toContainText(/Locked by.*Ben.*It is not a key/u);
+  await press("Close notice");
+
+  await test.step("in the app", async () => {
+    await editor.getByText("The fee").click();
+    await page.keyboard.type("9");
+    await editor.evaluate((element) => {
+      const clipboardData = new DataTransfer();
+      clipboardData.setData("text/plain", "pasted");
+      element.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true }));
+    });
+    await editor.getByRole("checkbox").click();
+    await expect(editor.getByRole("checkbox")).not.toBeChecked();
+    await expect(page.getByRole("textbox", { name: "Title of the note" })).not.toBeEditable();
+    await row("Fees").press("Control+Shift+ArrowDown");
+    await expectRefusal();
+    await row("Rules").press("Delete");
+    await expectRefusal();
+    await editor.getByText("The fee").dblclick({ position: { x: 8, y: 8 } });
+    /*S*/ await shot(page, "locked");
+    await page.locator(".selection-tools").getByRole("button", { name: "Comment" }).click();
+    await page.getByRole("textbox", { name: /^Comment/ }).fill("Too high");
+    await page.keyboard.press("Enter");
+    await expect(page.getByRole("complementary").getByRole("article")).toContainText("Too high");
+    expect(await faultsOf(page)).toEqual([]);
+  });
+
+  await test.step("from a script and a synced file", async () => {
+    await sync.printed(/Watching/);
+    await untilIdle(tab);
+    await ana.sync();
+    await expect(ana.updateNote("Fees", "The fee is 0.")).rejects.toThrow(refusal);
+    await expect(ana.trashNote("Fees")).rejects.toThrow(refusal);
+    // The folder has the lock once it has a later change.
+    await ana.updateNote("Rota", "Ask Ben.");
+    const path = (name: string) => join(home, "notes", name);
+    await expect(() => expect(readFileSync(path("Rota.md"), "utf8")).toContain("Ben")).toPass();
+    writeFileSync(path("Rules/Fees.md"), "The fee is 1.\n");
+    await sync.printed(/Fees\.md.*is locked/);
+    expect(readFileSync(path("Rules/Fees.md"), "utf8")).toBe("The fee is 1.\n");
+    expect(await ana.readNote("Fees")).toBe(approved);
+    expect(await tab.lines()).toEqual(["The fee is 230.", "Pay"]);
+    await sync.stop();
+  });
+
+  await test.step("several notes are changed at once, and the locked one stays", async () => {
+    const bar = page.getByRole("toolbar", { name: "Selected notes" });
+    await row("Oars").click({ modifiers: ["Shift"] });
+    await row("Rota").click({ modifiers: ["Control"] });
+    await row("Rota").press("Shift+ArrowDown");
+    await row("Safety").press("Space");
+    await expect(list.getByRole("checkbox", { checked: true })).toHaveCount(4);
+    /*S*/ await shot(page, "selected");
+    expect(await faultsOf(page)).toEqual([]);
+    await bar.getByRole("button", { name: "Move to trash" }).click();
+    await expect(page.getByRole("dialog")).toContainText("3 notes");
+    /*S*/ await shot(page, "trash");
+    await page.getByRole("dialog").getByRole("button", { name: "Move to trash" }).click();
+    await expect(notice).toContainText("1 item was left unchanged");
+    await expect(list.locator("a.row-link")).toHaveText(["Fees", "Safety", "Trash"]);
+    await press("Undo");
+    await expect(list.locator("a.row-link")).toHaveText(["Fees", "Boats", "Oars", "Rota", "Safety"]);
+
+    await press("Unlock note");
+    await choose("Rules", "Move to trash");
+    await expect(page.getByRole("dialog")).toContainText("3 notes");
+    await press("Cancel");
+  });
+
+  await test.step("a phone opens someone else's note for reading", async () => {
+    await page.setViewportSize({ width: 390, height: 780 });
+    await tab.openList("Notes");
+    await choose("Oars", "Select");
+    await row("Rota").click();
+    /*S*/ await shot(page, "phone-selected");
+    await press("Lock notes");
+    await expect(notice).toContainText("2 items are locked");
+    /*S*/ await tab.openNote("Oars"); await shot(page, "phone-locked"); await tab.openList("Notes");
+    await tab.openNote("Boats");
+    await expect(editor).toHaveAttribute("contenteditable", "false");
+    await editor.getByRole("checkbox").click();
+    await expect.poll(() => ana.readNote("Boats")).toBe("- [x] Wash\n");
+    /*S*/ await shot(page, "phone-reading");
+    expect(await faultsOf(page)).toEqual([]);
+    await press("Edit");
+    await expect(editor).toHaveAttribute("contenteditable", "true");
+  });
+});
+/*S*/ async function shot(page, name) { await page.screenshot({ path: `/tmp/lock-${name}.png` }); await page.emulateMedia({ colorScheme: "dark" }); await page.waitForTimeout(300); await page.screenshot({ path: `/tmp/lock-${name}-dark.png` }); await page.emulateMedia({ colorScheme: "light" }); await page.waitForTimeout(300); }

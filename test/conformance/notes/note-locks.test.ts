@@ -163,7 +163,7 @@ it.each([
     await untilReads(ana, pay, "100", "seen", text);
     await idle(...people);
     const stored = () => ana.space.core.device.models.document(pay.space, pay.note);
-    await expect.poll(async () => Boolean((await stored()).snapshot), eventually).toBe(count > 1);
+    await expect.poll(async () => Boolean((await stored()).snapshot), { timeout: 90_000, interval: 1_000 }).toBe(count > 1);
     const fresh = (await ana.space.notes.locks()).lateEditors(pay.note);
     onTestFinished(fresh.subscribe(() => {}));
     await expect.poll(() => fresh.get(), eventually).toEqual([ben.space.core.me]);

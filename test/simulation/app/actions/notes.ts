@@ -68,6 +68,8 @@ export interface Typing {
   readonly attachment?: Attachment;
   /** The file is in the note's space already. */
   readonly isPasted?: boolean;
+  /** For a probe of who can decrypt the note, which a lock does not change. */
+  readonly ignoresLock?: boolean;
 }
 
 /** Appends a paragraph. The note stays open until it is shown as sent. */
@@ -82,7 +84,7 @@ export async function type(turn: Turn, note: Note, typing: Typing = {}): Promise
     await open.close();
     throw new Refused("The note is read-only.", turn.is("editor", audience));
   }
-  if (turn.space(audience).catalog.tree.get().is("locked", open.id)) {
+  if (!typing.ignoresLock && turn.space(audience).catalog.tree.get().is("locked", open.id)) {
     await open.close();
     throw new Refused("The note is locked.", note.lockedBy.ever.some(Boolean) ? "maybe" : "yes");
   }
