@@ -182,7 +182,7 @@ test("a locked note resists typing, pasting, ticking, moving, a script and a syn
     await page.locator(".selection-tools").getByRole("button", { name: "Comment" }).click();
     await page.getByRole("textbox", { name: /^Comment/ }).fill("Too high");
     await page.keyboard.press("Enter");
-    await expect(page.getByRole("complementary").getByRole("article")).toContainText("Too high");
+    await expect(page.getByRole("list", { name: "Open comments" })).toContainText(/text: *The.*Too high/u);
     expect(await faultsOf(page)).toEqual([]);
   });
 

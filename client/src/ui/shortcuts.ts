@@ -22,6 +22,7 @@ export const shortcuts: readonly {
           ? t("Move a note up (↓ down, ← into the folder above, → out of its folder)")
           : t("Move a note up (↓ down, → into the folder above, ← out of its folder)"),
       ],
+      ["Shift ↑", t("In a list: select several notes, also with ↓ and Space")],
       ["?", t("Show keyboard shortcuts")],
       ["Esc", t("Close a dialog, menu or panel")],
     ],

@@ -174,9 +174,9 @@ export function CommentTool({ editor, onComment }: Omit<SelectionToolsProps, "on
   return (
     <Floating editor={editor} {...range} side="above">
       <div className="selection-tools">
-        <IconButton label={t("Comment", { context: "verb" })} onPress={onComment}>
+        <Toolbar label={t("Selected text")}><IconButton label={t("Comment", { context: "verb" })} onPress={onComment}>
           <MessageSquarePlus aria-hidden />
-        </IconButton>
+        </IconButton></Toolbar>
       </div>
     </Floating>
   );
