@@ -18,6 +18,7 @@ import { guests } from "./actions/guests.ts";
 import { labels } from "./actions/labels.ts";
 import { listEdits } from "./actions/list-edits.ts";
 import { lists } from "./actions/lists.ts";
+import { locking } from "./actions/locking.ts";
 import { logLimit } from "./actions/log-limit.ts";
 import { endingLinks, invites, roles } from "./actions/members.ts";
 import { blocking, moderation } from "./actions/moderation.ts";
@@ -74,7 +75,7 @@ export function featuresOf(seed: number): readonly Feature[] {
   if (seed <= withoutReplacementSeedMax) return withPasskeys;
   if (seed <= withoutCatchingUpSeedMax) return [...withPasskeys, replacement];
   if (seed <= withoutListsSeedMax) return [...withPasskeys, replacement, catchingUp];
-  return [...withPasskeys, replacement, catchingUp, listsAndEdits];
+  return [...withPasskeys, replacement, catchingUp, listsAndEdits, locking];
 }
 
 /** Every long seed uses these. They need many people, or enough entries for a snapshot. */
@@ -92,6 +93,7 @@ export const actions: Feature = Object.fromEntries(
     replacement,
     catchingUp,
     listsAndEdits,
+    locking,
     ...longFeatures,
     logLimit,
     labels,

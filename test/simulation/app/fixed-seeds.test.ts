@@ -73,7 +73,12 @@ it("exercises every action at least once across the fixed seeds", async () => {
   expect(replacing.violations).toEqual([]);
   const listing = await thread.run(listSteps);
   expect(listing.violations).toEqual([]);
-  const total = sumOf([...tallies, replacing.tally, listing.tally]);
+  const steps = ["lockNote", "changeLockedNote", "unlockNote"].map(
+    (name) => [name, 1, "sync"] as const,
+  );
+  const locking = await thread.run({ ...world, steps });
+  expect(locking.violations).toEqual([]);
+  const total = sumOf([...tallies, replacing.tally, listing.tally, locking.tally]);
   process.stdout.write(`${JSON.stringify(total, undefined, 2)}\n`);
   expect(tallies).toHaveLength(seeds.length);
   expect(neverEffective(total)).toEqual([]);
