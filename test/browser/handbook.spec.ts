@@ -130,7 +130,11 @@ test("a locked note resists typing, pasting, ticking, moving, a script and a syn
 }) => {
   const ana = await (await sdk.open(relay, "Ana")).createSpace("Rowing club");
   const approved = "The fee is 230.\n\n- [ ] Pay\n";
-  for (const [title, text] of [["Fees", approved], ["Boats", "- [ ] Wash\n"], ["Oars", "Eight\n"]])
+  for (const [title, text] of [
+    ["Fees", approved],
+    ["Boats", "- [ ] Wash\n"],
+    ["Oars", "Eight\n"],
+  ])
     await ana.moveNote((await ana.createNote(title, text)).id, ["Rules"]);
   for (const title of ["Rota", "Safety"]) await ana.createNote(title, "Ask Ana.");
   await using stack = new AsyncDisposableStack();
@@ -178,12 +182,14 @@ test("a locked note resists typing, pasting, ticking, moving, a script and a syn
     await row("Rules").press("Delete");
     await expectRefusal();
     await editor.getByText("The fee").dblclick({ position: { x: 8, y: 8 } });
-    /*S*/ await shot(page, "locked");
     await page.locator(".selection-tools").getByRole("button", { name: "Comment" }).click();
     await page.getByRole("textbox", { name: /^Comment/ }).fill("Too high");
     await page.keyboard.press("Enter");
-    await expect(page.getByRole("list", { name: "Open comments" })).toContainText(/text: *The.*Too high/u);
+    await expect(page.getByRole("list", { name: "Open comments" })).toContainText(
+      /text: *The.*Too high/u,
+    );
     expect(await faultsOf(page)).toEqual([]);
+    await press("Close comments");
   });
 
   await test.step("from a script and a synced file", async () => {
@@ -211,16 +217,20 @@ test("a locked note resists typing, pasting, ticking, moving, a script and a syn
     await row("Rota").press("Shift+ArrowDown");
     await row("Safety").press("Space");
     await expect(list.getByRole("checkbox", { checked: true })).toHaveCount(4);
-    /*S*/ await shot(page, "selected");
     expect(await faultsOf(page)).toEqual([]);
     await bar.getByRole("button", { name: "Move to trash" }).click();
     await expect(page.getByRole("dialog")).toContainText("3 notes");
-    /*S*/ await shot(page, "trash");
     await page.getByRole("dialog").getByRole("button", { name: "Move to trash" }).click();
     await expect(notice).toContainText("1 item was left unchanged");
     await expect(list.locator("a.row-link")).toHaveText(["Fees", "Safety", "Trash"]);
     await press("Undo");
-    await expect(list.locator("a.row-link")).toHaveText(["Fees", "Boats", "Oars", "Rota", "Safety"]);
+    await expect(list.locator("a.row-link")).toHaveText([
+      "Fees",
+      "Boats",
+      "Oars",
+      "Rota",
+      "Safety",
+    ]);
 
     await press("Unlock note");
     await choose("Rules", "Move to trash");
@@ -233,18 +243,14 @@ test("a locked note resists typing, pasting, ticking, moving, a script and a syn
     await tab.openList("Notes");
     await choose("Oars", "Select");
     await row("Rota").click();
-    /*S*/ await shot(page, "phone-selected");
     await press("Lock notes");
     await expect(notice).toContainText("2 items are locked");
-    /*S*/ await tab.openNote("Oars"); await shot(page, "phone-locked"); await tab.openList("Notes");
     await tab.openNote("Boats");
     await expect(editor).toHaveAttribute("contenteditable", "false");
     await editor.getByRole("checkbox").click();
     await expect.poll(() => ana.readNote("Boats")).toBe("- [x] Wash\n");
-    /*S*/ await shot(page, "phone-reading");
     expect(await faultsOf(page)).toEqual([]);
     await press("Edit");
     await expect(editor).toHaveAttribute("contenteditable", "true");
   });
 });
-/*S*/ async function shot(page, name) { await page.screenshot({ path: `/tmp/lock-${name}.png` }); await page.emulateMedia({ colorScheme: "dark" }); await page.waitForTimeout(300); await page.screenshot({ path: `/tmp/lock-${name}-dark.png` }); await page.emulateMedia({ colorScheme: "light" }); await page.waitForTimeout(300); }
