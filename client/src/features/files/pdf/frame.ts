@@ -107,7 +107,7 @@ async function show({ bytes, name, language }: Opening, port: MessagePort): Prom
   document.title = name;
   document.documentElement.lang = language;
   const container = document.createElement("div");
-  Object.assign(container, { className: "pages", role: "document", ariaLabel: name, tabIndex: 0 });
+  Object.assign(container, { className: "pages", role: "main", ariaLabel: name, tabIndex: 0 });
   container.append(Object.assign(document.createElement("div"), { className: "pdfViewer" }));
   document.body.append(container);
   const viewer = createViewer(container, tell);
@@ -126,7 +126,7 @@ async function show({ bytes, name, language }: Opening, port: MessagePort): Prom
     await pdf.getPage(1);
     viewer.setDocument(pdf);
     (viewer.linkService as PDFLinkService).setDocument(pdf);
-    container.focus();
+    container.focus({ focusVisible: false });
   } catch (error) {
     tell({ kind: "failed", reason: error instanceof PasswordException ? "encrypted" : "damaged" });
   }

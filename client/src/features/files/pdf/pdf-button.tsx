@@ -2,7 +2,6 @@
 import { type ReactNode, useEffect } from "react";
 import { BookOpen } from "lucide-react";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
-import { t } from "../../../language/t.ts";
 import { plainName } from "../../../model/files/file-label.ts";
 import { BareButton } from "../../../ui/bare-button.tsx";
 import { useAppNavigation, useSpace } from "../../common/app-context.ts";
@@ -28,7 +27,6 @@ export function PdfButton({ file, isHere, isStop, children }: PdfButtonProps): R
   return (
     <BareButton
       className="file-open"
-      aria-label={t("Open {name}", { name: plainName(file.name) })}
       excludeFromTabOrder={!isStop}
       onPress={() => show({ kind: "pdf", space, file })}
     >
