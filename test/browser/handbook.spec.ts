@@ -2,13 +2,17 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { once } from "node:events";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
 import { expect } from "@playwright/test";
 import { root } from "../../scripts/workspace.ts";
 import { UserCommand } from "../support/command.ts";
 import { untilIdle } from "../support/idle.ts";
+import { smallPdf } from "../support/small-pdf.ts";
 import { faultsOf } from "./harness/accessibility.ts";
 import { openTab } from "./harness/device.ts";
-import { arrive } from "./harness/people.ts";
+import { arrive, keepsApp } from "./harness/people.ts";
 import { test } from "./harness/test.ts";
 
 test.use({ actionTimeout: 25_000 });
@@ -253,4 +257,90 @@ test("a locked note resists typing, pasting, ticking, moving, a script and a syn
     await press("Edit");
     await expect(editor).toHaveAttribute("contenteditable", "true");
   });
+});
+
+test("a PDF opens offline, runs no script and contacts nobody", async ({ browser, relay }) => {
+  const requests: (string | undefined)[] = [];
+  const outside = createServer(({ url }, response) => {
+    requests.push(url);
+    response.end();
+  });
+  await once(outside.listen(0, "127.0.0.1").unref(), "listening");
+  const address = `http://127.0.0.1:${(outside.address() as AddressInfo).port}`;
+  const pdfs = {
+    "rules.pdf": smallPdf({
+      pages: Array.from({ length: 20 }, (_, at) => `Rule ${at + 1}`),
+      link: `${address}/link`,
+      script: `app.alert("ran"); this.pageNum = 19; this.submitForm("${address}/script");`,
+    }),
+    "locked.pdf": smallPdf({ pages: ["Pay"], isEncrypted: true }),
+    "broken.pdf": Buffer.from("%PDF-1.7 and no more"),
+  };
+  const { context, tab } = await arrive(browser, relay, "Ana", keepsApp);
+  const { page } = tab;
+  const isReaderCached = () =>
+    page.evaluate(async () =>
+      (await (await caches.open("skein-rest")).keys()).some(({ url }) =>
+        url.includes("pdf-reader"),
+      ),
+    );
+  await tab.createSpace("Garden");
+  await tab.keptForOffline();
+  expect(await isReaderCached()).toBe(false);
+  await tab.openChannel();
+  await page
+    .getByLabel("Files to send")
+    .setInputFiles(
+      Object.entries(pdfs).map(([name, buffer]) => ({ name, buffer, mimeType: "application/pdf" })),
+    );
+  await page.getByRole("button", { name: "Send", exact: true }).click();
+  await expect.poll(isReaderCached).toBe(true);
+
+  await (await context.newCDPSession(page)).send("Network.clearBrowserCache");
+  await relay.down();
+  try {
+    await page.reload();
+    const open = (name: string) =>
+      page.getByRole("button", { name: new RegExp(`^${name}`) }).click();
+    await open("rules.pdf");
+    const dialog = page.getByRole("dialog");
+    const frame = dialog.locator("iframe").contentFrame();
+    await expect(frame.getByText("Rule 1", { exact: true })).toBeInViewport();
+    await expect(frame.getByText("Rule 20")).toHaveCount(0);
+    const canvas = frame.locator("canvas").first();
+    const { width = 0 } = (await canvas.boundingBox()) ?? {};
+    const attempt = await canvas.evaluate(async (_, to) => {
+      const image = Object.assign(new Image(), { src: `${to}/image` });
+      const results = await Promise.allSettled([image.decode(), fetch(to, { mode: "no-cors" })]);
+      return [origin, ...results.map(({ status }) => status)];
+    }, address);
+    expect(attempt).toEqual(["null", "rejected", "rejected"]);
+    expect(await faultsOf(page, { isUnderDialog: true })).toEqual([]);
+    await expect(dialog.getByLabel("Page 1 of 20")).toBeVisible();
+    expect(requests).toEqual([]);
+
+    await frame.getByRole("link").click();
+    await expect.poll(() => requests[0]).toBe("/link");
+    await page.bringToFront();
+    await dialog.getByRole("button", { name: "Zoom in" }).click();
+    await expect.poll(async () => (await canvas.boundingBox())?.width).toBeGreaterThan(width);
+    await dialog.getByRole("spinbutton").fill("20");
+    await frame.getByText("Rule 20").dblclick({ position: { x: 5, y: 5 } });
+    expect(await frame.locator("body").evaluate(() => String(getSelection()))).toContain("Rule");
+    await page.keyboard.press("Escape");
+
+    for (const [name, message] of [
+      ["locked.pdf", "protected by a password"],
+      ["broken.pdf", "is damaged"],
+    ] as const) {
+      await open(name);
+      await expect(dialog).toContainText(message);
+      await dialog.getByRole("button", { name: "Close" }).click();
+    }
+    await expect(dialog).toBeHidden();
+    expect(await faultsOf(page)).toEqual([]);
+  } finally {
+    await relay.up();
+    outside.close().closeAllConnections();
+  }
 });
