@@ -1,15 +1,16 @@
 /** Everything that somebody with a space's keys can read from a device's or a relay's store, as one text. */
 import { decodeChange, free, getAllChanges, load } from "@automerge/automerge/slim";
 import type { SpaceCore } from "@skein/client/engine/core/space-core.ts";
+import { zlibStreams } from "@skein/client/platform/zlib-streams.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { Reader } from "@skein/shared/bytes/reader.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
-import { openObject } from "@skein/shared/crypto/object-cipher.ts";
 import { decodeHistoryIndex } from "@skein/shared/read-models/shared-note-history.ts";
 import { beginningWith } from "@skein/shared/device/key.ts";
 import { openHeld } from "@skein/shared/device/open-held.ts";
 import { RegisterValues } from "@skein/shared/device/register-topics.ts";
 import { decodeManifest } from "@skein/shared/device/snapshot/manifest.ts";
+import { openPart } from "@skein/shared/device/snapshot/open-part.ts";
 import { SnapshotStore } from "@skein/shared/device/snapshot/stored-snapshots.ts";
 import type { DeviceStore } from "@skein/shared/device/store.ts";
 import { deviceStores } from "@skein/shared/device/stores.ts";
@@ -83,7 +84,7 @@ async function decrypted(
     }
   }
   const open = async (ref: ObjectRef) => {
-    const bytes = await openObject(keyring.suite, ref, getBlob);
+    const bytes = await openPart(keyring.suite, zlibStreams, ref, getBlob);
     return bytes instanceof Uint8Array ? [bytes] : [];
   };
   const board = new RegisterValues(keyring);

@@ -69,7 +69,7 @@ test("records the team fixtures", { timeout: 900_000 }, async () => {
   rmSync(folder, { recursive: true });
 });
 
-/** Enough for retired replicas and a key checkpoint. The renames make the snapshot compress its members. */
+/** Enough for retired replicas and a key checkpoint. The renames make the snapshot's members worth compressing. */
 async function addFormerMembers(): Promise<void> {
   for (const name of formerMembers) {
     const visitor = await newcomer(world, name, ana);
@@ -186,7 +186,6 @@ async function addSnapshot(): Promise<void> {
     expect(core.board.notices.get(core.replica)?.published?.entries).toBe(
       entriesWithin(core.vector.get()),
     );
-    expect(core.board.compressed.get(core.replica)?.index).toBeDefined();
     expect(await store.order(core.tag)).toBeDefined();
   });
   await idle(ana, eve);

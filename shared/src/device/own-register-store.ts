@@ -337,10 +337,6 @@ export class OwnRegisterStore {
     state.dirty = true;
   }
 
-  setCompressed(index: SharedHistoryRef["index"]): void {
-    this.#set({ kind: "compressed" }, { index });
-  }
-
   setHandovers(handovers: Handovers): void {
     this.#set({ kind: "handovers" }, handovers);
   }

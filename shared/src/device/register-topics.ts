@@ -41,8 +41,6 @@ export type RegisterTopic =
   | { readonly kind: "photo" }
   | { readonly kind: "receipts" }
   | { readonly kind: "snapshot" }
-  /** A compressed copy of the membership operations in that snapshot. */
-  | { readonly kind: "compressed" }
   /** Note history, shared for devices that join later. */
   | { readonly kind: "past" }
   /** Keys of conversations, for other members' devices. */
@@ -103,7 +101,6 @@ export class RegisterValues {
   readonly pushes = new Map<ReplicaId, { readonly number: number; readonly plain: Uint8Array }>();
   /** Profile photos, likewise. */
   readonly photos: RegisterValues["pushes"] = new Map();
-  readonly compressed = new Map<ReplicaId, HeldNoteHistory>();
   readonly features = new Map<ReplicaId, HeldItems>();
   /** The ids of keys that were missing when a register needed them. */
   readonly missingKeys = new Set<EpochId>();
@@ -288,12 +285,11 @@ export class RegisterValues {
       this.#notices.set(replica, { number, notice });
       return true;
     }
-    if (topic.kind === "past" || topic.kind === "compressed") {
-      const held = topic.kind === "past" ? this.#histories : this.compressed;
+    if (topic.kind === "past") {
       const handedOn = decodeSharedHistoryRef(plain);
-      const before = held.get(replica);
+      const before = this.#histories.get(replica);
       if (isMalformed(handedOn) || (before !== undefined && before.number >= number)) return false;
-      held.set(replica, { number, ...handedOn });
+      this.#histories.set(replica, { number, ...handedOn });
       return true;
     }
     if (topic.kind === "push" || topic.kind === "photo") {

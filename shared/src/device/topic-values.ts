@@ -64,7 +64,6 @@ export function firstValue({ kind }: RegisterTopic): Value {
       return alwaysShared;
     case "snapshot":
       return noNotice;
-    case "compressed":
     case "past":
       return noSharedHistory;
     case "handovers":
@@ -99,7 +98,6 @@ export function decodeValue({ kind }: RegisterTopic, plain: Uint8Array): Value |
       return decodeSharing(plain);
     case "snapshot":
       return decodeNotice(plain);
-    case "compressed":
     case "past":
       return decodeSharedHistoryRef(plain);
     case "handovers":

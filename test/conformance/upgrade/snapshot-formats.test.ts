@@ -1,13 +1,13 @@
 /**
- * Stored snapshots of one channel in each manifest format. Release 0.5.0 wrote format 1. Never
- * regenerate the fixture.
+ * Stored snapshots of one channel in each manifest format. Release 0.5.0 wrote format 1. Format 19
+ * is 3 with compressed objects, and omits its entries' details. Never regenerate the fixture.
  */
 import { readFileSync } from "node:fs";
+import { zlibStreams } from "@skein/client/platform/zlib-streams.ts";
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import { firstKey } from "@skein/shared/crdt/order-key.ts";
-import { openObject } from "@skein/shared/crypto/object-cipher.ts";
 import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";
 import {
   clock,
@@ -22,7 +22,10 @@ import {
   decodeManifest,
   essentialsOf,
   type Manifest,
+  type PartRef,
 } from "@skein/shared/device/snapshot/manifest.ts";
+import { openPart } from "@skein/shared/device/snapshot/open-part.ts";
+import { hasSameContent } from "@skein/shared/device/snapshot/same-content.ts";
 import {
   Checkpointer,
   openAll,
@@ -36,7 +39,7 @@ import { appStore } from "@skein/shared/read-models/device-store.ts";
 import { ReadModels } from "@skein/shared/read-models/read-models.ts";
 import { expect, it } from "vitest";
 
-type Format = 1 | 3;
+type Format = 1 | 3 | 19;
 interface Fixture extends Record<Format, { readonly manifest: string; readonly chunks: string[] }> {
   /** Each is the author's index, the indexes of its dependencies' authors, and its operations. */
   readonly entries: readonly string[];
@@ -65,13 +68,35 @@ async function opened(format: Format, tailMessages = 0) {
   const story = storedStory();
   const history = await SealedHistory.of(story.entries);
   const { cutLimits } = new Checkpointer(history).ports;
-  const device = new Checkpointer(history, { cutLimits: { ...cutLimits!, tailMessages } });
+  const device = new Checkpointer(history, {
+    cutLimits: { ...cutLimits!, tailMessages },
+    compression: zlibStreams,
+  });
   for (const chunk of fixture[format].chunks.map((each) => Uint8Array.fromBase64(each)))
     device.blobs.set(blobIdOf(suite, chunk), chunk);
   const manifest = decodeManifest(suite, space, Uint8Array.fromBase64(fixture[format].manifest));
   if (isMalformed(manifest)) throw manifest;
   device.manifest = manifest;
   return { story, history, device, manifest };
+}
+
+/** Reads objects from any of the devices. */
+const openerOf =
+  (...devices: Checkpointer[]) =>
+  async (ref: PartRef) => {
+    const bytes = await openPart(suite, zlibStreams, ref, async (id) =>
+      devices.find(({ blobs }) => blobs.has(id))?.blobs.get(id),
+    );
+    return bytes instanceof Uint8Array ? bytes : undefined;
+  };
+
+/** The verdict of a device whose own snapshot is `ours`, on the stored one of format 1. */
+async function agreesWithFormat1(device: Checkpointer, ours: Manifest) {
+  const old = await opened(1);
+  const open = openerOf(device, old.device);
+  const { manifest, objects } = (await withBareSegments(suite, ours, old.manifest, open))!;
+  const openEither = async (ref: PartRef) => objects?.get(ref) ?? open(ref);
+  return hasSameContent(suite, manifest, old.manifest, openEither, false);
 }
 
 /** Installs the snapshot, fills its parts one by one, and reads the channel. */
@@ -95,14 +120,15 @@ async function loaded(format: Format) {
   };
 }
 
-it("loads the same messages, amendments, replies, files and pins from formats 1 and 3", async () => {
+it("loads the same messages, amendments, replies, files and pins from every format", async () => {
   const old = await loaded(1);
   for (const rows of Object.values(old)) expect(rows.length).toBeGreaterThan(0);
   expect(await loaded(3)).toEqual(old);
+  expect(await loaded(19)).toEqual(old);
 });
 
-it("builds the stored snapshot of format 3 from the entries, and from the one of format 1", async () => {
-  const { history, manifest } = await opened(3);
+it("builds the stored snapshot of format 19 from the entries, and from the one of format 1", async () => {
+  const { history, manifest } = await opened(19);
   expect(digestOf(await new Checkpointer(history).reach(history.vector))).toBe(digestOf(manifest));
   const { device } = await opened(1);
   expect(digestOf(await device.reach(history.vector))).toBe(digestOf(manifest));
@@ -111,11 +137,16 @@ it("builds the stored snapshot of format 3 from the entries, and from the one of
 it("reproduces the digest of format 1, in order to give a verdict on it", async () => {
   const { device, manifest } = await opened(3);
   const old = (await opened(1)).manifest;
-  const reproduced = await withBareSegments(suite, manifest, old, async (ref) => {
-    const bytes = await openObject(suite, ref, async (id) => device.blobs.get(id));
-    return bytes instanceof Uint8Array ? bytes : undefined;
-  });
+  const reproduced = await withBareSegments(suite, manifest, old, openerOf(device));
   expect(reproduced && digestOf(reproduced.manifest)).toBe(digestOf(old));
+});
+
+it("confirms the snapshots of formats 1 and 3, whose entry details it has omitted", async () => {
+  const [{ device, manifest }, older] = [await opened(19), await opened(3)];
+  expect(digestOf(manifest)).not.toBe(digestOf(older.manifest));
+  const open = openerOf(device, older.device);
+  expect(await hasSameContent(suite, manifest, older.manifest, open, false)).toBe(true);
+  expect(await agreesWithFormat1(device, manifest)).toBe(true);
 });
 
 it("splits a tail off a snapshot of format 1, and joins it again to give a verdict", async () => {
@@ -127,11 +158,7 @@ it("splits a tail off a snapshot of format 1, and joins it again to give a verdi
   const { cutLimits } = device.ports;
   const built = await new Checkpointer(history, { cutLimits }).reach(history.vector);
   expect(digestOf(converted)).toBe(digestOf(built));
-  const reproduced = await withBareSegments(suite, converted, old, async (ref) => {
-    const bytes = await openObject(suite, ref, async (id) => device.blobs.get(id));
-    return bytes instanceof Uint8Array ? bytes : undefined;
-  });
-  expect(reproduced && digestOf(reproduced.manifest)).toBe(digestOf(old));
+  expect(await agreesWithFormat1(device, converted)).toBe(true);
 });
 
 it("erases a message of a format 1 snapshot whose entries were pruned", async () => {

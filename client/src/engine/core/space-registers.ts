@@ -32,7 +32,6 @@ export const deviceTopics: readonly RegisterTopic[] = [
   { kind: "profile" },
   { kind: "receipts" },
   { kind: "snapshot" },
-  { kind: "compressed" },
   { kind: "past" },
   { kind: "handovers" },
   { kind: "push" },

@@ -21,6 +21,7 @@ import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { lacksOldKeys } from "../core/key-record.ts";
 import { Cell } from "../../platform/observable.ts";
+import { zlibStreams } from "../../platform/zlib-streams.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { SnapshotFacts } from "../core/status.ts";
 import { applyRebase } from "../core/rebased.ts";
@@ -36,8 +37,6 @@ const appliedWithinMs = 1_000;
 type Pruning = Pick<TruncationStatement, "number" | "rows">;
 type ContentHooks =
   | "engines"
-  | "compress"
-  | "decompress"
   | "canReplay"
   | "isPaused"
   | "firstChannel"
@@ -126,6 +125,7 @@ export class EngineSnapshots {
       sealer: core.sealer,
       ownStoredTo: core.sent.get().storedTo,
       policy,
+      compression: zlibStreams,
       ...(kindOf(core) === "workspace" && { documents: this.#documentPorts() }),
       host: {
         ...content,

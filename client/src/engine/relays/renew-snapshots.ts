@@ -50,7 +50,7 @@ export function renewalOf(
     const member = id && members.get(id);
     return member?.removedBy === undefined && member?.role !== "reader" ? id : undefined;
   };
-  return { board, source, relay, writerOf, compressed: core.board.compressed };
+  return { board, source, relay, writerOf };
 }
 
 export interface Renewal {
@@ -59,8 +59,6 @@ export interface Renewal {
   readonly relay: RelayStorage;
   /** Undefined for read-only and removed members, who must not be able to prevent reclaiming. */
   readonly writerOf: MemberOf;
-  /** A snapshot is complete without its compressed copy, so these need not be current. */
-  readonly compressed?: RegisterValues["compressed"];
 }
 
 /**
@@ -72,7 +70,6 @@ export async function renewSnapshots({
   source,
   relay,
   writerOf,
-  compressed,
 }: Renewal): Promise<boolean> {
   const offered = offersOf(board.notices, writerOf).map((offer) => ({
     ...offer,
@@ -91,8 +88,6 @@ export async function renewSnapshots({
     if (replacements.some((newer) => dominates(newer, vector))) continue;
     const outcome = await relay.renew([...snapshot.root.chunks, ...blobsOf(manifest)]);
     if (outcome === "unreachable") return false;
-    const copy = compressed?.get(snapshot.author)?.index;
-    if (copy !== undefined) await relay.renew(copy.chunks);
     if (outcome === "complete" && snapshot.isTrusted) replacements.push(vector);
   }
   return true;

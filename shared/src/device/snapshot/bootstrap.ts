@@ -409,7 +409,7 @@ export class SnapshotBootstrap {
     const isSafe = this.#isProgress(manifest) && !this.#replacesUnsent(manifest);
     const absence = this.#optionalFor;
     if (absence !== undefined) {
-      const isReady = isSafe && (await this.#prefetchIfSmaller(absence, offer, manifest));
+      const isReady = isSafe && (await this.#prefetchIfSmaller(absence, manifest));
       return isReady && (await host.install(offer, manifest, best)) === "applied";
     }
     if (isSafe && (await host.install(offer, manifest, best)) === "applied") return true;
@@ -423,17 +423,11 @@ export class SnapshotBootstrap {
     return outcome === "applied";
   }
 
-  async #prefetchIfSmaller(
-    absence: Absence,
-    { author }: Offer,
-    manifest: Manifest,
-  ): Promise<boolean> {
+  async #prefetchIfSmaller(absence: Absence, manifest: Manifest): Promise<boolean> {
     const missing = Math.max(0, ...[...this.#lists.values()].map((each) => this.#toFetch(each)));
     if (!savesDownload(absence, manifest, this.#heldTo(), missing)) return false;
     if (await absence.needsEntries()) return false;
-    return (
-      (await this.#options.parts.prefetch(author, manifest, absence.certificate)) && !this.#closed
-    );
+    return (await this.#options.parts.prefetch(manifest, absence.certificate)) && !this.#closed;
   }
 
   #replacesUnsent(manifest: Manifest): boolean {

@@ -18,13 +18,8 @@ import { isMalformed, type Malformed } from "../../bytes/malformed.ts";
 import { seqOf, type VersionVector } from "../../clock/version-vector.ts";
 import { compareStamps, type Stamp } from "../../crdt/crdt.ts";
 import type { Keyring } from "../../crypto/keyring.ts";
-import {
-  type Blob,
-  objectBytesMax,
-  objectKeyBytes,
-  type ObjectRef,
-} from "../../crypto/sealed-object.ts";
-import { openObject, sealObject } from "../../crypto/object-cipher.ts";
+import { type Blob, objectBytesMax, objectKeyBytes } from "../../crypto/sealed-object.ts";
+import { sealObject } from "../../crypto/object-cipher.ts";
 import type { Random } from "../../env.ts";
 import type { BlobId, DocumentId, EpochId, MemberId, ReplicaId } from "../../id/id.ts";
 import { type Branch, ifBranch, signerOf } from "../../log/branch.ts";
@@ -48,6 +43,7 @@ import {
 import type { Dependency, ReadyEntry } from "../store.ts";
 import type { TailUpdate } from "../tail-rows.ts";
 import { concernsMessages, type CutLimits, messageKind } from "./channel-format.ts";
+import { compressed } from "./compressed-object.ts";
 import {
   decodeOperations,
   decodeSessions,
@@ -57,6 +53,7 @@ import {
   isSameOperations,
   type SnapshotOperation,
 } from "./contents.ts";
+import { withoutUnusedDetails } from "./entry-details.ts";
 import { type ErasedDocuments, isErasedWithin } from "./erasures.ts";
 import {
   appliedStateOf,
@@ -70,8 +67,10 @@ import {
   type OperationsPart,
   type Part,
   partDigest,
+  type PartRef,
   type Stored,
 } from "./manifest.ts";
+import { type Compression, openPart } from "./open-part.ts";
 
 /** The state of a CRDT document after applying updates. */
 export interface EngineState {
@@ -116,6 +115,7 @@ export interface CheckpointPorts {
   readonly gate: Pick<Gate, "admitted" | "passes" | "examine">;
   readonly engines: SnapshotEngines;
   readonly random: Random;
+  readonly compression?: Compression | undefined;
   /** Who wrote a log. Without it, only the device that wrote a message can erase it. */
   readonly authorOf?: ((log: ReplicaId) => MemberId | undefined) | undefined;
   readonly isByOwner?: ((operation: Stamp) => boolean) | undefined;
@@ -493,16 +493,17 @@ class Step {
     const parked = rowsOf(groups.get("parked") ?? [], kept);
     for (const document of new Set([...bare, ...posts.keys(), ...parked.keys()])) {
       const before = held("parked", document);
+      const stored = await this.#operationsOf(before);
       const changes: DocumentChanges = {
         posts: posts.get(document) ?? [],
-        held: await this.#operationsOf(before),
-        added: parked.get(document) ?? [],
+        held: withoutUnusedDetails(this.#ports.keyring, document, stored),
+        added: withoutUnusedDetails(this.#ports.keyring, document, parked.get(document) ?? []),
       };
       const left = rules
         ? await rules.fold(step, document, changes)
         : distinctOperations([...changes.held, ...changes.added]);
       if (left.length === 0) parts.delete(nameOf({ kind: "parked", document }));
-      else if (!isSameOperations(left, changes.held))
+      else if (!isSameOperations(left, stored))
         put({ kind: "parked", document, ...(await this.#seal(document, encodeOperations(left))) });
     }
     const sorted = [...parts.values()].sort(compareParts);
@@ -590,8 +591,8 @@ class Step {
   }
 
   async #open({ object }: Stored): Promise<Uint8Array> {
-    const { blobs, keyring } = this.#ports;
-    const opened = await openObject(keyring.suite, object, (id) => blobs.get(id));
+    const { blobs, keyring, compression } = this.#ports;
+    const opened = await openPart(keyring.suite, compression, object, (id) => blobs.get(id));
     if (opened === "void") throw new Halt({ kind: "unusable", reason: "an object is void" });
     if ("kind" in opened) throw new Halt(opened);
     return opened;
@@ -602,13 +603,14 @@ class Step {
     return { digest, object: await this.#sealObject(document, plain) };
   }
 
-  async #sealObject(document: DocumentId | undefined, plain: Uint8Array): Promise<ObjectRef> {
+  async #sealObject(document: DocumentId | undefined, plain: Uint8Array): Promise<PartRef> {
     if (plain.length > objectBytesMax) throw new Halt({ kind: "too large", document });
-    const { keyring, random, blobs } = this.#ports;
+    const { keyring, random, blobs, compression } = this.#ports;
+    const smaller = compression && (await compressed(compression, plain));
     const key = random.bytes(objectKeyBytes);
-    const { ref, blobs: pieces } = await sealObject(keyring.suite, key, plain);
+    const { ref, blobs: pieces } = await sealObject(keyring.suite, key, smaller ?? plain);
     await blobs.put(pieces);
-    return ref;
+    return smaller === undefined ? ref : { ...ref, expandedSize: plain.length };
   }
 }
 

@@ -35,6 +35,7 @@ import { PendingPartQueue } from "./pending-part-queue.ts";
 import type { Installation } from "./installation.ts";
 import type { Manifest } from "./manifest.ts";
 import type { MemberOf, Offer } from "./offers.ts";
+import type { Compression } from "./open-part.ts";
 import { type SnapshotPolicy, snapshotPolicy } from "./policy.ts";
 import type { RebaseRules } from "./rebase.ts";
 import { rewind } from "./rewind.ts";
@@ -44,7 +45,6 @@ import type { Rebased } from "./unsent.ts";
 import {
   SnapshotMaintenance,
   type SnapshotMaintenanceHost,
-  type SnapshotMaintenanceOptions,
   type SnapshotMaintenanceProblem,
 } from "./maintenance.ts";
 import { PartLoader } from "./part-loader.ts";
@@ -83,9 +83,6 @@ export interface KeeperHost {
   /** Called before derived data is replaced. It is the last chance to save any of it. */
   beforeInstalling?(vector: VersionVector, installation: Installation): Promise<void>;
   engines(): Promise<SnapshotEngines>;
-  readonly compress?: SnapshotMaintenanceOptions["compress"];
-  /** Stores those of a snapshot's chunks that its author's compressed copy yields. */
-  decompress?(author: ReplicaId, manifest: Manifest): Promise<void>;
   /** False once the space has content of which this device cannot build a snapshot. */
   canReplay?(): Promise<boolean>;
   /** Whether publishing and verifying must wait. */
@@ -130,6 +127,8 @@ export interface KeeperOptions {
   /** Without it, unsent entries are never rebased (signed again on top of a snapshot). */
   readonly sealer?: EntrySealer;
   readonly policy?: SnapshotPolicy;
+  /** Only a test whose devices all lack it may leave it out. */
+  readonly compression?: Compression;
   /** For tests with small channels only. All devices must use the same limits. */
   readonly cutLimits?: CutLimits;
   /** What snapshots do with an application's operations. CRDT documents need none. */
@@ -159,7 +158,7 @@ export class SnapshotCoordinator implements SnapshotBootstrapHost, SnapshotMaint
     this.#policy = policy;
     const { suite, space } = keyring;
     const sessions = () => replica.exchange.sessions;
-    this.#source = new SnapshotSource({ suite, space, shelf, sessions });
+    this.#source = new SnapshotSource({ ...options, suite, space, sessions });
     const source = this.#source;
     const parts = new PartLoader(options, this, source);
     this.#pendingParts = new PendingPartQueue({
@@ -179,7 +178,6 @@ export class SnapshotCoordinator implements SnapshotBootstrapHost, SnapshotMaint
       desk,
       shelf,
       documents: options.documents,
-      compress: options.host.compress,
     });
     this.#installer = new OfferInstaller(options, this, parts, this.#pendingParts);
     this.#foundations = new Foundations(options, this, source, parts, this.#bootstrap);
@@ -414,6 +412,7 @@ export class SnapshotCoordinator implements SnapshotBootstrapHost, SnapshotMaint
       gate,
       engines: await this.#engines,
       random: env.random,
+      compression: this.#options.compression,
       authorOf: host.authorOf,
       isByOwner: host.isByOwner,
       erasedDocuments: this.erasedDocuments,

@@ -61,8 +61,7 @@ export class Leases {
     for (const offer of this.#options.offers()) {
       const manifest = await this.#options.source.manifest(offer);
       if (manifest === undefined || manifest === "void") continue;
-      const copy = this.#options.board.compressed.get(offer.author)?.index?.chunks ?? [];
-      const ids = [...new Set([...offer.root.chunks, ...copy, ...blobsOf(manifest)])];
+      const ids = [...new Set([...offer.root.chunks, ...blobsOf(manifest)])];
       for (let at = 0; at < ids.length; at += limits.blobsMax) {
         const blobs = ids.slice(at, at + limits.blobsMax);
         if ((await relay.askForBlob({ type: "keep", blobs })).type !== "lacking") return false;

@@ -7,7 +7,6 @@
  */
 import type { VersionVector } from "../../clock/version-vector.ts";
 import type { OpId } from "../../crdt/crdt.ts";
-import type { ObjectRef } from "../../crypto/sealed-object.ts";
 import type { Suite } from "../../crypto/suite.ts";
 import type { Env } from "../../env.ts";
 import type { BlobId, ReplicaId, SpaceTag } from "../../id/id.ts";
@@ -19,7 +18,6 @@ import type { CheckpointPorts, CheckpointRules } from "./checkpoint-builder.ts";
 import type { DoneErasure, ErasedDocuments } from "./erasures.ts";
 import type { SnapshotNotice } from "./notice.ts";
 import { type MemberOf, type Offer, offersOf } from "./offers.ts";
-import type { Manifest } from "./manifest.ts";
 import type { SnapshotPolicy } from "./policy.ts";
 import type { SnapshotStore } from "./stored-snapshots.ts";
 import type { SnapshotSource } from "./source.ts";
@@ -81,8 +79,6 @@ export interface SnapshotMaintenanceOptions {
   readonly policy: SnapshotPolicy;
   readonly rules?: CheckpointRules | undefined;
   readonly documents?: DocumentPorts | undefined;
-  /** Stores a compressed copy of a snapshot's membership operations, if they are large. */
-  readonly compress?: ((manifest: Manifest) => Promise<ObjectRef | undefined>) | undefined;
   readonly host: SnapshotMaintenanceHost;
 }
 

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { isMalformed } from "../../bytes/malformed.ts";
 import { orderKey } from "../../crdt/order-key.ts";
+import { objectBytesMax } from "../../crypto/sealed-object.ts";
 import { branchIdOf } from "../../log/branch.ts";
 import {
   clock,
@@ -48,6 +49,20 @@ const withPart = (manifest: Manifest, before: Part, after: Part): Manifest => ({
 });
 
 describe("a snapshot manifest", () => {
+  it("keeps the expanded size of a compressed object outside the digest, and bounds it", async () => {
+    const manifest = await made();
+    const withSize = (expandedSize: number): Manifest => {
+      const object = { ...manifest.sessions.object, expandedSize };
+      return { ...manifest, sessions: { ...manifest.sessions, object } };
+    };
+    const read = (each: Manifest) => decodeManifest(suite, space, encodeManifest(each));
+    const largest = withSize(objectBytesMax);
+    expect(read(largest)).toEqual(largest);
+    expect(canonicalDigest(suite, largest)).toEqual(canonicalDigest(suite, manifest));
+    for (const size of [0, manifest.sessions.object.size, objectBytesMax + 1])
+      expect(isMalformed(read(withSize(size)))).toBe(true);
+  });
+
   it("round-trips without retaining the input buffer", async () => {
     const manifest = await made();
     const bytes = encodeManifest(manifest);

@@ -16,7 +16,12 @@ import { Writer } from "../../bytes/writer.ts";
 import { type OrderKey, orderKey, stampOfKey } from "../../crdt/order-key.ts";
 import { entriesWithin, type VersionVector } from "../../clock/version-vector.ts";
 import type { Stamp } from "../../crdt/crdt.ts";
-import { type ObjectRef, readObjectRef, writeObjectRef } from "../../crypto/sealed-object.ts";
+import {
+  objectBytesMax,
+  type ObjectRef,
+  readObjectRef,
+  writeObjectRef,
+} from "../../crypto/sealed-object.ts";
 import {
   type BlobId,
   bytesOfId,
@@ -55,10 +60,15 @@ export interface ManifestBranch extends Branch {
   readonly parent: ReplicaId | undefined;
 }
 
+export interface PartRef extends ObjectRef {
+  /** Set if the object is compressed (compressed-object.ts). It then exceeds `size`. */
+  readonly expandedSize?: number;
+}
+
 /** A reference to an object, with the digest of its content (invariant 1). */
 export interface Stored {
   readonly digest: Uint8Array;
-  readonly object: ObjectRef;
+  readonly object: PartRef;
 }
 
 export interface SegmentPart extends Stored {
@@ -119,6 +129,8 @@ export interface Manifest {
  */
 const formats = { plain: 1, branched: 2 } as const;
 const carryingOffset = 2;
+/** Added to the format if any object is compressed. Like the references, it is not in the digest. */
+const compressedFlag = 0x10;
 const kindNumbers = { channel: 1, engine: 2, operations: 3, parked: 4 } as const;
 const labels = { manifest: "skein/manifest/1", part: "skein/manifest-part/1" } as const;
 
@@ -153,22 +165,23 @@ export const messagesIn = ({ segments }: ChannelPart): number =>
 export const isBareChannel = (part: Part): boolean =>
   part.kind === "channel" && !part.carriesOperations;
 
-/** Every chunk of the manifest's objects, including duplicates. */
-export function* blobsOf(manifest: Manifest): Generator<BlobId> {
-  yield* manifest.sessions.object.chunks;
-  for (const part of manifest.parts) {
-    if (part.kind !== "channel") yield* part.object.chunks;
-    else for (const { object } of part.segments) yield* object.chunks;
-  }
-}
+const objectsOf = ({ sessions, parts }: Manifest): PartRef[] => [
+  sessions.object,
+  ...parts.flatMap((part) =>
+    part.kind === "channel" ? part.segments.map(({ object }) => object) : part.object,
+  ),
+];
 
-/** The bytes of all objects. */
-export const sizeOf = ({ sessions, parts }: Manifest): number =>
-  parts
-    .flatMap((part) =>
-      part.kind === "channel" ? part.segments.map(({ object }) => object) : part.object,
-    )
-    .reduce((sum, { size }) => sum + size, sessions.object.size);
+/** Every chunk of the manifest's objects, including duplicates. */
+export const blobsOf = (manifest: Manifest): BlobId[] =>
+  objectsOf(manifest).flatMap(({ chunks }) => chunks);
+
+/** The bytes of all objects, once they are expanded. */
+export const sizeOf = (manifest: Manifest): number =>
+  objectsOf(manifest).reduce((sum, { size, expandedSize = size }) => sum + expandedSize, 0);
+
+const hasCompressed = (manifest: Manifest): boolean =>
+  objectsOf(manifest).some(({ expandedSize }) => expandedSize !== undefined);
 
 /** The digest of a canonically encoded part, which is every part except CRDT states. */
 export const partDigest = (suite: VerifyingSuite, plain: Uint8Array): Uint8Array<ArrayBuffer> =>
@@ -180,7 +193,7 @@ export const canonicalDigest = (
   manifest: Manifest,
 ): Uint8Array<ArrayBuffer> => {
   const writer = new Writer(4_096);
-  write(writer, manifest, (to, { digest }) => to.fixed(digest, hashBytes));
+  write(writer, manifest, 0, (to, { digest }) => to.fixed(digest, hashBytes));
   return suite.hash(labels.manifest, writer.finish());
 };
 
@@ -195,15 +208,17 @@ export const compareParts = (a: Part, b: Part): number =>
 
 export function encodeManifest(manifest: Manifest): Uint8Array<ArrayBuffer> {
   const writer = new Writer(4_096);
-  write(writer, manifest, (to, { digest, object }) =>
-    writeObjectRef(to.fixed(digest, hashBytes), object),
-  );
+  const flag = hasCompressed(manifest) ? compressedFlag : 0;
+  write(writer, manifest, flag, (to, { digest, object }) => {
+    writeObjectRef(to.fixed(digest, hashBytes), object);
+    if (flag !== 0) to.varint(object.expandedSize ?? 0);
+  });
   return writer.finish();
 }
 
 type WriteStored = (to: Writer, stored: Stored) => unknown;
 
-function write(writer: Writer, manifest: Manifest, stored: WriteStored): void {
+function write(writer: Writer, manifest: Manifest, flag: number, stored: WriteStored): void {
   const { space, logs, frontier, lamport, sessions, parts } = manifest;
   const logTable = new Map(logs.map(({ replica }, logIndex) => [replica, logIndex]));
   const indexOfLog = (replica: ReplicaId): number => {
@@ -213,7 +228,8 @@ function write(writer: Writer, manifest: Manifest, stored: WriteStored): void {
   };
   const isBranched = logs.some(({ branch }) => branch !== undefined);
   const isCarrying = parts.some((part) => part.kind === "channel" && part.carriesOperations);
-  writer.u8((isBranched ? formats.branched : formats.plain) + (isCarrying ? carryingOffset : 0));
+  const format = isBranched ? formats.branched : formats.plain;
+  writer.u8(format + (isCarrying ? carryingOffset : 0) + flag);
   writer.raw(bytesOfId(space));
   writer.list(logs, (to, { publicKey, seq, hash, timeMs, branch }) => {
     to.fixed(publicKey, publicKeyBytes).varint(seq).fixed(hash, hashBytes);
@@ -284,7 +300,12 @@ export const decodeManifest = (
   bytes: Uint8Array,
 ): Manifest | Malformed =>
   decode(bytes, (reader) => {
-    const number = reader.u8();
+    const flagged = reader.u8();
+    const number = flagged & ~compressedFlag;
+    const readStored: ReadStored = (from) => ({
+      digest: from.raw(hashBytes).slice(),
+      object: number === flagged ? readObjectRef(from) : readPartRef(from),
+    });
     const isCarrying = number > formats.branched;
     const format = isCarrying ? number - carryingOffset : number;
     if (format !== formats.plain && format !== formats.branched) {
@@ -304,13 +325,16 @@ export const decodeManifest = (
     }
     const sessions = readStored(reader);
     const parts = reader.list(partsMax, (from): Part => {
-      const part = readPart(from, logTable, lamport);
+      const part = readPart(from, logTable, lamport, readStored);
       return isCarrying && part.kind === "channel" ? { ...part, carriesOperations: true } : part;
     });
     if (isCarrying && parts.every(({ kind }) => kind !== "channel"))
       throw new Malformed(`format ${number} needs a channel`);
     assertAscending(parts, compareParts, "parts");
-    return { space, logs, frontier, lamport, sessions, parts };
+    const manifest = { space, logs, frontier, lamport, sessions, parts };
+    if (number !== flagged && !hasCompressed(manifest))
+      throw new Malformed("no object is compressed");
+    return manifest;
   });
 
 function readLogs(suite: VerifyingSuite, reader: Reader, format: number): ManifestLog[] {
@@ -364,10 +388,16 @@ function readLog(suite: VerifyingSuite, reader: Reader, format: number): ReadLog
   };
 }
 
-const readStored = (reader: Reader): Stored => ({
-  digest: reader.raw(hashBytes).slice(),
-  object: readObjectRef(reader),
-});
+type ReadStored = (reader: Reader) => Stored;
+
+function readPartRef(reader: Reader): PartRef {
+  const object = readObjectRef(reader);
+  const expandedSize = reader.varint();
+  if (expandedSize === 0) return object;
+  if (expandedSize <= object.size || expandedSize > objectBytesMax)
+    throw new Malformed("an expanded size is invalid");
+  return { ...object, expandedSize };
+}
 
 /** Reads references to logs by index, and checks their bounds (invariant 2). */
 class LogTable {
@@ -416,12 +446,17 @@ class LogTable {
   }
 }
 
-function readPart(reader: Reader, logTable: LogTable, lamport: number): Part {
+function readPart(
+  reader: Reader,
+  logTable: LogTable,
+  lamport: number,
+  readStored: ReadStored,
+): Part {
   const document = documentId(reader.raw(idBytes.document));
   const kind = reader.u8();
   switch (kind) {
     case kindNumbers.channel:
-      return readChannel(reader, document, logTable, lamport);
+      return readChannel(reader, document, logTable, lamport, readStored);
     case kindNumbers.engine: {
       const rows = reader.list(limits.logsEverMax, (from) => logTable.update(from));
       assertAscending(rows, (a, b) => compareText(a.replica, b.replica), "authors");
@@ -442,6 +477,7 @@ function readChannel(
   document: DocumentId,
   logTable: LogTable,
   lamport: number,
+  readStored: ReadStored,
 ): ChannelPart {
   const newest = logTable.key(reader, lamport);
   const rows = reader.list(limits.logsEverMax, (from) => readAuthor(from, logTable));

@@ -126,8 +126,7 @@ export class OfferInstaller {
     best: () => Offer | undefined,
     onScreen?: DocumentId,
   ): Promise<{ offer: Offer; installation: Installation } | "unusable"> {
-    const { gate, keyring, host } = this.#options;
-    await host.decompress?.(offer.author, manifest);
+    const { gate, keyring } = this.#options;
     const given = await this.#parts.gather(manifest, onScreen);
     if (given === undefined) return "unusable";
     for (const { replica: log, branch } of manifest.logs) {

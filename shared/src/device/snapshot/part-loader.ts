@@ -1,6 +1,6 @@
 /** Fetches and verifies a snapshot's parts: those needed to start, and later the rest. */
 import { equalBytes } from "../../bytes/bytes.ts";
-import type { DocumentId, ReplicaId } from "../../id/id.ts";
+import type { DocumentId } from "../../id/id.ts";
 import { catalogDocuments } from "../../log/known-document.ts";
 import { isMalformed } from "../../bytes/malformed.ts";
 import { decodeOperations } from "./contents.ts";
@@ -56,12 +56,7 @@ export class PartLoader {
   }
 
   /** Downloads, verifies and stores every part. False if one is missing or invalid. */
-  async prefetch(
-    author: ReplicaId,
-    manifest: Manifest,
-    certificate?: Uint8Array,
-  ): Promise<boolean> {
-    await this.#options.host.decompress?.(author, manifest);
+  async prefetch(manifest: Manifest, certificate?: Uint8Array): Promise<boolean> {
     if (certificate && !(await this.#hasCertificate(manifest, certificate))) return false;
     const { suite } = this.#options.keyring;
     const all = manifest.parts.flatMap((part) =>

@@ -103,8 +103,7 @@ export class Publishing {
     }
     const root = await sealObject(suite, env.random.bytes(objectKeyBytes), manifest);
     await shelf.put(root.blobs);
-    const compressed = await this.#options.compress?.(made);
-    const held: HeldSnapshot = { manifest, root: root.ref.chunks.concat(compressed?.chunks ?? []) };
+    const held: HeldSnapshot = { manifest, root: root.ref.chunks };
     if (!(await leases.bring(made, held.root))) return false;
     if (this.#options.isClosed() || !(await checkpoints.isOfOurLogs(made))) return false;
     await shelf.hold(held);
@@ -112,7 +111,6 @@ export class Publishing {
     const digest = canonicalDigest(suite, made);
     const published = { digest, root: root.ref, entries: entriesIn(made) };
     const notice = { ...desk.notice, published };
-    desk.setCompressed(compressed);
     desk.setNotice(history.isLong ? withVerdict(notice, largeHistoryMark) : notice);
     witnessing.withdrawSuperseded();
     history.onOffersChanged();

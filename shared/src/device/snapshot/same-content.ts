@@ -1,7 +1,8 @@
-/** Compares snapshots made with and without erased entries. Loaded once a space has any. */
+/** Compares the content of two snapshots whose digests differ. Few devices ever load this. */
 import { equalBytes } from "../../bytes/bytes.ts";
 import { isMalformed } from "../../bytes/malformed.ts";
-import type { ObjectRef } from "../../crypto/sealed-object.ts";
+import type { DocumentId } from "../../id/id.ts";
+import { knownDocument } from "../../log/known-document.ts";
 import type { VerifyingSuite } from "../../log/suite.ts";
 import {
   decodeOperations,
@@ -10,52 +11,65 @@ import {
   encodeSegment,
   type SnapshotOperation,
 } from "./contents.ts";
+import { withoutUnusedDetails } from "./entry-details.ts";
 import {
   canonicalDigest,
   type Manifest,
   type Part,
   partDigest,
+  type PartRef,
   type SegmentPart,
   type Stored,
 } from "./manifest.ts";
 
-/** Encodes an object again without its operations' wall clocks. */
-type Timeless = (bytes: Uint8Array) => Uint8Array | "void";
-
-const withoutTimes = (operations: readonly SnapshotOperation[]): SnapshotOperation[] =>
-  operations.map((each) => ({ ...each, timeMs: undefined }));
+/** Encodes an object again without what two valid snapshots can differ in. */
+type Normalize = (document: DocumentId, bytes: Uint8Array) => Uint8Array | "void";
 
 /**
- * Whether two snapshots of the same entries have the same content. An erased entry loses its
- * dependencies and clocks, so the frontier, the latest Lamport time and wall-clock times are not
- * compared. Undefined if an object cannot be fetched.
+ * Whether two snapshots of the same entries have the same content. Stored snapshots can have entry
+ * details that newer ones omit. Undefined if an object cannot be fetched, and all others agree.
+ * @param hasErasures an erased entry loses its dependencies and clocks. The frontier, the latest
+ * Lamport time and wall-clock times are then not compared.
  */
 export async function hasSameContent(
   suite: VerifyingSuite,
   ours: Manifest,
   theirs: Manifest,
-  open: (object: ObjectRef) => Promise<Uint8Array | "void" | undefined>,
+  open: (object: PartRef) => Promise<Uint8Array | "void" | undefined>,
+  hasErasures: boolean,
 ): Promise<boolean | undefined> {
   const replicas = ours.logs.map(({ replica }) => replica);
-  const timelessOperations: Timeless = (bytes) => {
+  const normal = (document: DocumentId, operations: readonly SnapshotOperation[]) =>
+    withoutUnusedDetails({ suite, space: ours.space }, document, operations).map((each) =>
+      hasErasures ? { ...each, timeMs: undefined } : each,
+    );
+  const normalOperations: Normalize = (document, bytes) => {
     const operations = decodeOperations(bytes, replicas);
-    return isMalformed(operations) ? "void" : encodeOperations(withoutTimes(operations));
+    return isMalformed(operations) ? "void" : encodeOperations(normal(document, operations));
   };
-  const timelessSegment: Timeless = (bytes) => {
+  const normalSegment: Normalize = (document, bytes) => {
     const segment = decodeSegment(bytes, replicas);
     if (isMalformed(segment)) return "void";
-    return encodeSegment({ ...segment, operations: withoutTimes(segment.operations) });
+    return encodeSegment({ ...segment, operations: normal(document, segment.operations) });
   };
-  const read = async ({ object, digest }: Stored, timeless: Timeless) => {
-    const bytes = await open(object);
-    if (!(bytes instanceof Uint8Array)) return bytes;
-    return equalBytes(partDigest(suite, bytes), digest) ? timeless(bytes) : "void";
-  };
-  const isSame = async (own: Stored, other: Stored, timeless: Timeless) => {
-    if (equalBytes(own.digest, other.digest)) return true;
-    const [a, b] = await Promise.all([read(own, timeless), read(other, timeless)]);
-    if (a === undefined || b === undefined) return undefined;
-    return a !== "void" && b !== "void" && equalBytes(a, b);
+  let isComplete = true;
+  const membership = knownDocument(suite, ours.space, "membership");
+  const differs = async (part: Part, own: Stored, other: Stored, normalize: Normalize) => {
+    const { kind, document } = part;
+    if (equalBytes(own.digest, other.digest)) return false;
+    // These omit no details.
+    if (!hasErasures && (kind === "operations" || document === membership)) return true;
+    const read = async ({ object, digest }: Stored) => {
+      const bytes = await open(object);
+      if (!(bytes instanceof Uint8Array)) return bytes;
+      return equalBytes(partDigest(suite, bytes), digest) ? normalize(document, bytes) : "void";
+    };
+    const [a, b] = await Promise.all([read(own), read(other)]);
+    if (a !== undefined && b !== undefined)
+      return a === "void" || b === "void" || !equalBytes(a, b);
+    // A withheld object must not save its author from a rejection for another.
+    isComplete = false;
+    return false;
   };
   const parts: Part[] = [];
   for (const [at, part] of ours.parts.entries()) {
@@ -65,8 +79,7 @@ export async function hasSameContent(
       for (const [index, segment] of part.segments.entries()) {
         const counterpart = other.segments[index];
         if (counterpart === undefined) return false;
-        const outcome = await isSame(segment, counterpart, timelessSegment);
-        if (outcome !== true) return outcome;
+        if (await differs(part, segment, counterpart, normalSegment)) return false;
         segments.push({ ...segment, digest: counterpart.digest });
       }
       parts.push({ ...part, segments });
@@ -74,12 +87,13 @@ export async function hasSameContent(
       (part.kind === "operations" || part.kind === "parked") &&
       other?.kind === part.kind
     ) {
-      const outcome = await isSame(part, other, timelessOperations);
-      if (outcome !== true) return outcome;
+      if (await differs(part, part, other, normalOperations)) return false;
       parts.push({ ...part, digest: other.digest });
     } else parts.push(part);
   }
   const logs = ours.logs.map((log, at) => ({ ...log, timeMs: theirs.logs[at]?.timeMs }));
-  const aligned = { ...ours, logs, parts, frontier: theirs.frontier, lamport: theirs.lamport };
-  return equalBytes(canonicalDigest(suite, aligned), canonicalDigest(suite, theirs));
+  const erasable = hasErasures && { logs, frontier: theirs.frontier, lamport: theirs.lamport };
+  const aligned = { ...ours, ...erasable, parts };
+  if (!equalBytes(canonicalDigest(suite, aligned), canonicalDigest(suite, theirs))) return false;
+  return isComplete ? true : undefined;
 }

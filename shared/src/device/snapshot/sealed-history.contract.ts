@@ -4,7 +4,7 @@
  * stage.
  */
 import type { Blob } from "../../crypto/sealed-object.ts";
-import { openObject } from "../../crypto/object-cipher.ts";
+import { openPart } from "./open-part.ts";
 import { labelledSha256 } from "../../crypto/labelled-hash.ts";
 import { Keyring } from "../../crypto/keyring.ts";
 import { nobleSuite } from "../../crypto/noble-suite.contract.ts";
@@ -127,12 +127,14 @@ export class SealedHistory {
 
 /** All objects that a manifest references, decrypted. */
 export async function openAll(
-  { blobs }: Pick<Checkpointer, "blobs">,
+  { blobs, ports }: Pick<Checkpointer, "blobs" | "ports">,
   manifest: Manifest,
 ): Promise<Map<Stored, Uint8Array>> {
   const all = new Map<Stored, Uint8Array>();
   for (const stored of storedIn(manifest)) {
-    const opened = await openObject(suite, stored.object, async (id) => blobs.get(id));
+    const opened = await openPart(suite, ports.compression, stored.object, async (id) =>
+      blobs.get(id),
+    );
     if (opened === "void" || "kind" in opened) throw new Error("an object that is not there");
     all.set(stored, opened);
   }

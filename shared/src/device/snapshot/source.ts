@@ -4,8 +4,6 @@
  */
 import { equalBytes } from "../../bytes/bytes.ts";
 import { isMalformed } from "../../bytes/malformed.ts";
-import type { ObjectRef } from "../../crypto/sealed-object.ts";
-import { openObject } from "../../crypto/object-cipher.ts";
 import type { Suite } from "../../crypto/suite.ts";
 import type { BlobId, SpaceTag } from "../../id/id.ts";
 import { blobIdOf } from "../../log/blob.ts";
@@ -16,12 +14,15 @@ import {
   entriesIn,
   type Manifest,
   manifestBytesMax,
+  type PartRef,
 } from "./manifest.ts";
 import type { Published } from "./notice.ts";
+import { type Compression, openPart } from "./open-part.ts";
 import type { SnapshotStore } from "./stored-snapshots.ts";
 
 export interface SourceOptions {
   readonly suite: Suite;
+  readonly compression?: Compression | undefined;
   readonly space: SpaceTag;
   readonly shelf: SnapshotStore;
   readonly sessions: () => Iterable<Session>;
@@ -50,8 +51,9 @@ export class SnapshotSource {
   }
 
   /** Undefined if a chunk is unavailable, and "void" if the object is invalid. */
-  async object(ref: ObjectRef, shouldStore = true): Promise<Uint8Array | "void" | undefined> {
-    const opened = await openObject(this.#options.suite, ref, (id) => this.blob(id, shouldStore));
+  async object(ref: PartRef, shouldStore = true): Promise<Uint8Array | "void" | undefined> {
+    const { suite, compression } = this.#options;
+    const opened = await openPart(suite, compression, ref, (id) => this.blob(id, shouldStore));
     return opened === "void" || opened instanceof Uint8Array ? opened : undefined;
   }
 

@@ -14,7 +14,7 @@ import type { SnapshotBlobs } from "./checkpoint-builder.ts";
 export interface HeldSnapshot {
   /** The encoded list of the snapshot's parts (manifest.ts). */
   readonly manifest: Uint8Array;
-  /** The chunks of the published manifest itself, and of its author's compressed copy. */
+  /** The chunks of the published manifest itself. */
   readonly root: readonly BlobId[];
 }
 

@@ -98,7 +98,7 @@ export class Witnessing {
     if (ours === undefined) return skip(this.#options.retryAtMs());
     const agrees =
       equalBytes(canonicalDigest(suite, ours.manifest), offer.digest) ||
-      (await this.#agreesAfterErasure(ours, manifest));
+      (await this.#agreesInContent(ours, manifest));
     if (agrees === "never known") return skip();
     if (agrees === undefined) return skip(this.#options.retryAtMs());
     if (installed !== undefined) {
@@ -154,7 +154,7 @@ export class Witnessing {
   }
 
   /** Compares the content of snapshots whose digests differ. Undefined if not decidable yet. */
-  async #agreesAfterErasure(
+  async #agreesInContent(
     { manifest: ours, objects }: Reproduced,
     theirs: Manifest,
   ): Promise<boolean | "never known" | undefined> {
@@ -162,7 +162,6 @@ export class Witnessing {
     const erasures = (await host.erasures?.()) ?? [];
     if (predatesErasure(theirs, erasures)) return "never known";
     if ([ours, theirs].some((each) => hasErasedPart(each, erasedIn(host)))) return "never known";
-    if (erasures.length + erasedIn(host).size === 0) return false;
     // If the module cannot be loaded, the verdict is given later.
     const loaded = await import("./same-content.ts").catch(() => undefined);
     return loaded?.hasSameContent(
@@ -170,6 +169,7 @@ export class Witnessing {
       ours,
       theirs,
       async (ref) => objects?.get(ref) ?? source.object(ref, false),
+      erasures.length + erasedIn(host).size > 0,
     );
   }
 

@@ -264,7 +264,7 @@ describe("operations in a channel's segments", () => {
     const segments = [{ ...segment, digest, object: { ...segment.object } }];
     const theirs = { ...manifest, parts: [{ ...channel, segments }] };
     const open = async (ref: Stored["object"]) => (ref === segment.object ? bytes : changed);
-    expect(await hasSameContent(suite, manifest, theirs, open)).toBe(isSame);
+    expect(await hasSameContent(suite, manifest, theirs, open, true)).toBe(isSame);
   });
 
   it.each([0x10, 0x30, 0x40])("cannot be of kind %i", (kind) => {

@@ -1,6 +1,9 @@
-/** A new device loads a large member list from its compressed copy, or else from the snapshot. */
+/** A snapshot's objects are compressed, and its digest does not depend on how. */
 import { deflateSync } from "node:zlib";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { zlibStreams } from "@skein/client/platform/zlib-streams.ts";
+import { entriesWithin } from "@skein/shared/clock/version-vector.ts";
+import { offersOf } from "@skein/shared/device/snapshot/offers.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import { blobsOf, decodeManifest, type Manifest } from "@skein/shared/device/snapshot/manifest.ts";
 import { SnapshotStore } from "@skein/shared/device/snapshot/stored-snapshots.ts";
@@ -25,6 +28,7 @@ beforeEach(() => {
 });
 afterEach(() => {
   vi.unstubAllGlobals();
+  vi.restoreAllMocks();
   return world.end();
 });
 
@@ -39,7 +43,9 @@ async function joinLargeSpace(): Promise<number> {
   await core.append(core.documents.membership, () => Array.from({ length: 200 }, () => rename));
   await ana.channel.post("Welcome");
   const link = await inviteFrom(ana.space);
-  await expect.poll(() => core.board.compressed.get(core.replica)?.index, eventually).toBeDefined();
+  const isPublished = () =>
+    core.board.notices.get(core.replica)?.published?.entries === entriesWithin(core.vector.get());
+  await expect.poll(isPublished, eventually).toBe(true);
   await untilIdle(ana.browser);
   ana.tab.close();
 
@@ -50,32 +56,53 @@ async function joinLargeSpace(): Promise<number> {
   await untilSays(space, ["Welcome"]);
   await untilIdle(browser);
   expect(space.core.membership.get().spaceName).toBe(core.membership.get().spaceName);
-  // It can serve the whole snapshot to older versions, and build on it.
+  // It can serve the whole snapshot to peers, and build on it.
   const shelf = new SnapshotStore(space.core.device.kv, core.tag);
   const manifest = decodeManifest(core.device.suite, core.tag, (await shelf.held())!.manifest);
   for (const id of blobsOf(manifest as Manifest)) expect(await shelf.get(id)).toBeDefined();
   return bytes;
 }
 
-it("a newcomer to a large space downloads the membership history in compressed form", async () => {
+it("a newcomer downloads a snapshot's objects in compressed form", async () => {
   expect(await joinLargeSpace()).toBeLessThan(15_000);
 });
 
 it.each([
-  ["is not compressed data", new Uint8Array(100)],
-  ["has other content", deflateSync("other")],
-  ["expands beyond the original's size", deflateSync(new Uint8Array(1_000_000))],
-])(
-  "a newcomer downloads the uncompressed membership history if the compressed copy %s",
-  async (_, copy) => {
-    vi.stubGlobal(
-      "CompressionStream",
-      class extends TransformStream {
-        constructor() {
-          super({ transform() {}, flush: (controller) => controller.enqueue(copy) });
-        }
-      },
-    );
-    expect(await joinLargeSpace()).toBeGreaterThan(40_000);
+  ["no compressed data", new Uint8Array(100)],
+  ["other content", deflateSync("other")],
+  ["more than it was given", deflateSync(new Uint8Array(1_000_000))],
+])("a device whose compressor yields %s publishes uncompressed objects", async (_, output) => {
+  vi.stubGlobal(
+    "CompressionStream",
+    class extends TransformStream {
+      constructor() {
+        super({ transform() {}, flush: (controller) => controller.enqueue(output) });
+      }
+    },
+  );
+  expect(await joinLargeSpace()).toBeGreaterThan(40_000);
+});
+
+it(
+  "members whose compressors differ confirm each other's snapshots",
+  { tags: "real-time" },
+  async () => {
+    let level = 0;
+    const deflate = vi.spyOn(zlibStreams, "deflate");
+    deflate.mockImplementation(async (plain) => deflateSync(plain, { level: 1 + (level++ % 9) }));
+    const [ana, ben] = await talking(world, "Ana", "Ben");
+    const text = "Welcome!".repeat(500);
+    await ana.channel.post(text);
+    await untilSays(ben.space, [text]);
+    const { core } = ana.space;
+    const confirmed = () =>
+      offersOf(core.board.notices, (replica) => core.memberOf(replica)).filter(
+        ({ entries, witnesses }) =>
+          entries === entriesWithin(core.vector.get()) && witnesses.length > 0,
+      );
+    await expect.poll(confirmed, eventually).not.toEqual([]);
+    expect(deflate.mock.calls.length).toBeGreaterThan(1);
+    const verdicts = [...core.board.notices.values()].flatMap((notice) => notice.verdicts);
+    expect(verdicts.filter(({ agrees }) => !agrees)).toEqual([]);
   },
 );
