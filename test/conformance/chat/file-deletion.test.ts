@@ -4,6 +4,8 @@
  * @module-tag slow
  */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { filesOf, keepSharedFiles } from "@skein/client/runtime/erasure/shared-files.ts";
+import { NoteFiles } from "@skein/client/runtime/files/note-files.ts";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import { orderKey } from "@skein/shared/crdt/order-key.ts";
 import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
@@ -100,6 +102,25 @@ it("reads no more rows to delete a file when the space has ten times as many", a
   for (let count = 10; count < 100; count++) await sentFile(elsewhere);
   expect(few).toBeGreaterThan(0);
   expect(await rowsToDelete()).toBe(few);
+});
+
+it("reads no more rows to find an erased note's files when the space has ten times as many", async () => {
+  const [ana] = await talking(world, "Ana");
+  const { core, catalog } = ana.space;
+  const note = await catalog.createNote("Roses");
+  await new NoteFiles(core, note).attach([await sentFile(ana)]);
+  const rowsToErase = async (more: number): Promise<number> => {
+    for (let count = 0; count < more; count++) await sentFile(ana);
+    await sleep(15_000);
+    const going = await filesOf(core, [note]);
+    expect(going).toHaveLength(1);
+    // This completes the index.
+    await keepSharedFiles(core, going);
+    return rowsRead(ana, async () => keepSharedFiles(core, await filesOf(core, [note])));
+  };
+  const few = await rowsToErase(3);
+  expect(few).toBeGreaterThan(0);
+  expect(await rowsToErase(27)).toBe(few);
 });
 
 it("keeps a file until its last message is deleted, and then removes it from the index", async () => {

@@ -4,7 +4,8 @@
  */
 import { orderKey } from "@skein/shared/crdt/order-key.ts";
 import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
-import { type ChannelFile, filesAfter } from "@skein/shared/read-models/file-rows.ts";
+import { type ChannelFile, filesBefore } from "@skein/shared/read-models/file-rows.ts";
+import { filesWithChunks } from "@skein/shared/read-models/file-search.ts";
 import { readStoredVersions, versionText } from "@skein/shared/read-models/version-rows.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
@@ -20,9 +21,15 @@ export async function filesOf(
   documents: readonly DocumentId[],
 ): Promise<ChannelFile[]> {
   if (documents.length === 0) return [];
-  const wanted = new Set(documents);
-  const all = await device.kv.read([stores.files], (tx) => filesAfter(tx, tag, undefined, rowsMax));
-  return all.filter(({ channel }) => wanted.has(channel));
+  const lists = await device.kv.read([stores.files], (tx) =>
+    Promise.all(
+      [...new Set(documents)].sort().map(async (channel) => {
+        const newestFirst = await filesBefore(tx, tag, channel, undefined, rowsMax);
+        return newestFirst.reverse().map((placed) => ({ ...placed, channel }));
+      }),
+    ),
+  );
+  return lists.flat();
 }
 
 /** The documents that are not deleted, each with the number of its last update. */
@@ -55,8 +62,11 @@ export async function handOver(
   const notes = await remainingNotes(core);
   const keys = new Set(going.map(orderKey));
   const files = new Map(going.map((placed) => [nameOfObject(placed.file.object), placed]));
-  for (const placed of await filesOf(core, [...notes.keys()]))
-    if (!keys.has(orderKey(placed))) files.delete(nameOfObject(placed.file.object));
+  const firstChunks = going.flatMap(({ file }) => file.object.chunks.slice(0, 1));
+  for (const placed of await filesWithChunks(core.device.kv, core.tag, firstChunks)) {
+    if (notes.has(placed.channel) && !keys.has(orderKey(placed)))
+      files.delete(nameOfObject(placed.file.object));
+  }
   for (const [note, upTo] of notes) {
     if (files.size === 0) break;
     for (const { file } of await usedBy(note, [...files.values()], upTo)) {

@@ -13,18 +13,13 @@ import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { ChannelFile } from "@skein/shared/read-models/file-rows.ts";
+import { fileBatches } from "@skein/shared/read-models/file-search.ts";
 import { readStoredVersions } from "@skein/shared/read-models/version-rows.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import { noteSnapshot } from "../notes/note-snapshot.ts";
 import { cameFromSnapshot, storeNoteHistory, unknownStartMs } from "../notes/past.ts";
-import {
-  filesOf,
-  handOver,
-  namesInUpdates,
-  namesInVersions,
-  remainingNotes,
-} from "./shared-files.ts";
+import { handOver, namesInUpdates, namesInVersions, remainingNotes } from "./shared-files.ts";
 
 /** Undo and the clipboard can bring a file back, and a new file's text follows its operation. */
 const graceMs = dayMs;
@@ -49,7 +44,8 @@ export async function eraseUnusedFiles(core: SpaceCore, isClosed: () => boolean)
   const unusedSinceMs = new Map<OrderKey, number>();
   const due: ChannelFile[] = [];
   const notes = await remainingNotes(core);
-  const erasable = (await filesOf(core, [...notes.keys()])).filter((file) => mayErase(core, file));
+  const all = (await Array.fromAsync(fileBatches(kv, core.tag))).flat();
+  const erasable = all.filter((file) => notes.has(file.channel) && mayErase(core, file));
   for (const [note, files] of Map.groupBy(erasable, ({ channel }) => channel)) {
     const state = `${notes.get(note)} ${files.length}`;
     const isKnown = before?.complete.get(note) === state;
