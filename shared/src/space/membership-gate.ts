@@ -21,7 +21,7 @@ import {
   verifyMembershipEntry,
 } from "./membership-fact.ts";
 import { membershipKinds } from "./membership-operation.ts";
-import { MembershipRecord } from "./membership-record.ts";
+import { type Evaluate, MembershipRecord } from "./membership-record.ts";
 import type { KeptTerm } from "./membership-terms.ts";
 import type { Membership } from "./membership.ts";
 import type { UnheardWord } from "./unheard-word.ts";
@@ -77,6 +77,11 @@ export class MembershipGate {
   /** Returns the same object until the membership changes. */
   get membership(): Membership {
     return this.#record.value;
+  }
+
+  /** Lets a cache stand in for the evaluation, until this is called without one. */
+  evaluateBy(evaluate?: Evaluate): void {
+    this.#record.evaluate = evaluate;
   }
 
   /** The most recently rejected operations, oldest first. */

@@ -8,8 +8,16 @@ import { isOfRegister } from "./membership-sorted.ts";
 import type { KeptTerm } from "./membership-terms.ts";
 import type { Membership } from "./membership.ts";
 
+export type Evaluate = (
+  facts: readonly MembershipFact[],
+  signers: ReadonlyMap<ReplicaId, ReplicaId>,
+  terms: readonly KeptTerm[],
+) => Membership;
+
 /** An operation-based CRDT whose facts may arrive in any order and more than once. */
 export class MembershipRecord implements OpBased<MembershipClaim, Membership> {
+  /** Replaces `evaluateMembership`, and must give the same results. */
+  evaluate: Evaluate | undefined;
   /** By log and seq, then by index. */
   readonly #entries = new Map<string, Map<number, MembershipFact>>();
   /** The log that contains each entry, keyed by signer, seq and hash. */
@@ -31,7 +39,7 @@ export class MembershipRecord implements OpBased<MembershipClaim, Membership> {
   get value(): Membership {
     if (this.#evaluated === undefined) {
       const counted = this.#withinBound(this.#facts);
-      this.#evaluated = evaluateMembership(counted, this.#signers, this.#terms);
+      this.#evaluated = (this.evaluate ?? evaluateMembership)(counted, this.#signers, this.#terms);
       this.#atBound = undefined;
     }
     const spokenAt = Math.min(this.#evaluated.spokenAt, this.#answerableTo);

@@ -143,6 +143,29 @@ it("a page opens without a member who was removed since the last opening", async
   expect(namesAt(await reload())).toEqual(["Ana", "Ben"]);
 });
 
+it("a page takes the evaluated membership from its cache, until an entry changes it", async () => {
+  const { device, tag } = ben.space.core;
+  const fresh = ben.space.core.membership.get();
+  await untilIdle(ben.browser);
+  // Only a page that uses the cache can know this name.
+  await device.kv.write([stores.receipts], "strict", async (tx) => {
+    const row = new Map((await tx.get(stores.receipts, [tag, "opened 1"])) as Map<string, object>);
+    const [key, stored] = [...row].find(([name]) => name.startsWith("membership"))!;
+    const { membership } = stored as { membership: object };
+    expect(membership).toEqual(fresh);
+    row.set(key, { ...stored, membership: { ...membership, spaceName: "Cached" } });
+    tx.put(stores.receipts, [tag, "opened 1"], row);
+  });
+  ben = await reload();
+  expect(ben.space.core.membership.get()).toEqual({ ...fresh, spaceName: "Cached" });
+
+  await ana.space.core.appendMembership({ kind: "name", spaceName: "Orchard" });
+  await untilIdle(ana.browser, ben.browser);
+  expect(ben.space.core.membership.get().spaceName).toBe("Orchard");
+  ben = await reload();
+  expect(ben.space.core.membership.get()).toEqual(ana.space.core.membership.get());
+});
+
 it("rebuilds a bundle that is not a list", async () => {
   await admitReader();
   await replaceBundle("introduction", 7);

@@ -38,6 +38,7 @@ export async function loadSpace(
   core.entries.restore(applied);
   members.rules.holds(heads.reduce((sum, { to }) => sum + to, 0));
   const unknownBefore = parked.filter(({ document }) => document === core.documents.membership);
+  members.rules.evaluateBy(reads?.evaluation(memo));
   await members.rules.restore([...kept, ...unknownBefore], "kept", memo);
   core.follower?.addMembership(kept);
   if (receipts !== undefined) {
@@ -49,6 +50,7 @@ export async function loadSpace(
   }
   // This also evaluates and publishes the membership, once the read-only members are known.
   await core.registers.load(registers, memo);
+  members.rules.evaluateBy();
   // A failed cache write only makes the next start slower.
   core.device.shown.then(() => writeOpeningCache(kv, core.tag, memo)).catch(() => {});
   return head;

@@ -1,8 +1,7 @@
 /**
  * Caches the results of the cryptography that opening a large space repeats: verified membership
  * entries and decrypted profiles. Each is looked up by the hash of the stored input it came from,
- * so an outdated cache causes only misses. Members' rights are not cached: they are evaluated from
- * the stored entries at every start.
+ * so an outdated cache causes only misses. So is the evaluated membership (cached-evaluation.ts).
  */
 import { Memo } from "@skein/shared/bytes/memo.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
@@ -33,10 +32,13 @@ export async function writeOpeningCache(kv: Kv, space: SpaceTag, memo: Memo): Pr
   });
 }
 
-/** Makes equal log positions one object, which IndexedDB stores once. Many joins depend on the same. */
-function withSharedPositions(value: unknown, known: Map<string, object>): unknown {
+/**
+ * Makes equal log positions one object, which IndexedDB stores once. Many joins depend on the same.
+ * Other objects stay shared, as the members' keys are with their introductions.
+ */
+function withSharedPositions(value: unknown, known: Map<unknown, object>): unknown {
   if (typeof value !== "object" || value === null) return value;
   if ("replica" in value && "seq" in value && Object.keys(value).length === 2)
     return getOrInsert(known, Object.values(value).join(), () => value);
-  return copyOf(value, (part) => withSharedPositions(part, known));
+  return getOrInsert(known, value, () => copyOf(value, (part) => withSharedPositions(part, known)));
 }

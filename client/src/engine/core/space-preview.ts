@@ -9,6 +9,7 @@ import type { KeptOperation } from "@skein/shared/device/operation-rows.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { LogHead } from "@skein/shared/log/store.ts";
+import type { Evaluate } from "@skein/shared/space/membership-record.ts";
 import type { SpaceCore } from "./space-core.ts";
 import type { OpeningRegisters } from "./space-registers.ts";
 import { yieldToUser } from "./yield-to-user.ts";
@@ -26,13 +27,14 @@ export interface Outline {
   readonly names: ReadonlyMap<MemberId, string>;
 }
 
-/** Replaces the two largest reads of a load that has an outline. */
+/** Replaces the two largest reads of a load that has an outline, and its evaluation. */
 export interface PreviewReads {
   membership(
     core: SpaceCore,
     heads: Promise<readonly LogHead[]>,
     cache: Promise<Memo>,
   ): Promise<readonly KeptOperation[]>;
+  evaluation(cache: Memo): Evaluate;
   registers(core: SpaceCore): Promise<OpeningRegisters>;
 }
 

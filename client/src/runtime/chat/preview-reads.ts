@@ -7,12 +7,17 @@ import { readBundles } from "@skein/shared/device/register-bundles.ts";
 import { namesOf } from "@skein/shared/device/register-topics.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { LogHead, StoredRegister } from "@skein/shared/log/store.ts";
+import { cachedEvaluation } from "@skein/shared/space/cached-evaluation.ts";
 import { missesMin } from "../../engine/core/opening-cache.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { PreviewReads } from "../../engine/core/space-preview.ts";
 import { deviceTopics, type OpeningRegisters } from "../../engine/core/space-registers.ts";
 
-export const previewReads: PreviewReads = { membership: readMembership, registers: readRegisters };
+export const previewReads: PreviewReads = {
+  membership: readMembership,
+  evaluation: (memo) => cachedEvaluation(memo, () => (memo.misses += missesMin)),
+  registers: readRegisters,
+};
 
 /**
  * Reads only the keys of the membership's operations, and takes the values from the cache. Only a
