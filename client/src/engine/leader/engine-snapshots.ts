@@ -14,6 +14,7 @@ import type {
   DocumentShare,
 } from "@skein/shared/device/snapshot/document-history.ts";
 import { type MemberOf, offersOf } from "@skein/shared/device/snapshot/offers.ts";
+import type { Compression } from "@skein/shared/device/snapshot/open-part.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import type { RegisterName, ReplicaId } from "@skein/shared/id/id.ts";
 import type { TruncationRow, TruncationStatement } from "@skein/shared/log/truncation.ts";
@@ -21,7 +22,6 @@ import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { lacksOldKeys } from "../core/key-record.ts";
 import { Cell } from "../../platform/observable.ts";
-import { zlibStreams } from "../../platform/zlib-streams.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { SnapshotFacts } from "../core/status.ts";
 import { applyRebase } from "../core/rebased.ts";
@@ -33,6 +33,15 @@ import type { EngineServices } from "./engine-services.ts";
 
 const finishPollMs = 10;
 const appliedWithinMs = 1_000;
+
+const loadZlib = async (): Promise<Compression> =>
+  (await import("../../platform/zlib-streams.ts")).zlibStreams;
+
+/** If it fails to load, the step that needs it is retried. */
+const lazyCompression: Compression = {
+  deflate: async (plain) => (await loadZlib()).deflate(plain),
+  inflate: async (stream, bytesMax) => (await loadZlib()).inflate(stream, bytesMax),
+};
 
 type Pruning = Pick<TruncationStatement, "number" | "rows">;
 type ContentHooks =
@@ -49,7 +58,7 @@ type ContentHooks =
 
 /** The part of snapshots that depends on what a space contains. */
 export interface SnapshotContent
-  extends Pick<KeeperHost, ContentHooks>, Pick<KeeperOptions, "rules"> {
+  extends Pick<KeeperHost, ContentHooks>, Pick<KeeperOptions, "rules" | "compression"> {
   /** Excludes the entries that relays must keep. Undefined postpones the pruning. */
   limitPruning(relays: readonly Session[], pruning: Pruning): Promise<Pruning | undefined>;
   /** Whether the space has connected documents, whose snapshots follow bytes as well as entries. */
@@ -125,7 +134,7 @@ export class EngineSnapshots {
       sealer: core.sealer,
       ownStoredTo: core.sent.get().storedTo,
       policy,
-      compression: zlibStreams,
+      compression: content.compression ?? lazyCompression,
       ...(kindOf(core) === "workspace" && { documents: this.#documentPorts() }),
       host: {
         ...content,

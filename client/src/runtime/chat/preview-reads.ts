@@ -1,11 +1,14 @@
 /** Reads what a space with an outline needs in order to load, from few rows instead of thousands. */
 import type { Memo } from "@skein/shared/bytes/memo.ts";
+import { Reader } from "@skein/shared/bytes/reader.ts";
+import { Writer } from "@skein/shared/bytes/writer.ts";
 import { beginningWith, partOf } from "@skein/shared/device/key.ts";
 import { keysIn } from "@skein/shared/device/kv.ts";
 import type { KeptOperation } from "@skein/shared/device/operation-rows.ts";
 import { readBundles } from "@skein/shared/device/register-bundles.ts";
 import { namesOf } from "@skein/shared/device/register-topics.ts";
 import { stores } from "@skein/shared/device/stores.ts";
+import { hashBytes } from "@skein/shared/log/entry.ts";
 import type { LogHead, StoredRegister } from "@skein/shared/log/store.ts";
 import { cachedEvaluation } from "@skein/shared/space/cached-evaluation.ts";
 import { missesMin } from "../../engine/core/opening-cache.ts";
@@ -38,10 +41,36 @@ async function readMembership(
   ]);
   if (logs.some(({ branch }) => branch !== undefined)) return read();
   const name = [keys.map((key) => partOf<string>(key, 2)), logs.map((log) => log.from)].join();
-  return memo.get(name, () => {
+  const packed = await memo.get(`packed ${name}`, async () => {
     memo.misses += missesMin;
-    return read();
+    return pack(await read());
   });
+  return unpack(packed);
+}
+
+/** A database reads one long byte array much faster than thousands of short ones. */
+interface PackedOperations {
+  /** Each operation's hash, then its payload. */
+  readonly bytes: Uint8Array;
+  readonly operations: readonly (Omit<KeptOperation, "hash" | "payload"> & { size: number })[];
+}
+
+function pack(all: readonly KeptOperation[]): PackedOperations {
+  const writer = new Writer();
+  const operations = all.map(({ hash, payload, ...rest }) => {
+    writer.raw(hash).raw(payload);
+    return { ...rest, size: payload.length };
+  });
+  return { bytes: writer.finish(), operations };
+}
+
+function unpack({ bytes, operations }: PackedOperations): KeptOperation[] {
+  const reader = new Reader(bytes);
+  return operations.map(({ size, ...rest }) => ({
+    ...rest,
+    hash: reader.raw(hashBytes),
+    payload: reader.raw(size),
+  }));
 }
 
 const versionOf = ({ replica, name, number }: StoredRegister): string => replica + name + number;

@@ -8,12 +8,15 @@ import { kindOf } from "../../engine/core/space-kind.ts";
 import type { LedSpace } from "../../engine/leader/led-space.ts";
 import type { SnapshotContent } from "../../engine/leader/engine-snapshots.ts";
 import { maintainOutline } from "../../engine/spaces/leader-outline.ts";
+import { zlibStreams } from "../../platform/zlib-streams.ts";
 import { authorsIn } from "./channel-amendments.ts";
 
 export function snapshots({ core }: LedSpace): Partial<SnapshotContent> {
   const { device } = core;
   return {
     rules: snapshotRules,
+    // A newcomer waits for a compressed segment, so this must need no further download.
+    compression: zlibStreams,
     firstChannel: () =>
       device.platform.page.visible.get() && kindOf(core) === "workspace"
         ? core.documents.general
