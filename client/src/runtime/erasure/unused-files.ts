@@ -44,8 +44,9 @@ export async function eraseUnusedFiles(core: SpaceCore, isClosed: () => boolean)
   const unusedSinceMs = new Map<OrderKey, number>();
   const due: ChannelFile[] = [];
   const notes = await remainingNotes(core);
-  const all = (await Array.fromAsync(fileBatches(kv, core.tag))).flat();
-  const erasable = all.filter((file) => notes.has(file.channel) && mayErase(core, file));
+  const erasable: ChannelFile[] = [];
+  for await (const files of fileBatches(kv, core.tag))
+    erasable.push(...files.filter((file) => notes.has(file.channel) && mayErase(core, file)));
   for (const [note, files] of Map.groupBy(erasable, ({ channel }) => channel)) {
     const state = `${notes.get(note)} ${files.length}`;
     const isKnown = before?.complete.get(note) === state;
