@@ -1,7 +1,7 @@
 /** Everything that somebody with a space's keys can read from a device's or a relay's store, as one text. */
 import { decodeChange, free, getAllChanges, load } from "@automerge/automerge/slim";
 import type { SpaceCore } from "@skein/client/engine/core/space-core.ts";
-import { zlibStreams } from "@skein/client/platform/zlib-streams.ts";
+import * as compression from "@skein/client/engine/spaces/object-compression.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { Reader } from "@skein/shared/bytes/reader.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
@@ -84,7 +84,7 @@ async function decrypted(
     }
   }
   const open = async (ref: ObjectRef) => {
-    const bytes = await openPart(keyring.suite, zlibStreams, ref, getBlob);
+    const bytes = await openPart(keyring.suite, async () => compression, ref, getBlob);
     return bytes instanceof Uint8Array ? [bytes] : [];
   };
   const board = new RegisterValues(keyring);

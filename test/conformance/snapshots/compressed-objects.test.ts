@@ -1,7 +1,7 @@
 /** A snapshot's objects are compressed, and its digest does not depend on how. */
-import { deflateSync } from "node:zlib";
+import { Duplex } from "node:stream";
+import { createDeflate, deflateSync } from "node:zlib";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { zlibStreams } from "@skein/client/platform/zlib-streams.ts";
 import { entriesWithin } from "@skein/shared/clock/version-vector.ts";
 import { offersOf } from "@skein/shared/device/snapshot/offers.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
@@ -28,7 +28,6 @@ beforeEach(() => {
 });
 afterEach(() => {
   vi.unstubAllGlobals();
-  vi.restoreAllMocks();
   return world.end();
 });
 
@@ -88,8 +87,14 @@ it(
   { tags: "real-time" },
   async () => {
     let level = 0;
-    const deflate = vi.spyOn(zlibStreams, "deflate");
-    deflate.mockImplementation(async (plain) => deflateSync(plain, { level: 1 + (level++ % 9) }));
+    vi.stubGlobal(
+      "CompressionStream",
+      class {
+        constructor() {
+          return Duplex.toWeb(createDeflate({ level: 1 + (level++ % 9) }));
+        }
+      },
+    );
     const [ana, ben] = await talking(world, "Ana", "Ben");
     const text = "Welcome!".repeat(500);
     await ana.channel.post(text);
@@ -101,7 +106,7 @@ it(
           entries === entriesWithin(core.vector.get()) && witnesses.length > 0,
       );
     await expect.poll(confirmed, eventually).not.toEqual([]);
-    expect(deflate.mock.calls.length).toBeGreaterThan(1);
+    expect(level).toBeGreaterThan(1);
     const verdicts = [...core.board.notices.values()].flatMap((notice) => notice.verdicts);
     expect(verdicts.filter(({ agrees }) => !agrees)).toEqual([]);
   },

@@ -3,7 +3,7 @@
  * is 3 with compressed objects, and omits its entries' details. Never regenerate the fixture.
  */
 import { readFileSync } from "node:fs";
-import { zlibStreams } from "@skein/client/platform/zlib-streams.ts";
+import * as compression from "@skein/client/engine/spaces/object-compression.ts";
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
@@ -70,7 +70,7 @@ async function opened(format: Format, tailMessages = 0) {
   const { cutLimits } = new Checkpointer(history).ports;
   const device = new Checkpointer(history, {
     cutLimits: { ...cutLimits!, tailMessages },
-    compression: zlibStreams,
+    compression: async () => compression,
   });
   for (const chunk of fixture[format].chunks.map((each) => Uint8Array.fromBase64(each)))
     device.blobs.set(blobIdOf(suite, chunk), chunk);
@@ -84,8 +84,11 @@ async function opened(format: Format, tailMessages = 0) {
 const openerOf =
   (...devices: Checkpointer[]) =>
   async (ref: PartRef) => {
-    const bytes = await openPart(suite, zlibStreams, ref, async (id) =>
-      devices.find(({ blobs }) => blobs.has(id))?.blobs.get(id),
+    const bytes = await openPart(
+      suite,
+      async () => compression,
+      ref,
+      async (id) => devices.find(({ blobs }) => blobs.has(id))?.blobs.get(id),
     );
     return bytes instanceof Uint8Array ? bytes : undefined;
   };

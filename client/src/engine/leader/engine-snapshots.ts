@@ -14,7 +14,6 @@ import type {
   DocumentShare,
 } from "@skein/shared/device/snapshot/document-history.ts";
 import { type MemberOf, offersOf } from "@skein/shared/device/snapshot/offers.ts";
-import type { Compression } from "@skein/shared/device/snapshot/open-part.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import type { RegisterName, ReplicaId } from "@skein/shared/id/id.ts";
 import type { TruncationRow, TruncationStatement } from "@skein/shared/log/truncation.ts";
@@ -34,15 +33,6 @@ import type { EngineServices } from "./engine-services.ts";
 const finishPollMs = 10;
 const appliedWithinMs = 1_000;
 
-const loadZlib = async (): Promise<Compression> =>
-  (await import("../../platform/zlib-streams.ts")).zlibStreams;
-
-/** If it fails to load, the step that needs it is retried. */
-const lazyCompression: Compression = {
-  deflate: async (plain) => (await loadZlib()).deflate(plain),
-  inflate: async (stream, bytesMax) => (await loadZlib()).inflate(stream, bytesMax),
-};
-
 type Pruning = Pick<TruncationStatement, "number" | "rows">;
 type ContentHooks =
   | "engines"
@@ -58,7 +48,7 @@ type ContentHooks =
 
 /** The part of snapshots that depends on what a space contains. */
 export interface SnapshotContent
-  extends Pick<KeeperHost, ContentHooks>, Pick<KeeperOptions, "rules" | "compression"> {
+  extends Pick<KeeperHost, ContentHooks>, Pick<KeeperOptions, "rules"> {
   /** Excludes the entries that relays must keep. Undefined postpones the pruning. */
   limitPruning(relays: readonly Session[], pruning: Pruning): Promise<Pruning | undefined>;
   /** Whether the space has connected documents, whose snapshots follow bytes as well as entries. */
@@ -134,7 +124,7 @@ export class EngineSnapshots {
       sealer: core.sealer,
       ownStoredTo: core.sent.get().storedTo,
       policy,
-      compression: content.compression ?? lazyCompression,
+      compression: () => import("../spaces/object-compression.ts"),
       ...(kindOf(core) === "workspace" && { documents: this.#documentPorts() }),
       host: {
         ...content,

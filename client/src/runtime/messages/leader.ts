@@ -1,6 +1,7 @@
 /** Puts messages into snapshots, and shows incoming ones before they are stored. */
-// A newcomer installs a snapshot before the first message shows, so the app loads this at once.
+// A newcomer installs a snapshot before the first message shows, so the app loads these at once.
 import "@skein/shared/device/snapshot/installation.ts";
+import "../../engine/spaces/object-compression.ts";
 import { postKind } from "@skein/shared/chat/post.ts";
 import { readErasures } from "@skein/shared/read-models/erasing.ts";
 import { snapshotRules } from "@skein/shared/read-models/snapshot/snapshot-rules.ts";
@@ -8,15 +9,12 @@ import { kindOf } from "../../engine/core/space-kind.ts";
 import type { LedSpace } from "../../engine/leader/led-space.ts";
 import type { SnapshotContent } from "../../engine/leader/engine-snapshots.ts";
 import { maintainOutline } from "../../engine/spaces/leader-outline.ts";
-import { zlibStreams } from "../../platform/zlib-streams.ts";
 import { authorsIn } from "./channel-amendments.ts";
 
 export function snapshots({ core }: LedSpace): Partial<SnapshotContent> {
   const { device } = core;
   return {
     rules: snapshotRules,
-    // A newcomer waits for a compressed segment, so this must need no further download.
-    compression: zlibStreams,
     firstChannel: () =>
       device.platform.page.visible.get() && kindOf(core) === "workspace"
         ? core.documents.general

@@ -43,7 +43,6 @@ import {
 import type { Dependency, ReadyEntry } from "../store.ts";
 import type { TailUpdate } from "../tail-rows.ts";
 import { concernsMessages, type CutLimits, messageKind } from "./channel-format.ts";
-import { compressed } from "./compressed-object.ts";
 import {
   decodeOperations,
   decodeSessions,
@@ -70,7 +69,7 @@ import {
   type PartRef,
   type Stored,
 } from "./manifest.ts";
-import { type Compression, openPart } from "./open-part.ts";
+import { type LoadCompression, openPart } from "./open-part.ts";
 
 /** The state of a CRDT document after applying updates. */
 export interface EngineState {
@@ -115,7 +114,7 @@ export interface CheckpointPorts {
   readonly gate: Pick<Gate, "admitted" | "passes" | "examine">;
   readonly engines: SnapshotEngines;
   readonly random: Random;
-  readonly compression?: Compression | undefined;
+  readonly compression?: LoadCompression | undefined;
   /** Who wrote a log. Without it, only the device that wrote a message can erase it. */
   readonly authorOf?: ((log: ReplicaId) => MemberId | undefined) | undefined;
   readonly isByOwner?: ((operation: Stamp) => boolean) | undefined;
@@ -606,7 +605,7 @@ class Step {
   async #sealObject(document: DocumentId | undefined, plain: Uint8Array): Promise<PartRef> {
     if (plain.length > objectBytesMax) throw new Halt({ kind: "too large", document });
     const { keyring, random, blobs, compression } = this.#ports;
-    const smaller = compression && (await compressed(compression, plain));
+    const smaller = await (await compression?.())?.compress(plain);
     const key = random.bytes(objectKeyBytes);
     const { ref, blobs: pieces } = await sealObject(keyring.suite, key, smaller ?? plain);
     await blobs.put(pieces);

@@ -61,7 +61,7 @@ export interface ManifestBranch extends Branch {
 }
 
 export interface PartRef extends ObjectRef {
-  /** Set if the object is compressed (compressed-object.ts). It then exceeds `size`. */
+  /** Set if the object is compressed. It then exceeds `size`. */
   readonly expandedSize?: number;
 }
 

@@ -2,9 +2,7 @@
 import { equalBytes } from "../../bytes/bytes.ts";
 import type { DocumentId } from "../../id/id.ts";
 import { catalogDocuments } from "../../log/known-document.ts";
-import { isMalformed } from "../../bytes/malformed.ts";
-import { decodeOperations } from "./contents.ts";
-import { essentialsOf, type Manifest, partDigest, type Stored } from "./manifest.ts";
+import { essentialsOf, type Manifest, type Stored } from "./manifest.ts";
 import type { PendingPart } from "./pending-rows.ts";
 import type { SnapshotSource } from "./source.ts";
 import type { KeeperOptions, SnapshotCoordinator } from "./coordinator.ts";
@@ -50,44 +48,16 @@ export class PartLoader {
       if (part.kind === "engine" && onScreen !== undefined) given.delete(part);
       const plain = part.kind === "engine" ? given.get(part) : undefined;
       if (part.kind !== "engine" || plain === undefined) continue;
-      if (!(await this.#matchesDigest(part.document, plain, part))) return undefined;
+      if (!(await this.matchesDigest(part.document, plain, part))) return undefined;
     }
     return given;
   }
 
-  /** Downloads, verifies and stores every part. False if one is missing or invalid. */
+  /** See prefetch.ts. Also false if that fails to load. */
   async prefetch(manifest: Manifest, certificate?: Uint8Array): Promise<boolean> {
-    if (certificate && !(await this.#hasCertificate(manifest, certificate))) return false;
+    const loaded = await import("./prefetch.ts").catch(() => undefined);
     const { suite } = this.#options.keyring;
-    const all = manifest.parts.flatMap((part) =>
-      (part.kind === "channel" ? part.segments : [part]).map((stored) => ({ part, stored })),
-    );
-    for (let at = 0; at < all.length; at += concurrentFetchesMax) {
-      const batch = all.slice(at, at + concurrentFetchesMax);
-      const given = await this.fetch(batch.map(({ stored }) => stored));
-      for (const { part, stored } of batch) {
-        const plain = given?.get(stored);
-        if (plain === undefined) return false;
-        const isValid =
-          part.kind === "engine"
-            ? await this.#matchesDigest(part.document, plain, stored)
-            : equalBytes(partDigest(suite, plain), stored.digest);
-        if (!isValid) return false;
-      }
-    }
-    return true;
-  }
-
-  /** Whether an operation begins with the certificate, which shows that the snapshot is newer. */
-  async #hasCertificate({ parts, logs }: Manifest, certificate: Uint8Array): Promise<boolean> {
-    const given = await this.fetch(
-      parts.flatMap((part) => (part.kind === "operations" ? part : [])),
-    );
-    const replicas = logs.map(({ replica }) => replica);
-    return [...(given?.values() ?? [])]
-      .map((plain) => decodeOperations(plain, replicas))
-      .flatMap((operations) => (isMalformed(operations) ? [] : operations))
-      .some(({ payload }) => equalBytes(payload.subarray(0, certificate.length), certificate));
+    return loaded !== undefined && loaded.prefetch(this, suite, manifest, certificate);
   }
 
   async fill(part: PendingPart): Promise<boolean> {
@@ -95,7 +65,7 @@ export class PartLoader {
     const { document, row } = part;
     const plain = await this.#source.object(row.object);
     if (!(plain instanceof Uint8Array)) return false;
-    if (row.kind === "engine" && !(await this.#matchesDigest(document, plain, row))) return false;
+    if (row.kind === "engine" && !(await this.matchesDigest(document, plain, row))) return false;
     const now = env.clock.now();
     const outcome = await store.fill(keyring.space, leaderEpoch, part, plain, now);
     if (outcome !== "applied") return outcome === "moved";
@@ -104,7 +74,7 @@ export class PartLoader {
   }
 
   /** Checks the bytes against the digest, since other members confirmed only the digest. */
-  async #matchesDigest(
+  async matchesDigest(
     document: DocumentId,
     plain: Uint8Array,
     { digest }: Stored,

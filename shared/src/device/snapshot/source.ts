@@ -17,12 +17,12 @@ import {
   type PartRef,
 } from "./manifest.ts";
 import type { Published } from "./notice.ts";
-import { type Compression, openPart } from "./open-part.ts";
+import { type LoadCompression, openPart } from "./open-part.ts";
 import type { SnapshotStore } from "./stored-snapshots.ts";
 
 export interface SourceOptions {
   readonly suite: Suite;
-  readonly compression?: Compression | undefined;
+  readonly compression?: LoadCompression | undefined;
   readonly space: SpaceTag;
   readonly shelf: SnapshotStore;
   readonly sessions: () => Iterable<Session>;
