@@ -1,17 +1,17 @@
 /** Remembers how cells read, so that another sort order, filter or search does not read them again. */
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import type { Roster } from "../chat/roster.ts";
-import { cellOf } from "./cells.ts";
+import { cellOf, cellText } from "./cells.ts";
 import type { Cell, Column, Row } from "./list.ts";
 
 const columnsKeptMax = 500;
 
 /** Ignores case and accents. */
 export const searchTextOf = (text: string): string =>
-  text
-    .normalize("NFD")
-    .replaceAll(/[\u0300-\u036F]/gu, "")
-    .toLowerCase();
+  (/^[ -~]*$/u.test(text)
+    ? text
+    : text.normalize("NFD").replaceAll(/[\u0300-\u036F]/gu, "")
+  ).toLowerCase();
 
 export class ColumnCells {
   readonly column: Column;
@@ -32,7 +32,8 @@ export class ColumnCells {
 
   searchText(row: Row): string {
     let text = this.#searchTexts.get(row);
-    if (text === undefined) this.#searchTexts.set(row, (text = searchTextOf(this.cell(row).text)));
+    if (text === undefined)
+      this.#searchTexts.set(row, (text = searchTextOf(cellText(row, this.column, this.#roster))));
     return text;
   }
 }

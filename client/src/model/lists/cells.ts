@@ -21,7 +21,7 @@ export const valueIn = (row: Row, column: ColumnId): CellValue =>
   column === titleColumn ? row.title : (row.cells.get(column) ?? "");
 
 export const itemsOf = (value: CellValue): readonly string[] =>
-  (typeof value === "string" ? [value] : value).filter((item) => item !== "");
+  typeof value === "string" ? (value === "" ? [] : [value]) : value.filter((item) => item !== "");
 
 export const cellOf = (row: Row, column: Column, roster: Roster): Cell =>
   readCell(valueIn(row, column.id), column, roster, row.targets);
@@ -29,6 +29,18 @@ export const cellOf = (row: Row, column: Column, roster: Roster): Cell =>
 /** The name in `[[name]]`, `[[name#heading]]` or `[[name|label]]`. */
 export const linkedName = (text: string): string | undefined =>
   /^\[\[([^[\]\n|#]+)(?:[#|][^[\]\n]*)?\]\]$/u.exec(text)?.[1];
+
+function textOfItems(items: readonly CellItem[], { type }: Typed): string {
+  if (type !== "choices" && items.length < 2) return items[0]?.text ?? "";
+  return joinItems(items.map(({ text }) => text));
+}
+
+/** The `text` of a cell, without the cost of reading its number or date. */
+export const cellText = (row: Row, column: Column, roster: Roster): string =>
+  textOfItems(
+    itemsOf(valueIn(row, column.id)).map((item) => readItem(item, column, roster, undefined)),
+    column,
+  );
 
 export function readCell(
   value: CellValue,
@@ -38,39 +50,51 @@ export function readCell(
 ): Cell {
   const { type, format } = column;
   const items = itemsOf(value).map((item) => readItem(item, column, roster, targets));
-  const texts = items.map(({ text }) => text);
-  const text = type === "choices" || texts.length > 1 ? joinItems(texts) : (texts[0] ?? "");
-  const cell = { value, text, items };
+  const text = textOfItems(items, column);
   const fits = (isValid: boolean): boolean => isValid || items.length === 0;
   const isChoice = (item: CellItem): boolean =>
     column.choices.some((choice) => choice.value === item.value);
   switch (type) {
     case "text":
-      return { ...cell, fits: true };
+      return { value, text, items, fits: true };
     case "number": {
       const number = items.length === 1 ? parseNumber(text, format) : undefined;
-      return { ...cell, fits: fits(number !== undefined), ...(number !== undefined && { number }) };
+      return {
+        value,
+        text,
+        items,
+        fits: fits(number !== undefined),
+        ...(number !== undefined && { number }),
+      };
     }
     case "date": {
       const date = items.length === 1 ? parseDate(text, format) : undefined;
-      return { ...cell, fits: fits(date !== undefined), ...(date !== undefined && { date }) };
+      return {
+        value,
+        text,
+        items,
+        fits: fits(date !== undefined),
+        ...(date !== undefined && { date }),
+      };
     }
     case "checkbox": {
       const isChecked = parseCheckbox(text);
       return {
-        ...cell,
+        value,
+        text,
+        items,
         fits: isChecked !== undefined,
         ...(isChecked !== undefined && { isChecked }),
       };
     }
     case "choice":
-      return { ...cell, fits: items.length <= 1 && items.every(isChoice) };
+      return { value, text, items, fits: items.length <= 1 && items.every(isChoice) };
     case "choices":
-      return { ...cell, fits: items.every(isChoice) };
+      return { value, text, items, fits: items.every(isChoice) };
     case "member":
-      return { ...cell, fits: items.every(({ member }) => member !== undefined) };
+      return { value, text, items, fits: items.every(({ member }) => member !== undefined) };
     case "link":
-      return { ...cell, fits: items.every(({ href, noteTitle }) => href ?? noteTitle) };
+      return { value, text, items, fits: items.every(({ href, noteTitle }) => href ?? noteTitle) };
   }
 }
 

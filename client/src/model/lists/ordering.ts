@@ -9,10 +9,12 @@ export interface SortKey {
   readonly value: number | string;
 }
 
+export const noKey: SortKey = { rank: 2, value: 0 };
+
 export function sortKeyOf(cell: Cell, { type, choices }: Column): SortKey {
   const { number, date, isChecked, items, text } = cell;
   if (isChecked !== undefined) return { rank: 0, value: Number(isChecked) };
-  if (items.length === 0) return { rank: 2, value: 0 };
+  if (items.length === 0) return noKey;
   if (!cell.fits) return { rank: 1, value: text };
   if (type === "choice")
     return { rank: 0, value: choices.findIndex(({ value }) => value === items[0]?.value) };

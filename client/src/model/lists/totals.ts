@@ -36,7 +36,7 @@ export function totalOf(kind: TotalKind, cells: readonly Cell[]): Total {
     const value = numbers.length > 0 ? rounded(compute(numbers)) : undefined;
     return { kind, value, skipped: filled.length - numbers.length };
   };
-  const dates = filled.map(({ date }) => date).filter((date) => date !== undefined);
+  const dates = filled.filter(({ date }) => date !== undefined).map(({ date = "" }) => date);
   const skipped = filled.length - dates.length;
   switch (kind) {
     case "Sum":

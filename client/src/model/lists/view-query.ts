@@ -23,7 +23,15 @@ import {
   type ViewResult,
 } from "./list.ts";
 import { NoteScope, type Notes, type Place } from "./note-scope.ts";
-import { compareKeys, groupKeyOf, laneValuesOf, type SortKey, sortKeyOf } from "./ordering.ts";
+import {
+  compareKeys,
+  groupKeyOf,
+  laneValuesOf,
+  noKey,
+  type SortKey,
+  sortKeyOf,
+} from "./ordering.ts";
+import { Sorter } from "./sorter.ts";
 import { totalOf } from "./totals.ts";
 
 /** The budget of each filter, formula or summary. A step takes well under a microsecond. */
@@ -34,13 +42,10 @@ const stepsPerRow = 500;
 interface Entry {
   readonly row: Row;
   /** The results that depend on nothing but the row. */
-  readonly results: Map<Compiled, Value>;
+  results: Map<Compiled, Value> | undefined;
   /** The row with its computed cells. */
   shown: Row;
   keys: readonly SortKey[] | undefined;
-  /** Its place before sorting, and in the previous result. */
-  index: number;
-  sortedIndex: number;
 }
 
 interface Run {
@@ -58,6 +63,7 @@ export class ViewQuery {
   readonly #view: View;
   readonly #search: string;
   readonly #compiler: Compiler;
+  readonly #sorter: Sorter<Entry>;
   readonly #compiled = new Map<string, Compiled | Unsupported>();
   #entries = new WeakMap<Row, Entry>();
   #cache: CellCache | undefined;
@@ -69,6 +75,7 @@ export class ViewQuery {
     this.#view = view;
     this.#search = searchTextOf(search.trim());
     this.#compiler = new Compiler(definition.formulas);
+    this.#sorter = new Sorter(view.sort.map(({ isDescending }) => isDescending));
   }
 
   /** @param rows in their manual order. */
@@ -78,7 +85,7 @@ export class ViewQuery {
     this.#cache = notes.cells;
     this.usesClock = false;
     const run: Run = { notes, place, problems: [] };
-    const all = rows.map((row, index) => Object.assign(this.#entryOf(row), { index }));
+    const all = rows.map((row) => this.#entryOf(row));
     const unfiltered = this.#filtered(all, this.#definition.filters, run);
     const filtered = this.#filtered(unfiltered, view.filters, run);
     this.#compute(filtered, run);
@@ -100,8 +107,7 @@ export class ViewQuery {
   #entryOf(row: Row): Entry {
     let entry = this.#entries.get(row);
     if (entry === undefined) {
-      const caches = { results: new Map(), keys: undefined };
-      entry = { row, shown: row, ...caches, index: 0, sortedIndex: Infinity };
+      entry = { row, shown: row, results: undefined, keys: undefined };
       this.#entries.set(row, entry);
     }
     return entry;
@@ -141,6 +147,17 @@ export class ViewQuery {
   /** A filter that cannot be applied leaves no rows. */
   #filtered(entries: readonly Entry[], filters: readonly Filter[], run: Run): readonly Entry[] {
     if (filters.length === 0) return entries;
+    for (const source of filters.filter(testsOnlyExtension)) {
+      const allowsNotes = this.#attempt("filter", source, 1, run, (compiled, scope) =>
+        isTruthy(compiled({ scope, note: scope.host })),
+      );
+      if (allowsNotes === false)
+        run.problems.push({
+          part: "filter",
+          source,
+          reason: t("Views show notes, not attachments."),
+        });
+    }
     const filter = filters.length === 1 ? (filters[0] ?? "") : { and: filters };
     const matching = this.#attempt("filter", filter, entries.length, run, (compiled, scope) =>
       entries.filter((entry) => isTruthy(evaluate(compiled, entry, scope))),
@@ -194,26 +211,13 @@ export class ViewQuery {
   }
 
   #sorted(entries: readonly Entry[]): readonly Entry[] {
-    const sorts = this.#view.sort.flatMap(({ column, isDescending }) => {
-      const cells = this.#cellsOf(column);
-      return cells === undefined ? [] : [{ cells, isDescending }];
-    });
-    if (sorts.length === 0) return entries;
+    const columns = this.#view.sort.map(({ column }) => this.#cellsOf(column));
+    if (columns.length === 0) return entries;
     for (const entry of entries)
-      entry.keys ??= sorts.map(({ cells }) => sortKeyOf(cells.cell(entry.shown), cells.column));
-    const compare = (a: Entry, b: Entry): number => {
-      for (let at = 0; at < sorts.length; at++) {
-        const [left, right] = [a.keys?.[at], b.keys?.[at]];
-        const order =
-          left && right ? compareKeys(left, right, sorts[at]?.isDescending === true) : 0;
-        if (order !== 0) return order;
-      }
-      return a.index - b.index;
-    };
-    // Starting from the previous order, the sort needs about one comparison for each row.
-    const sorted = entries.toSorted((a, b) => a.sortedIndex - b.sortedIndex || 0).sort(compare);
-    for (const [at, entry] of sorted.entries()) entry.sortedIndex = at;
-    return sorted;
+      entry.keys ??= columns.map((cells) =>
+        cells === undefined ? noKey : sortKeyOf(cells.cell(entry.shown), cells.column),
+      );
+    return this.#sorter.sort(entries);
   }
 
   #groups(entries: readonly Entry[], run: Run): Group[] | undefined {
@@ -272,12 +276,16 @@ export class ViewQuery {
   }
 }
 
-function evaluate(compiled: Compiled, { row, results }: Entry, scope: NoteScope): Value {
-  const known = results.get(compiled);
+/** Such a filter has the same result for every note. */
+const testsOnlyExtension = (filter: Filter): filter is string =>
+  typeof filter === "string" && /^!?file\.ext\b[^&|]*$/u.test(filter);
+
+function evaluate(compiled: Compiled, entry: Entry, scope: NoteScope): Value {
+  const known = entry.results?.get(compiled);
   if (known !== undefined) return known;
-  scope.begin(row.id);
-  const value = compiled({ scope, note: row.id });
-  if (!scope.isVolatile) results.set(compiled, value);
+  scope.begin(entry.row.id);
+  const value = compiled({ scope, note: entry.row.id });
+  if (!scope.isVolatile) (entry.results ??= new Map<Compiled, Value>()).set(compiled, value);
   return value;
 }
 
