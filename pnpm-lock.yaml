@@ -4,6 +4,9 @@ settings:
   autoInstallPeers: true
   excludeLinksFromLockfile: false
 
+overrides:
+  pdfjs-dist>@napi-rs/canvas: '-'
+
 patchedDependencies:
   '@tiptap/y-tiptap@3.3.3': 70b7013246a636084a350dfe98d60fa563fcc6cdf6aa7a9df4fb8a2d8773bef1
   playwright-core@1.66.1: e75723913927a38cdcd77b8de00527655f9593cccf22e9f9635f27045908ff6a
@@ -4995,9 +4998,6 @@ packages:
 
   zod@4.7.3:
     resolution: {integrity: sha512-N4x3/CJyZ+SUb0j05mCS8dRe/mL6/w+GfKgDUOInZ1SodEziD5XvzyuvjafW3T1zQsOFm0BFiXnY+DzH99U79g==}
-
-ignoredOptionalDependencies:
-  - '@napi-rs/canvas'
 
 snapshots:
 

@@ -16,7 +16,8 @@ allowBuilds:
   # An optional accelerator for automerge-repo, which only tests use.
   cbor-extract: false
 # pdf.js needs it only to draw in Node.
-ignoredOptionalDependencies: ["@napi-rs/canvas"]
+overrides:
+  pdfjs-dist>@napi-rs/canvas: "-"
 patchedDependencies:
   "@tiptap/y-tiptap@3.3.3": patches/@tiptap__y-tiptap@3.3.3.patch
   # Saves processor time (docs/testing.md), and leaves out a command that Firefox ESR lacks.
