@@ -3,8 +3,9 @@
  * caches the compiled code of classic scripts that a service worker stores, but recompiles modules
  * after each browser start (https://v8.dev/blog/code-caching-for-devs#use-service-worker-caches).
  *
- * Lazily loaded chunks stay modules. Each converted script puts its exports in one global object,
- * and a stub module under the original file name re-exports them.
+ * Lazily loaded chunks stay modules. Each converted script puts its exports in a global array, and
+ * a stub module under the original file name gives them their names. An object would repeat the
+ * names, which costs 2 KB.
  */
 import { readFileSync } from "node:fs";
 import { posix } from "node:path";
@@ -45,11 +46,14 @@ export function classicFirstLoad(): Plugin {
           throw new Error("the build has no page or no entry chunk");
         if (entry.exports.length > 0)
           throw new Error("the entry chunk must not be imported by other chunks");
+        const converted: Split[] = [];
         const scripts = inOrder(entry, chunks).map((chunk) => {
           // The shell waits for the user's language, and only the entry runs after it.
           const allowsAwait = chunk.isEntry || chunk.name === "shell";
           const code = chunk.code.replace(hiddenAwait, "await(");
-          const { script, module } = splitModule(chunk.fileName, code, allowsAwait);
+          const split = splitModule(chunk.fileName, code, allowsAwait, converted);
+          converted.push(split);
+          const { script, module } = split;
           chunk.code = chunk.isEntry ? script : module;
           if (chunk.isEntry) return chunk.fileName;
           const name = `${chunk.name}.js`;
@@ -71,6 +75,9 @@ function inOrder(chunk: Chunk, all: readonly Chunk[]): readonly Chunk[] {
 }
 
 export interface Split {
+  readonly fileName: string;
+  /** The names of the exports, in the order of the script's array. */
+  readonly exported: readonly string[];
   /** The module's code as a classic script. The scripts of its imports must run first. */
   readonly script: string;
   /** A stub module with the original exports, valid once the script has run. */
@@ -80,15 +87,26 @@ export interface Split {
 /**
  * Throws if the module uses a feature that a script cannot reproduce.
  * @param allowsAwait whether top-level `await` is allowed. Only other such scripts wait for its exports.
+ * @param converted the modules that this one may import.
  */
-export function splitModule(name: string, code: string, allowsAwait: boolean): Split {
+export function splitModule(
+  name: string,
+  code: string,
+  allowsAwait: boolean,
+  converted: readonly Split[] = [],
+): Split {
   const { program, module: syntax } = parseSync(name, code, { sourceType: "module", range: true });
   const edits = syntax.importMetas.map((span) => ({ ...span, text: "importMeta" }));
   for (const { start, end, moduleRequest, entries } of syntax.staticImports) {
+    const source = converted.find(
+      ({ fileName }) => fileName === posix.basename(moduleRequest.value),
+    );
     const names = entries.map(({ importName, localName }) => {
       if (importName.name === null)
         throw new Error(`${name} must use a named import for ${localName.value}`);
-      return `${importName.name}:${localName.value}`;
+      const position = source?.exported.indexOf(importName.name) ?? -1;
+      if (position < 0) throw new Error(`${name} imports ${importName.name}, which no script has`);
+      return `${position}:${localName.value}`;
     });
     edits.push({ start, end, text: `const{${names.join()}}=${exportsOf(moduleRequest.value)};` });
   }
@@ -115,26 +133,27 @@ export function splitModule(name: string, code: string, allowsAwait: boolean): S
   const body = edits
     .toSorted((a, b) => b.start - a.start)
     .reduce((text, edit) => text.slice(0, edit.start) + edit.text + text.slice(edit.end), code);
-  const exported = [...localsByName].map(([outer, local]) => `${outer}:${local}`);
+  // A reserved word needs a local name. The others appear once in the stub, which saves 5 KB.
+  const { plain = [], reserved = [] } = Object.groupBy(localsByName.keys(), (outer) =>
+    /^(do|if|in|[a-z]{3,})$/.test(outer) ? "reserved" : "plain",
+  );
+  const exported = [...plain, ...reserved];
+  const locals = exported.map((outer) => localsByName.get(outer));
   const opening = allowsAwait
     ? "skeinChunks.running=(async function(importMeta){await skeinChunks.running;"
     : "(function(importMeta){";
   const script =
     `"use strict";globalThis.skeinChunks??={};${opening}${body}\n` +
-    `${exportsOf(name)}={${exported.join()}}})({url:document.currentScript.src});`;
+    `${exportsOf(name)}=[${locals.join()}]})({url:document.currentScript.src});`;
   const [error] = parseSync(name, script, { sourceType: "script" }).errors;
   if (error !== undefined)
     throw new Error(`${name} is not a valid classic script: ${error.message}`);
 
-  // A reserved word needs a local name. The others appear once, which saves 5 KB.
-  const { plain = [], reserved = [] } = Object.groupBy(localsByName.keys(), (outer) =>
-    /^(do|if|in|[a-z]{3,})$/.test(outer) ? "reserved" : "plain",
-  );
   const module =
-    `export const{${plain.join()}}=${exportsOf(name)};` +
-    `const{${reserved.map((outer) => `${outer}:__${outer}`).join()}}=${exportsOf(name)};` +
+    `export const[${plain.join()}]=${exportsOf(name)};` +
+    `const[${reserved.map((outer) => `__${outer}`).join()}]=${exportsOf(name)}.slice(${plain.length});` +
     `export{${reserved.map((outer) => `__${outer} as ${outer}`).join()}};`;
-  return { script, module };
+  return { fileName: posix.basename(name), exported, script, module };
 }
 
 /** Module variables that functions reassign. Copying their values would break live bindings. */

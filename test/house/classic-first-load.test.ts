@@ -1,7 +1,7 @@
 /** Converting a first-load chunk to a classic script must preserve its behaviour, or fail. */
 import { createContext, runInContext } from "node:vm";
 import { afterEach, describe, expect, it, vi } from "vitest";
-import { splitModule } from "../../client/classic-first-load.ts";
+import { type Split, splitModule } from "../../client/classic-first-load.ts";
 
 afterEach(() => void vi.unstubAllGlobals());
 
@@ -9,13 +9,14 @@ afterEach(() => void vi.unstubAllGlobals());
 async function load(codeByName: Readonly<Record<string, string>>): Promise<object> {
   const currentScript = { src: "" };
   const page = createContext({ document: { currentScript } });
-  let last = "";
+  const converted: Split[] = [];
   for (const [name, code] of Object.entries(codeByName)) {
-    const { script, module } = splitModule(`assets/${name}`, code, false);
+    const split = splitModule(`assets/${name}`, code, false, converted);
     currentScript.src = `https://skein.example/assets/${name}`;
-    runInContext(script, page);
-    last = module;
+    runInContext(split.script, page);
+    converted.push(split);
   }
+  const last = converted.at(-1)?.module ?? "";
   expect(Object.keys(page)).toEqual(["document", "skeinChunks"]);
   vi.stubGlobal("skeinChunks", page["skeinChunks"]);
   return { ...((await import(`data:text/javascript,${encodeURIComponent(last)}`)) as object) };
@@ -46,11 +47,14 @@ describe("a chunk converted to a classic script", () => {
 
   it("waits for an earlier script that awaits", async () => {
     const page = createContext({ document: { currentScript: {} } });
+    const converted: Split[] = [];
     for (const [name, code] of [
       ["a.js", `await 0;await 0;var e=await 7;export{e};`],
       ["b.js", `import{e}from"./a.js";globalThis.seen=e;`],
     ] as const) {
-      runInContext(splitModule(name, code, true).script, page);
+      const split = splitModule(name, code, true, converted);
+      runInContext(split.script, page);
+      converted.push(split);
     }
     await runInContext("skeinChunks.running", page);
     expect(page["seen"]).toBe(7);
@@ -61,6 +65,7 @@ describe("a chunk converted to a classic script", () => {
     [`var e,t=()=>{[e]=[1]};export{e,t};`, "exports e, which changes later"],
     [`var e=await 1;export{e};`, "is not a valid classic script"],
     [`import*as e from"./a.js";`, "must use a named import for e"],
+    [`import{e}from"./a.js";`, "imports e, which no script has"],
     [`export{e}from"./a.js";`, "must export only through a list"],
     [`export const e=1;`, "must export only through a list"],
   ])("fails the build if its code is %s", (code, words) => {
