@@ -19,8 +19,7 @@ import type {
   VersionContent,
 } from "../../runtime/history/api.ts";
 import { Form } from "../../ui/form.tsx";
-import { sizeOf } from "../../model/content/content.ts";
-import { growsPastLimit } from "../../model/note/note-size.ts";
+import { isVeryLarge } from "../../model/history/change-size.ts";
 
 /**
  * The view mode: a diff against the previous version (`before`) or the current text (`now`), text
@@ -140,8 +139,7 @@ function Compared({ history, look, version, other }: ComparedProps) {
 }
 
 const isOversized = (version: VersionContent | "coming" | undefined): boolean =>
-  typeof version === "object" &&
-  growsPastLimit({ characters: sizeOf(version.content), blocks: version.content.length });
+  typeof version === "object" && isVeryLarge(version.content);
 
 function useContent(
   history: NoteHistory,

@@ -1,6 +1,7 @@
 /** Measures how much two versions of a note differ. Pure. */
-import { type Content, Element, isSame } from "../content/content.ts";
+import { type Content, Element, isSame, sizeOf } from "../content/content.ts";
 import { wordsOf } from "../content/words.ts";
+import { growsPastLimit } from "../note/note-size.ts";
 import type { Shown } from "./compare.ts";
 
 /** In words. Both are 0 for a change such as a tick or a picture. */
@@ -18,6 +19,10 @@ const withoutEmptyLines = (content: Content): Content =>
 /** It ignores empty lines, which an editor adds by itself. */
 export const readsTheSame = (a: Content, b: Content): boolean =>
   isSame(withoutEmptyLines(a), withoutEmptyLines(b));
+
+/** Whether comparing or showing it can take minutes. */
+export const isVeryLarge = (content: Content = []): boolean =>
+  growsPastLimit({ characters: sizeOf(content), blocks: content.length });
 
 export const changeSizeOf = (shown: readonly Shown[]): ChangeSize => ({
   added: countWords(shown, "added"),

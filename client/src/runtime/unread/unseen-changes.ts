@@ -10,7 +10,12 @@ import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { type Content, isSame } from "../../model/content/content.ts";
 import { merge } from "../../model/content/merge.ts";
 import { readNodes } from "../../model/export/space-file.ts";
-import { type ChangeSize, changeSizeOf, readsTheSame } from "../../model/history/change-size.ts";
+import {
+  type ChangeSize,
+  changeSizeOf,
+  isVeryLarge,
+  readsTheSame,
+} from "../../model/history/change-size.ts";
 import { compare } from "../../model/history/compare.ts";
 import { cameFromSnapshot, type PastVersion, readNoteHistory } from "../notes/past.ts";
 import type { UnseenChanges } from "./api.ts";
@@ -44,7 +49,7 @@ export async function unseenChanges(
 }
 
 export const sizeOfChanges = ({ before, now }: UnseenChanges): ChangeSize | undefined =>
-  before && changeSizeOf(compare(before, now));
+  before && ![before, now].some(isVeryLarge) ? changeSizeOf(compare(before, now)) : undefined;
 
 function unseenAuthors(
   core: SpaceCore,

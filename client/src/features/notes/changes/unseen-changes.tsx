@@ -7,11 +7,9 @@ import { ChevronDown, X } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { formatNames } from "../../../language/formatting.ts";
 import { t } from "../../../language/t.ts";
-import { sizeOf } from "../../../model/content/content.ts";
-import { changeSizeOf } from "../../../model/history/change-size.ts";
+import { changeSizeOf, isVeryLarge } from "../../../model/history/change-size.ts";
 import { compare } from "../../../model/history/compare.ts";
 import { shownTitle } from "../../../model/note/note-labels.ts";
-import { growsPastLimit } from "../../../model/note/note-size.ts";
 import type { UnreadNotes, UnseenChanges } from "../../../runtime/unread/api.ts";
 import { Button, IconButton } from "../../../ui/button.tsx";
 import { focusWhenFree } from "../../../ui/focus-when-free.ts";
@@ -25,6 +23,7 @@ import "./unseen-changes.css";
 export function ChangedWhileAway({ note }: { readonly note: DocumentId }): ReactNode {
   const space = useSpace();
   const changes = useUnseenChanges(note);
+  const title = useShown(space.catalog.tree, (tree) => tree.get(note)?.title);
   const [step, setStep] = useState<"offered" | "shown" | "done">(
     changesRequest.get() === note ? "shown" : "offered",
   );
@@ -40,7 +39,7 @@ export function ChangedWhileAway({ note }: { readonly note: DocumentId }): React
     focusWhenFree(() => document.querySelector('.bar > [aria-haspopup="menu"]'));
   };
   if (step === "shown")
-    return <Changes note={note} changes={changes} names={names} onClose={close} />;
+    return <Changes title={title} changes={changes} names={names} onClose={close} />;
   return (
     <div className="note-news">
       <span>{t("While you were away, {names} changed this note.", { names })}</span>
@@ -75,7 +74,7 @@ function useUnseenChanges(note: DocumentId): UnseenChanges | undefined {
 }
 
 interface ChangesProps {
-  readonly note: DocumentId;
+  readonly title: string | undefined;
   readonly changes: UnseenChanges;
   readonly names: string;
   readonly onClose: () => void;
@@ -86,13 +85,16 @@ const changedBlocks = `.version-text :is(
   :is(p, pre):has(ins, del), :is(.version-added, .version-gone, .version-turned):not(:has(ins, del))
 )`;
 
-function Changes({ note, changes: { before, now }, names, onClose }: ChangesProps): ReactNode {
-  const title = useShown(useSpace().catalog.tree, (tree) => tree.get(note)?.title);
+export function Changes({
+  title,
+  changes: { before, now },
+  names,
+  onClose,
+}: ChangesProps): ReactNode {
   const article = useRef<HTMLElement>(null);
   const next = useRef(0);
   const [isConfirmed, setConfirmed] = useState(false);
-  const isHeldBack =
-    !isConfirmed && growsPastLimit({ characters: sizeOf(now), blocks: now.length });
+  const isHeldBack = !isConfirmed && [before, now].some(isVeryLarge);
   const shown = useMemo(
     () => (isHeldBack ? undefined : compare(before ?? now, now)),
     [isHeldBack, before, now],

@@ -56,7 +56,7 @@ export function LockNews({ note }: { readonly note: DocumentId }): ReactNode {
             })}
           </output>
           <span className="note-news-acts">
-            <Button size="small" onPress={() => setSide({ kind: "history", note, isAway: false })}>
+            <Button size="small" onPress={() => setSide({ kind: "history", note })}>
               {t("Show changes")}
             </Button>
             {isAllowed && (
