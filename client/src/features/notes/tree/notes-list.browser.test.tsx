@@ -46,6 +46,8 @@ function spaceWith(notes: readonly CatalogNote[]): Space {
     catalog: { tree, notes: new Cell([]), isLoading: new Cell(false), moveNote },
     ...{ guestLinks: new Cell([]), guestNote: new Cell(undefined), audiences: new Cell([]) },
     allAudiences: new Cell([]),
+    kind: new Cell("workspace"),
+    unreadNotes: async () => ({ muted: new Cell(new Set()) }),
     notes: { favourites: new Cell([]), sort: new Cell("hand"), rename: renameNote },
   } as unknown as Space;
 }
