@@ -42,10 +42,13 @@ const listFindings: Record<string, RegExp> = {
   "a moved list leaves its rows behind": /a row does not move with its list/,
 };
 
-it.each(Object.keys(plantedBugs))("finds the planted bug: %s", async (name) => {
-  const inLists = listFindings[name];
-  if (inLists !== undefined)
-    return expect(failureOf(await thread.run({ ...listSteps, planted: name }))).toMatch(inLists);
+it.each(Object.entries(listFindings))("finds the planted bug: %s", async (planted, summary) => {
+  expect(failureOf(await thread.run({ ...listSteps, planted }))).toMatch(summary);
+});
+
+const huntedBugs = Object.keys(plantedBugs).filter((name) => !(name in listFindings));
+
+it.each(huntedBugs)("finds the planted bug: %s", async (name) => {
   const [seed, summary] = findings[name]!;
   const found = await thread.hunt(name, seed, 300);
   expect(found && failureOf(found)).toMatch(summary);

@@ -1,5 +1,5 @@
 /** Rows of a list in Tasks and Agenda, in an app without a relay. */
-import { expect, it } from "vitest";
+import { assert, expect, it } from "vitest";
 import { page } from "vitest/browser";
 import { localDay } from "../../model/tasks/due-date.ts";
 import { clock } from "../../platform/clock.ts";
@@ -35,8 +35,12 @@ async function openWithLists() {
       ],
     });
   await create("Shed", "Oil the gate");
-  const { list } = await create("Beds", "Sow leeks");
-  const status = async () => (await lists.read({ note: list })).rows[0].cells.get("note.Status");
+  const beds = await create("Beds", "Sow leeks");
+  assert(beds.kind === "saved");
+  const status = async () => {
+    const view = await lists.read({ note: beds.list });
+    return view.kind === "shown" && view.rows[0].cells.get("note.Status");
+  };
   return { show, status };
 }
 

@@ -37,8 +37,9 @@ function spaceOf({ device, audience }: View): Space {
 }
 
 const textOf = (state: ViewState): string =>
-  JSON.stringify(state.kind === "shown" ? [state.definition, state.rows] : state, (_, value) =>
-    value instanceof Map ? [...value] : value,
+  JSON.stringify(
+    state.kind === "shown" ? [state.definition, state.rows] : state,
+    (_, value: unknown) => (value instanceof Map ? [...(value as Map<unknown, unknown>)] : value),
   );
 
 /** It reads the notes' text, and so covers rows in the trash. */
