@@ -113,6 +113,7 @@ class Writer {
       const label = new Paragraph({ children: runs(`[^${stringOf(attrs?.["label"])}]:`) });
       children.push(label, ...this.#blocks(content, { ...place, depth: 1 }));
     }
+    // Untranslated: a style's id.
     if (title !== "") children.unshift(new Paragraph({ heading: "Title", children: runs(title) }));
     return new Document({
       title: printable(title),

@@ -17,6 +17,7 @@ async function load(): Promise<string> {
   const response = await fetch(address);
   // A `sandbox` attribute would bypass the service worker, so the sandbox has to come in a header.
   if (!response.ok || !response.headers.get("Content-Security-Policy")?.includes("sandbox"))
+    // Untranslated: the reader shows its own message.
     throw new Error("The server does not provide the PDF reader.");
   await response.blob();
   return address;

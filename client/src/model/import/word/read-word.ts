@@ -96,6 +96,7 @@ async function readEntries(entries: WordFile["entries"]): Promise<WordFile> {
     read: (name, encoding) => (encoding === undefined ? name : prepared(name)),
   });
   // Word always writes the prefix `w:`. With another, `preparePart` has not removed hidden text.
+  // Untranslated: `readWord` replaces the message.
   if (roles.length === 0 && document.children.length > 0) throw new Error("Unknown XML prefix.");
   if (document.comments.length > 0) losses.add("comments");
   for (const { message } of messages) {
