@@ -68,7 +68,7 @@ export function viewIdsOf(views: readonly Tree[]): string[] {
 }
 
 /** Merges repetitions in place. Of two values that cannot be combined, the last applies. */
-export function mergeRepetitions(node: unknown, key = ""): void {
+function mergeRepetitions(node: unknown, key = ""): void {
   if (isMap(node)) {
     const pairs = new Map<string, Pair>();
     for (const pair of node.items) {

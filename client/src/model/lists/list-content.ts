@@ -11,7 +11,7 @@ const codeBlock = (language: string, text: string): Element =>
   new Element("codeBlock", { language }, textOf(text));
 const emptyLine = new Element("paragraph", {}, []);
 
-export const baseBlock = (yaml: string): Element => codeBlock(baseLanguage, yaml);
+const baseBlock = (yaml: string): Element => codeBlock(baseLanguage, yaml);
 
 export const listContent = (yaml: string): Content => [baseBlock(yaml), emptyLine];
 

@@ -116,7 +116,7 @@ export function noteOf(value: Value, scope: Scope): DocumentId | undefined {
   return value.type === "link" ? (value.note ?? scope.find(value.name)) : value.note;
 }
 
-export const refersToNote = (value: Value): boolean => isTyped(value) && "note" in value;
+const refersToNote = (value: Value): boolean => isTyped(value) && "note" in value;
 
 export function areEqual(a: Value, b: Value, scope: Scope): boolean {
   if (a === b) return true;
