@@ -22,9 +22,9 @@ it("a synced file keeps its change while its note is locked, and says so", async
   world.write("Rules/New.md", "New rule\n");
   world.writeLater("Loose.md", "b\n");
   const files = world.files();
-  for (const run of ["first", "second"]) {
+  for (let run = 0; run < 2; run++) {
     const refused = (await world.sync()).filter((line) => line.includes('"Rules" is locked'));
-    expect([...new Set(refused.map((line) => line.split(":")[0]))], run).toEqual(
+    expect([...new Set(refused.map((line) => line.split(":")[0]))]).toEqual(
       ["Holidays", "New", "Pay", "Travel"].map((name) => `Rules/${name}.md`),
     );
     expect(world.files()).toEqual(files);

@@ -85,7 +85,7 @@ it("a locked folder refuses every change to its notes, from owners too, until it
     () => ana.space.trashAndAnnounce(note, true),
     () => catalog.takeBack(move.hash),
   ])
-    await expect(change(), String(change)).rejects.toThrow(NoteLocked);
+    await expect(change()).rejects.toThrow(NoteLocked);
   const edit = () =>
     changeNote({ core, notes: notes.loaded, note }, "test", () => [paragraph("1")]);
   expect(await edit()).toEqual({ kind: "refused" });
@@ -139,6 +139,8 @@ it.each([
   ["a paste that gets the note compacted", 20_000],
 ])(
   "%s made before the lock arrived is kept and pointed out, unlike a comment",
+  // Compaction runs once a minute.
+  { timeout: 300_000 },
   async (_, count) => {
     const people = await together(world, "Ana", "Ben", "Cy");
     const [ana, ben, cy] = people;
@@ -163,7 +165,9 @@ it.each([
     await untilReads(ana, pay, "100", "seen", text);
     await idle(...people);
     const stored = () => ana.space.core.device.models.document(pay.space, pay.note);
-    await expect.poll(async () => Boolean((await stored()).snapshot), { timeout: 90_000, interval: 1_000 }).toBe(count > 1);
+    await expect
+      .poll(async () => Boolean((await stored()).snapshot), { timeout: 90_000, interval: 1_000 })
+      .toBe(count > 1);
     const fresh = (await ana.space.notes.locks()).lateEditors(pay.note);
     onTestFinished(fresh.subscribe(() => {}));
     await expect.poll(() => fresh.get(), eventually).toEqual([ben.space.core.me]);

@@ -103,7 +103,11 @@ export class NoteLocks {
     const covered = tree.notes.flatMap(({ id }) => (tree.isWithin(id, note) ? id : []));
     for (const id of covered.filter((each) => notes.loaded.isOpen(each))) {
       const open = await notes.loaded.carry(id);
-      await open.commit?.().finally(open.close);
+      try {
+        await open.commit?.();
+      } finally {
+        await open.close();
+      }
     }
     const seen = new Map(core.vector.get()).set(core.log, core.head.get());
     // Finding the writers is not worth it for many notes, and impossible before their text is here.
