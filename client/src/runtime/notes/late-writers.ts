@@ -52,7 +52,10 @@ function inTail(
   return writers;
 }
 
-/** Compaction replaces updates with the versions of the note's history. */
+/**
+ * Compaction replaces updates with the versions of the note's history. One that began before the
+ * lock is left out, because its later updates may be only comments.
+ */
 async function inVersions(
   { device: { kv }, tag }: SpaceCore,
   note: DocumentId,
@@ -60,10 +63,13 @@ async function inVersions(
 ): Promise<ReplicaId[]> {
   const versions = [...(await readStoredVersions(kv, tag, note)).versions];
   const writers: ReplicaId[] = [];
-  for (const [at, [number, { by, vector }]] of versions.entries()) {
+  for (const [at, [number, { key, by, vector }]] of versions.entries()) {
     const late = by.filter((log) => seqOf(vector, log) > seqOf(seen, log));
     const previous = versions[at - 1]?.[0];
-    if (late.length === 0 || previous === undefined) continue;
+    // A version's key is the id of its first update.
+    const [log, seq] = key.split(":");
+    const beginsLate = Number(seq) > seqOf(seen, log as ReplicaId);
+    if (!beginsLate || previous === undefined) continue;
     const [before, after] = await Promise.all(
       [previous, number].map((each) => versionText(kv, tag, note, each)),
     );
