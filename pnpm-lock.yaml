@@ -174,6 +174,9 @@ importers:
       docx:
         specifier: 9.28.0
         version: 9.28.0
+      dom-serializer:
+        specifier: 3.2.0
+        version: 3.2.0
       frimousse:
         specifier: 0.4.0
         version: 0.4.0(react@19.3.1)(typescript@7.1.2)

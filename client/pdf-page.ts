@@ -31,12 +31,10 @@ async function buildPage(): Promise<string> {
     .join("")
     // These are the icons of editing tools.
     .replaceAll(/url\("?images\/[^)]+\)/g, "none");
-  const data = globSync(dataFiles, { cwd: library })
-    .toSorted()
-    .map((path) => {
-      const bytes = readFileSync(join(library, path), "base64");
-      return `<script type="text/plain" id="${basename(path)}">${bytes}</script>`;
-    });
+  const data = globSync(dataFiles, { cwd: library }).map((path) => {
+    const bytes = readFileSync(join(library, path), "base64");
+    return `<script type="text/plain" id="${basename(path)}">${bytes}</script>`;
+  });
   const { policy, element } = inlineScript(output[0].code, " 'wasm-unsafe-eval'; worker-src blob:");
   const head = `<meta charset="utf-8">${policy}<style>${styles}</style>`;
   return `<!doctype html>${head}<body>${data.join("")}${element}`;

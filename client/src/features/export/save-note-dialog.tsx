@@ -93,6 +93,7 @@ export function SaveNoteDialog({ note, isShown, onClose }: SaveNoteDialogProps) 
           />
           <SaveOption
             icon={<FileType aria-hidden />}
+            // Untranslated: a product name.
             name="Word"
             hint={t("Includes images, and only the names of other files")}
             onPress={save(savedWord)}

@@ -10,6 +10,7 @@ import {
   PasswordException,
   TouchManager,
 } from "pdfjs-dist/legacy/build/pdf.mjs";
+// oxlint-disable-next-line import/default -- Vite generates this export.
 import PdfWorker from "pdfjs-dist/legacy/build/pdf.worker.min.mjs?worker&inline";
 import { EventBus, PDFLinkService, PDFViewer } from "pdfjs-dist/legacy/web/pdf_viewer.mjs";
 import type { FromFrame, Opening, ToFrame } from "./frame-messages.ts";

@@ -1,4 +1,5 @@
 /** Parses and queries the XML parts of a Word file. */
+import { render } from "dom-serializer";
 import { DomUtils, parseDocument } from "htmlparser2";
 
 export type Xml = ReturnType<typeof DomUtils.findAll>[number];
@@ -7,7 +8,7 @@ export type XmlDocument = ReturnType<typeof parseDocument>;
 export const parseXml = (text: string): XmlDocument => parseDocument(text, { xmlMode: true });
 
 export const xmlText = (document: XmlDocument): string =>
-  DomUtils.getOuterHTML(document, { xmlMode: true, encodeEntities: "utf8" });
+  render(document, { xmlMode: true, encodeEntities: "utf8" });
 
 export const descendants = (parent: Xml | XmlDocument, ...names: readonly string[]): Xml[] =>
   DomUtils.findAll(({ name }) => names.includes(name), parent.children);
