@@ -20,6 +20,13 @@ it.each(["È già là", "It’s €5", "Grüße", "Où ça ?", "BMW für Zoë"])
   },
 );
 
+it.each([
+  ["cp932", "氏名,住所\n山田太郎,東京都港区\n佐藤花子,大阪府大阪市\n"],
+  ["gb18030", "姓名,地址\n张伟,北京市朝阳区\n王芳,上海市浦东新区\n"],
+])("reads a table that a spreadsheet saved in %s", async (encoding, text) => {
+  expect((await decodeText(encode(text, encoding)))?.text).toBe(text);
+});
+
 it("reads Windows-1252 whose first accent comes late", async () => {
   const bytes = encode(`${"plain ".repeat(1_000_000)}café au lait`, "windows-1252");
   expect((await decodeText(bytes))?.text.slice(-12)).toBe("café au lait");

@@ -2,7 +2,7 @@
 import type { DecodedText } from "./detect-encoding.ts";
 
 /**
- * Reads UTF-8, UTF-16 or Windows-1252, with LF and no byte order mark. Undefined for binary data.
+ * Reads UTF-8, UTF-16 or a Windows code page, with LF and no byte order mark. Undefined for binary data.
  * @param isMarkup HTML and XML can declare any encoding.
  */
 export async function decodeText(

@@ -4,8 +4,8 @@ import { concatBytes } from "@noble/hashes/utils.js";
 import { decode, encodingExists, getDecoder } from "iconv-lite/web";
 import { detect } from "jschardet";
 
-/** With more legacy encodings to choose from, the detector misreads short Western texts. */
-const textEncodings = ["utf-8", "utf-16-le", "utf-16-be", "windows-1252"];
+/** With more single-byte encodings to choose from, the detector misreads short Western texts. */
+const textEncodings = ["utf-8", "utf-16-le", "utf-16-be", "windows-1252", "cp932", "gb18030"];
 
 /** Windows writes the names in a zip archive in the system's DOS code page, without naming it. */
 const nameEncodings = ["cp850", "cp866", "cp932", "cp949", "gb18030", "big5hkscs"];
@@ -19,7 +19,7 @@ export interface DecodedText {
 }
 
 /**
- * UTF-8, UTF-16 or Windows-1252. Undefined for binary data.
+ * One of `textEncodings`. Undefined for binary data.
  * @param isMarkup HTML and XML can declare any encoding.
  */
 export function detectEncoding(bytes: Uint8Array, isMarkup = false): string | undefined {
