@@ -24,6 +24,7 @@ import { GroupHeading, RowLink, RowMenu } from "./row-parts.tsx";
 import { linesOf } from "./table-lines.ts";
 import { Totals } from "./totals.tsx";
 import { useRemembered } from "./use-remembered.ts";
+import { useReveal } from "./use-reveal.ts";
 import "./cards.css";
 
 export interface CardMoves {
@@ -47,14 +48,7 @@ export function CardList({ label, rows, groups, moves, revealed }: CardListProps
   const [first, setFirst] = useRemembered(`card ${source.note} ${view.id} ${label}`, 0);
   const restore = useEffectEvent(() => first > 0 && list.current?.scrollToIndex(first));
   useEffect(() => void restore(), []);
-  const at = revealed
-    ? lines.findIndex((line) => line.kind === "row" && line.row.id === revealed)
-    : -1;
-  const isHere = at >= 0;
-  const reveal = useEffectEvent(() => list.current?.scrollToIndex(at, { align: "nearest" }));
-  useEffect(() => {
-    if (isHere) reveal();
-  }, [revealed, isHere]);
+  useReveal(list, lines, revealed);
   if (lines.length === 0) return null;
   return (
     <div className="base-cards" role="list" aria-label={label}>

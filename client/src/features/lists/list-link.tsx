@@ -1,4 +1,4 @@
-/** The way to a list, from one of its rows or from a note that embeds it. */
+/** The way to a list, from a note that embeds it. */
 import type { ReactNode } from "react";
 import { Table } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";

@@ -12,7 +12,6 @@ import { CellEditor, type EditEnd, mayEdit, toggleCell } from "./cell-editor.tsx
 import { columnLabel } from "./labels.ts";
 import { listActions } from "./list-actions.ts";
 import { CellsContext, type NoteActions, useCells, useLists } from "./list-context.ts";
-import { ListLink } from "./list-link.tsx";
 import "./list-view.css";
 
 interface RowFormProps {
@@ -31,7 +30,6 @@ export function RowForm({ note, readOnly, notes }: RowFormProps): ReactNode {
   return (
     <CellsContext value={{ source: { note: list }, roster, actions, notes, readOnly }}>
       <section className="base-view base-form" aria-label={t("Properties")}>
-        <ListLink list={list} />
         <dl className="base-fields">
           {definition.columns
             // A formula has a value only in a view.

@@ -2,7 +2,8 @@
 /* oxlint-disable jsx-a11y/prefer-tag-over-role, jsx-a11y/click-events-have-key-events, jsx-a11y/interactive-supports-focus */
 import { type MouseEvent, type ReactNode, useMemo, useRef, useState } from "react";
 import { Maximize2, Plus } from "lucide-react";
-import { Virtualizer } from "virtua";
+import { Virtualizer, type VirtualizerHandle } from "virtua";
+import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { type Column, type ColumnType, type Row, titleColumn } from "../../model/lists/list.ts";
 import { shownTitle } from "../../model/note/note-labels.ts";
@@ -15,6 +16,7 @@ import { GroupHeading, RowLink, RowMenu } from "./row-parts.tsx";
 import { useCells, useView } from "./list-context.ts";
 import { type Line, linesOf } from "./table-lines.ts";
 import { TotalMenu, TotalValue } from "./totals.tsx";
+import { useReveal } from "./use-reveal.ts";
 import { type TableCursor, useTableCursor } from "./use-table-cursor.ts";
 import "./table-view.css";
 
@@ -41,7 +43,10 @@ export function TableView(): ReactNode {
     <TableLine key={line.key} line={line} index={index} cursor={cursor} onResize={setResized} />
   );
   const drawAt = (index: number): ReactNode => lines[index] && draw(lines[index], index);
-  const showLast = (): void => cursor.select({ line: lines.length - 1, column: 0 });
+  const [added, setAdded] = useState<DocumentId>();
+  const virtualizer = useRef<VirtualizerHandle>(null);
+  // The offset keeps the row clear of the totals.
+  useReveal(virtualizer, body, added, linePx);
   return (
     <>
       <div
@@ -59,6 +64,7 @@ export function TableView(): ReactNode {
         <div className="base-lines">
           {drawAt(0)}
           <Virtualizer
+            ref={virtualizer}
             data={body}
             scrollRef={grid}
             itemSize={linePx}
@@ -70,7 +76,7 @@ export function TableView(): ReactNode {
           {drawAt(lines.length - 1)}
         </div>
       </div>
-      <AddRow onAdded={showLast} />
+      <AddRow onAdded={setAdded} />
     </>
   );
 }
