@@ -215,6 +215,14 @@ test("a new list is edited by keyboard and paste, embedded in a note, and only r
     expect(await faultsOf(page)).toEqual([]);
   });
 
+  await test.step("deleting all of the note's text leaves its views", async () => {
+    await tab.editor.locator("> p").click();
+    await page.keyboard.type("Ask Ben");
+    for (const key of ["Control+A", "Backspace", "Backspace"]) await page.keyboard.press(key);
+    await expect(tab.editor.locator("> p")).toHaveText([""]);
+    await expect(button(page, "Calendar")).toBeVisible();
+  });
+
   await test.step("a view is embedded in a note, and edited there", async () => {
     await tab.newNote("Plan");
     await tab.type("/view");
