@@ -83,13 +83,13 @@ async function changeList(page: Page, rows: number, round: number) {
   const edit = await timed(page.locator(".base-editor"), "Enter", `${hours} bdi`, `${100 + round}`);
 
   await button("Sort").click();
-  await page.getByLabel("Order").selectOption("Descending");
+  await page.getByRole("combobox", { name: "Order" }).selectOption("Descending");
   const sort = await timed(button("Apply"), "click", `${firstRow} .base-name`, `Volunteer ${rows}`);
   await reset(/^Sort/);
 
   await button("Filter").click();
-  await page.getByLabel("Column").selectOption("Team");
-  await page.getByLabel("Value").selectOption("Kitchen");
+  await page.getByRole("combobox", { name: "Column" }).selectOption("Team");
+  await page.getByRole("combobox", { name: "Value" }).selectOption("Kitchen");
   const filter = await timed(button("Apply"), "click", `${firstRow} .base-name`, "Volunteer 2");
   await reset(/^Filter/);
   return { edit, sort, filter };

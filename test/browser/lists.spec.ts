@@ -32,8 +32,9 @@ async function command(page: Page, name: string): Promise<void> {
 
 async function addView(page: Page, layout: string, groupBy?: string): Promise<void> {
   await button(page, "New view").click();
-  await page.getByLabel("Layout").selectOption(layout);
-  if (groupBy !== undefined) await page.getByLabel("Group by").selectOption(groupBy);
+  await page.getByRole("combobox", { name: "Layout" }).selectOption(layout);
+  if (groupBy !== undefined)
+    await page.getByRole("combobox", { name: "Group by" }).selectOption(groupBy);
   await button(page, "Save").click();
   await expect(button(page, layout)).toHaveAttribute("aria-pressed", "true");
 }
@@ -60,15 +61,15 @@ test("an imported list is filtered, totalled and shown as a board, and offline c
       /Volunteers|Welcome/,
     ]);
     expect(await rows(page).count()).toBeLessThan(50);
-    await expect(page.getByText("this.file.path")).toBeHidden();
+    await expect(ana.tab.editor.locator("pre")).toBeHidden();
   });
 
   await test.step("she totals, filters and sorts", async () => {
     await choose(button(page, /^Total of Hours/), "Sum");
     await expect(button(page, /^Total of Hours/)).toContainText("Sum 1,350");
     await button(page, "Filter").click();
-    await page.getByLabel("Column").selectOption("Team");
-    await page.getByLabel("Value").selectOption("Kitchen");
+    await page.getByRole("combobox", { name: "Column" }).selectOption("Team");
+    await page.getByRole("combobox", { name: "Value" }).selectOption("Kitchen");
     expect(await faultsOf(page, { isUnderDialog: true })).toEqual([]);
     await button(page, "Apply").click();
     await expect(page.getByText("100 of 300 rows")).toBeVisible();
@@ -195,7 +196,7 @@ test("a new list is edited by keyboard and paste, embedded in a note, and only r
     const copied = `Sow\tIn progress\tAna\t${today}\t12\nWeed\tBlocked\t\t\tfree\n`;
     await page.keyboard.press("Home");
     await paste(copied);
-    await button(page, "Undo").click();
+    await button(page.locator(".notices"), "Undo").click();
     await expect(rows(page)).toHaveText([/^DigBlocked007$/]);
     await grid.focus();
     await paste(copied);
@@ -227,7 +228,7 @@ test("a new list is edited by keyboard and paste, embedded in a note, and only r
     await tab.newNote("Plan");
     await tab.type("/view");
     await page.getByRole("option", { name: "View of a list" }).click();
-    await expect(page.getByLabel("View", { exact: true })).toHaveText(/Table/);
+    await expect(page.getByRole("combobox", { name: "View" })).toHaveText(/Table/);
     await button(page, "Add").click();
     await expect(tab.editor).toBeFocused();
     await page.keyboard.type("Soon");
@@ -239,7 +240,7 @@ test("a new list is edited by keyboard and paste, embedded in a note, and only r
     expect(await faultsOf(page)).toEqual([]);
     await choose(button(page, "Options for Sow"), "Move to trash");
     await expect(rows(page)).toHaveCount(1);
-    await button(page, "Undo").click();
+    await button(page.locator(".notices"), "Undo").click();
     await expect(rows(page)).toHaveCount(2);
   });
 

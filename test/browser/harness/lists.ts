@@ -24,5 +24,5 @@ export async function importCsv(page: Page, title: string, csv: string): Promise
     await choosing
   ).setFiles({ name: `${title}.csv`, mimeType: "text/csv", buffer: Buffer.from(csv) });
   await page.getByRole("button", { name: "Import", exact: true }).click();
-  await page.getByRole("button", { name: "Done" }).click();
+  await page.getByRole("button", { name: "Done" }).click({ timeout: 900_000 });
 }

@@ -1,5 +1,5 @@
 /** The table layout: a grid with fixed headings and totals around virtualised rows. */
-/* oxlint-disable jsx-a11y/prefer-tag-over-role, jsx-a11y/click-events-have-key-events, jsx-a11y/interactive-supports-focus */
+/* oxlint-disable jsx-a11y/prefer-tag-over-role, jsx-a11y/click-events-have-key-events, jsx-a11y/no-static-element-interactions */
 import { type MouseEvent, type ReactNode, useMemo, useRef, useState } from "react";
 import { Maximize2, Plus } from "lucide-react";
 import { Virtualizer, type VirtualizerHandle } from "virtua";
@@ -32,6 +32,7 @@ function trackOf({ id, type }: Column, widthPx: number | undefined): string {
 
 export function TableView(): ReactNode {
   const { shown } = useView();
+  const { readOnly } = useCells();
   const { rows, groups, columns, view } = shown;
   const lines = useMemo(() => linesOf({ rows, groups }), [rows, groups]);
   const body = useMemo(() => lines.slice(1, -1), [lines]);
@@ -56,7 +57,7 @@ export function TableView(): ReactNode {
         tabIndex={0}
         aria-label={view.name}
         aria-rowcount={lines.length}
-        aria-readonly={useCells().readOnly}
+        aria-readonly={readOnly}
         aria-activedescendant={cursor.id}
         style={{ "--tracks": tracks.join(" ") } as React.CSSProperties}
         onKeyDown={cursor.onKeyDown}
