@@ -22,11 +22,16 @@ import "./table-view.css";
 
 /** The height of every line, as in table-view.css. */
 const linePx = 36;
-const narrowPx: Partial<Record<ColumnType, number>> = { number: 112, checkbox: 88, date: 120 };
+const leastPxByType: Partial<Record<ColumnType, number>> = {
+  text: 160,
+  number: 112,
+  checkbox: 88,
+  date: 120,
+};
 
 function trackOf({ id, type }: Column, widthPx: number | undefined): string {
   if (widthPx !== undefined) return `${widthPx}px`;
-  const leastPx = id === titleColumn ? 200 : (narrowPx[type] ?? 136);
+  const leastPx = id === titleColumn ? 200 : (leastPxByType[type] ?? 136);
   return `minmax(${leastPx}px, ${leastPx}fr)`;
 }
 
