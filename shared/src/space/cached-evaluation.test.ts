@@ -88,9 +88,8 @@ describe("the cached membership", () => {
     const { memo, cached } = start();
     const fieldsOf = (value: object | undefined) => Object.keys(value ?? {}).join(" ");
     expect([...memo.used.keys()][0]).toMatch(/^membership 1,/u);
-    expect(
-      [cached, cached.members.get(ben), cached.invites[0]].map(fieldsOf),
-    ).toMatchInlineSnapshot(`
+    expect([cached, cached.members.get(ben), cached.invites[0]].map(fieldsOf))
+      .toMatchInlineSnapshot(`
       [
         "founding spaceName members memberByReplica strangers reach revoked signers ranks onlyOwnersInvite endings words actEntries spokenAt invites owners heirs events proposals",
         "id keys role name since hasLeft removedBy namedBy through replicas",

@@ -41,7 +41,10 @@ export async function writeProbes(sim: Simulation): Promise<Probes> {
   for (const note of new Set(model.links.map((link) => link.note))) {
     const writer = writerIn(note.audience);
     if (writer === undefined || noteExists(model, note) !== "yes") continue;
-    probes.set(note, (await type(new Turn(sim, writer, new Prng(0)), note, { ignoresLock: true })).token);
+    probes.set(
+      note,
+      (await type(new Turn(sim, writer, new Prng(0)), note, { ignoresLock: true })).token,
+    );
   }
   return probes;
 }

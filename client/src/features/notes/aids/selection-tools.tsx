@@ -174,9 +174,11 @@ export function CommentTool({ editor, onComment }: Omit<SelectionToolsProps, "on
   return (
     <Floating editor={editor} {...range} side="above">
       <div className="selection-tools">
-        <Toolbar label={t("Selected text")}><IconButton label={t("Comment", { context: "verb" })} onPress={onComment}>
-          <MessageSquarePlus aria-hidden />
-        </IconButton></Toolbar>
+        <Toolbar label={t("Selected text")}>
+          <IconButton label={t("Comment", { context: "verb" })} onPress={onComment}>
+            <MessageSquarePlus aria-hidden />
+          </IconButton>
+        </Toolbar>
       </div>
     </Floating>
   );
