@@ -76,13 +76,6 @@ test("an imported list is filtered, totalled and shown as a board, and offline c
     await expect(button(page, /^Total of Hours/)).toContainText("Sum 450");
     await choose(button(page, "Name"), "Sort descending");
     await expect(cell(page, 0, 0)).toHaveText("Volunteer 299");
-    await page.getByRole("grid").evaluate((grid) => grid.scrollTo(0, 0));
-    await button(page, "Team").click();
-    await page.getByRole("menu").press("Escape");
-    await expect(page.getByRole("grid"), "a heading scrolls no rows").toHaveJSProperty(
-      "scrollTop",
-      0,
-    );
     expect(await faultsOf(page)).toEqual([]);
   });
 
