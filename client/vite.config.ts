@@ -82,7 +82,8 @@ function emojiData(): Plugin {
 const licenses = licensePlugins();
 
 /** These can wait for their imports. Listing those for preloading would enlarge the first load. */
-const backgroundJobs = /\/(?:deletion-plan|import-vault|export-space|copy-space|announce-edits)-/;
+const backgroundJobs =
+  /\/(?:deletion-plan|import-vault|export-space|copy-space|announce-edits|late-erasures|document-deletion|import-messages|lab-view)-/;
 
 let outDir = "";
 

@@ -22,7 +22,7 @@ const none: readonly Row[] = [];
 export function CalendarView(): ReactNode {
   const { view, definition, rows, roster, source, totals } = useView().shown;
   const today = isoDay(useNow(60_000));
-  const [day, setDay] = useRemembered(`day ${source.note} ${view.id}`, today);
+  const [day, setDay] = useRemembered(`day:${source.note}:${view.id}`, today);
   const [showsUndated, setShowsUndated] = useState(false);
   const column = definition.columns.find(({ id }) => id === view.dateColumn);
   const byDay = useMemo(

@@ -45,7 +45,7 @@ export function CardList({ label, rows, groups, moves, revealed }: CardListProps
   const { source, view } = useView().shown;
   const lines = useMemo(() => linesOf({ rows, groups }).slice(1, -1), [rows, groups]);
   const list = useRef<VirtualizerHandle>(null);
-  const [first, setFirst] = useRemembered(`card ${source.note} ${view.id} ${label}`, 0);
+  const [first, setFirst] = useRemembered(`card:${source.note}:${view.id}:${label}`, 0);
   const restore = useEffectEvent(() => first > 0 && list.current?.scrollToIndex(first));
   useEffect(() => void restore(), []);
   useReveal(list, lines, revealed);

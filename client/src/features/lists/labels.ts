@@ -68,12 +68,14 @@ const totalLabels = new Map<string, string>(
 /** A custom summary keeps its own name. */
 export const totalLabel = (kind: string): string => totalLabels.get(kind) ?? kind;
 
+// Untranslated: stored names.
 const ownTotals: Partial<Record<ColumnType, readonly TotalKind[]>> = {
   number: ["Sum", "Average", "Median", "Min", "Max", "Range", "Stddev"],
   date: ["Earliest", "Latest"],
   checkbox: ["Checked", "Unchecked"],
 };
 
+// Untranslated: stored names.
 export const totalsFor = (type: ColumnType): readonly TotalKind[] => [
   ...(ownTotals[type] ?? []),
   "Filled",

@@ -69,7 +69,7 @@ function WatchedView({
   const space = useSpace();
   const lists = useLists(space);
   const actions = useMemo(() => listActions(space, lists), [space, lists]);
-  const [chosen, setChosen] = useRemembered<Chosen>(`view ${note} ${block}`, { search: "" });
+  const [chosen, setChosen] = useRemembered<Chosen>(`view:${note}:${block}`, { search: "" });
   const [dialog, setDialog] = useState<ListDialog>();
   const state = useObservable(
     useMemo(() => lists.watch({ note, block }, chosen), [lists, note, block, chosen]),

@@ -36,7 +36,7 @@ export function useTableCursor(
 ): TableCursor {
   const cells = useCells();
   const { columns, list, source, view } = useView().shown;
-  const [at, setAt] = useRemembered(`cell ${source.note} ${view.id}`, {
+  const [at, setAt] = useRemembered(`cell:${source.note}:${view.id}`, {
     key: headLine.key,
     line: 0,
     column: 0,

@@ -30,7 +30,7 @@ export const muteEntry = (
   note: DocumentId,
   label = t("Mute changes"),
 ): MenuEntry => ({
-  id: `mute ${note}`,
+  id: `mute:${note}`,
   label,
   icon: <BellOff aria-hidden />,
   onAction: () => setMuted(space, note, true),
@@ -48,7 +48,7 @@ export function useMuteEntries(note: DocumentId): readonly MenuEntry[] {
   const isMuted = useMaybeObservable(unread?.muted)?.has(note) === true;
   if (isPrivate) return [];
   const unmute: MenuEntry = {
-    id: `mute ${note}`,
+    id: `mute:${note}`,
     label: t("Unmute changes"),
     icon: <Bell aria-hidden />,
     onAction: () => setMuted(space, note, false),

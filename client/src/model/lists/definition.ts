@@ -46,6 +46,7 @@ export function columnIdsFor(
 ): ColumnId[] {
   const taken = new Set([...reservedKeys.map(columnOfKey), ...used].map((id) => id.toLowerCase()));
   return columns.map(({ label }) => {
+    // Untranslated: a stored key.
     const words = label.normalize("NFC").match(/[\p{L}\p{N}][\p{L}\p{M}\p{N}_-]*/gu) ?? ["Column"];
     const stem = columnOfKey(Array.from(words.join(" ")).slice(0, keyLengthMax).join("").trim());
     let id = stem;

@@ -137,6 +137,7 @@ export interface Sort {
   readonly isDescending: boolean;
 }
 
+// Untranslated: stored names.
 export const totalKinds = [
   "Sum",
   "Average",

@@ -54,7 +54,7 @@ export function NotesPopover(opened: Opened): ReactNode {
     : [];
   if (mayWrite) {
     made.unshift({
-      id: "new list",
+      id: "new-list",
       label: t("New list"),
       icon: <Table aria-hidden />,
       onAction: () => newList(space, go),
