@@ -189,6 +189,12 @@ test("a new list is edited by keyboard and paste, embedded in a note, and only r
     await expect(cell(page, 0, 4)).toHaveText("007");
     for (const key of ["ArrowUp", "9", "Escape"]) await page.keyboard.press(key);
     await expect(cell(page, 0, 4)).toHaveText("007");
+    await page.keyboard.press("ArrowLeft");
+    await page.keyboard.type("2031-03-04\n");
+    await expect(cell(page, 0, 3)).toHaveText(/^(4 Mar|Mar 4,) 2031$/);
+    await page.keyboard.press("ArrowUp");
+    await page.keyboard.press("Delete");
+    await expect(cell(page, 0, 3)).toHaveText("");
   });
 
   await test.step("pasted cells overwrite and add rows, and a value that does not fit is marked", async () => {

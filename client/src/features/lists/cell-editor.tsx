@@ -1,7 +1,9 @@
 /** Edits one cell: in a text field, or in a popover of choices, members or conflicting values. */
 import { type ReactNode, type RefObject, useEffect, useEffectEvent, useRef } from "react";
+import { isMonthFirst } from "../../language/date-order.ts";
 import { t } from "../../language/t.ts";
 import { cellOf, valueFromText } from "../../model/lists/cells.ts";
+import { parseDate } from "../../model/lists/formats.ts";
 import type { CellValue, Column, Row } from "../../model/lists/list.ts";
 import { attention } from "../../ui/attention.ts";
 import { isComposing } from "../../ui/keys.ts";
@@ -42,14 +44,20 @@ export function CellEditor({ row, column, typed, anchor, onEnd }: CellEditorProp
   const close = (): void => onEnd("stay");
   const isPicked = ["choice", "choices", "member"].includes(column.type);
   if (values === undefined && !isPicked) {
-    const isDay = column.type === "date" && (cell.text === "" || cell.date?.length === 10);
+    const isDate = column.type === "date";
+    // The browser's date field would spread a typed `2027-03-04` over its own order of parts.
+    const isDay = isDate && typed === undefined && (cell.text === "" || cell.date?.length === 10);
+    const valueOf = (text: string): CellValue =>
+      isDate && typed !== undefined
+        ? (parseDate(text, column.format ?? (isMonthFirst() ? "mdy" : "dmy")) ?? text)
+        : valueFromText(text, column, roster);
     return (
       <TextEditor
         label={columnLabel(column)}
         text={isDay ? (cell.date ?? "") : cell.text}
-        typed={isDay ? undefined : typed}
+        typed={typed}
         kind={isDay ? "day" : column.type === "number" ? "number" : "text"}
-        onSave={(text) => save(valueFromText(text, column, roster))}
+        onSave={(text) => save(valueOf(text))}
         onEnd={onEnd}
       />
     );
@@ -115,8 +123,8 @@ function TextEditor({ label, text, typed, kind, onSave, onEnd }: TextEditorProps
     "aria-label": label,
     defaultValue: typed ?? text,
     onChange: ({ target }: React.ChangeEvent<Field>): void => {
-      // An incomplete date reads as an empty one.
-      draft.current = target.validity.badInput ? undefined : target.value;
+      // An incomplete date reads as an empty one, or has a year such as 0020.
+      draft.current = target.validity.valid ? target.value : undefined;
     },
     // The window's losing the focus, as to a date picker, does not end the edit.
     onBlur: (): void => (document.hasFocus() ? end("away") : save()),
@@ -133,7 +141,7 @@ function TextEditor({ label, text, typed, kind, onSave, onEnd }: TextEditorProps
       event.stopPropagation();
     },
   };
-  if (kind === "day") return <input {...field} type="date" max="9999-12-31" />;
+  if (kind === "day") return <input {...field} type="date" min="1000-01-01" max="9999-12-31" />;
   return (
     <textarea
       {...field}

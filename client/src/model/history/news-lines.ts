@@ -32,21 +32,15 @@ const addedLinesMax = 20;
 export const groupScope = (kind: "rows" | "imported" | "added", of: string | undefined): string =>
   `${kind}-${of ?? ""}`;
 
-/** The list of which the note is a row. */
-export function listOf(tree: NoteTree, note: DocumentId): DocumentId | undefined {
-  const parent = tree.parentOf(note);
-  return parent !== undefined && tree.get(parent)?.kind === "page" ? parent : undefined;
-}
-
 /** Newest first. */
 export function newsLines(tree: NoteTree, news: readonly NoteNews[]): NewsLine[] {
   const imported = new Set(news.filter(({ kind }) => kind === "imported").map(({ note }) => note));
   const added = Map.groupBy(
-    news.filter(({ kind, note }) => kind === "added" && listOf(tree, note) === undefined),
+    news.filter(({ kind, note }) => kind === "added" && tree.listOf(note) === undefined),
     ({ by }) => by[0],
   );
   const lineOf = ({ kind, note, by }: NoteNews): Pick<NewsLine, "kind" | "scope" | "note"> => {
-    const list = listOf(tree, note);
+    const list = tree.listOf(note);
     if (list !== undefined && !(kind === "imported" && imported.has(list)))
       return { kind: "rows", scope: groupScope("rows", list), note: list };
     if (

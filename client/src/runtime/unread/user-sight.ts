@@ -3,7 +3,7 @@ import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import { covers, seqOf, type VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { Space } from "../../engine/space.ts";
-import { groupScope, listOf } from "../../model/history/news-lines.ts";
+import { groupScope } from "../../model/history/news-lines.ts";
 import { everything, type SeenNotes } from "./seen-notes.ts";
 import type { TreeChange, TreeChanges } from "./tree-changes.ts";
 
@@ -72,7 +72,7 @@ export class UserSight {
   /** The vectors of every line that the note can be part of. */
   #dismissed(note: DocumentId): VersionVector[] {
     const added = this.#changes?.added.get(note);
-    const list = listOf(this.tree, note);
+    const list = this.tree.listOf(note);
     const scopes = [
       everything,
       note,
