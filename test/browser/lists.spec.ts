@@ -1,6 +1,7 @@
 import { expect, type Locator, type Page } from "@playwright/test";
 import { untilIdle } from "../support/idle.ts";
 import { faultsOf } from "./harness/accessibility.ts";
+import { moveNote } from "./harness/audiences.ts";
 import { importCsv, volunteersCsv } from "./harness/lists.ts";
 import { arrive, pairUp } from "./harness/people.ts";
 import { test } from "./harness/test.ts";
@@ -250,8 +251,8 @@ test("a new list is edited by keyboard and paste, embedded in a note, and only r
     await expect(rows(page)).toHaveCount(2);
   });
 
+  const { tab: reader } = await arrive(browser, relay, "Cleo");
   await test.step("a read-only member sorts without saving, and cannot edit", async () => {
-    const { tab: reader } = await arrive(browser, relay, "Cleo");
     await reader.join(await tab.invite({ role: "reader" }));
     await reader.openNote("Jobs");
     await choose(button(reader.page, "Name"), "Sort descending");
@@ -260,5 +261,16 @@ test("a new list is edited by keyboard and paste, embedded in a note, and only r
     await expect(reader.page.locator(".base-editor")).toHaveCount(0);
     await expect(button(reader.page, /^(New row|New view|Add column|Total of)/)).toHaveCount(0);
     await expect(cell(page, 0, 0)).toHaveText("Sow");
+  });
+
+  await test.step("an embedded view follows its list to fewer readers, and only for them", async () => {
+    await reader.openNote("Plan");
+    await expect(rows(reader.page)).toHaveCount(2);
+    await tab.openNote("Jobs");
+    await moveNote(tab, "Only me", /./);
+    await tab.openNote("Plan");
+    await expect(page.locator(".island-view")).toContainText(/Jobs.*Sow.*Weed/);
+    await expect(reader.editor).toContainText("This list is not shared with you");
+    await expect(rows(reader.page)).toHaveCount(0);
   });
 });

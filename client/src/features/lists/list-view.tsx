@@ -2,7 +2,7 @@
 import { type ReactNode, useMemo, useState } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
-import type { Problem, ViewSettings } from "../../model/lists/list.ts";
+import type { Definition, Problem, ViewSettings } from "../../model/lists/list.ts";
 import type { ShownView, ViewState } from "../../runtime/lists/api.ts";
 import { later, Meanwhile } from "../../ui/later.tsx";
 import { usePhone } from "../../ui/media.ts";
@@ -39,7 +39,13 @@ export interface ListViewProps {
   readonly notes: NoteActions;
   /** Takes an embedded view out of its note. */
   readonly onRemove?: (() => void) | undefined;
+  /** Set when a note of another audience embeds this list. */
+  readonly embedded?: { readonly view?: string | undefined };
+  /** Draws an embedded list that this space lacks, or else `missing`. */
+  readonly elsewhere?: (embeds: Embeds, missing: ReactNode) => ReactNode;
 }
+
+export type Embeds = NonNullable<Definition["embeds"]>;
 
 export function ListView(props: ListViewProps): ReactNode {
   return (
@@ -65,17 +71,24 @@ function WatchedView({
   readOnly: isNoteReadOnly,
   notes,
   onRemove,
+  embedded,
+  elsewhere,
 }: ListViewProps): ReactNode {
   const space = useSpace();
   const lists = useLists(space);
   const actions = useMemo(() => listActions(space, lists), [space, lists]);
-  const [chosen, setChosen] = useRemembered<Chosen>(`view:${note}:${block}`, { search: "" });
+  const [chosen, setChosen] = useRemembered<Chosen>(`view:${note}:${block ?? embedded?.view}`, {
+    view: embedded?.view,
+    search: "",
+  });
   const [dialog, setDialog] = useState<ListDialog>();
   const state = useObservable(
     useMemo(() => lists.watch({ note, block }, chosen), [lists, note, block, chosen]),
   );
   const holder = state.kind === "shown" ? state.source.note : note;
   const isLocked = useShown(space.catalog.tree, (tree) => tree.is("locked", holder));
+  if (state.kind === "missing" && state.embeds && elsewhere)
+    return elsewhere(state.embeds, <Unavailable state={state} />);
   if (state.kind !== "shown") return <Unavailable state={state} />;
 
   const { source, roster, view, list } = state;
@@ -103,7 +116,7 @@ function WatchedView({
   return (
     <CellsContext value={{ source, roster, actions, notes, readOnly }}>
       <ViewContext value={open}>
-        {list !== undefined && list !== note && <ListLink list={list} />}
+        {list !== undefined && (list !== note || embedded) && <ListLink list={list} />}
         <ListToolbar search={chosen.search} onSearch={(search) => setChosen({ ...chosen, search })}>
           <ListMenu onRemove={onRemove} />
         </ListToolbar>
@@ -188,7 +201,9 @@ function Unavailable({ state }: { readonly state: Exclude<ViewState, ShownView> 
       );
     case "missing":
       return (
-        <p className="base-note">{t("This list is not available here, or has not arrived yet.")}</p>
+        <p className="base-note">
+          {t("This list is not shared with you, is in the trash, or has not arrived yet.")}
+        </p>
       );
     case "failed":
       return (

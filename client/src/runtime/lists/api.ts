@@ -46,8 +46,9 @@ export interface ShownView extends ViewResult {
 
 export type ViewState =
   | ShownView
-  /** `missing`: the block or its list does not exist here, is embedded from the trash, or is not the user's to read. */
-  | { readonly kind: "reading" | "missing" | "failed" }
+  | { readonly kind: "reading" | "failed" }
+  /** The block or its list does not exist in this space, is embedded from the trash, or is not the user's to read. */
+  | { readonly kind: "missing"; readonly embeds?: Definition["embeds"] }
   /** The YAML cannot be read. `reason` is a translated sentence. */
   | { readonly kind: "invalid"; readonly reason: string };
 

@@ -65,7 +65,11 @@ export function watchView(
           kind: block,
           reason: t("The settings of this view are not valid YAML, or are too long."),
         };
-      if (typeof block === "string") return { kind: block };
+      if (block === "reading") return { kind: block };
+      if (block === "missing") {
+        const own = reader.definitionOf(source);
+        return { kind: block, embeds: typeof own === "string" ? undefined : own.embeds };
+      }
       const {
         definition,
         query,
