@@ -273,4 +273,15 @@ test("a new list is edited by keyboard and paste, embedded in a note, and only r
     await expect(reader.editor).toContainText("This list is not shared with you");
     await expect(rows(reader.page)).toHaveCount(0);
   });
+
+  await test.step("deleting a list permanently leaves none of its rows", async () => {
+    await page.locator(".base-origin").click();
+    await choose(button(page, "Note options"), "Move to trash");
+    await page.getByRole("link", { name: "Trash" }).last().click();
+    await button(page, "Delete Jobs permanently").click();
+    await expect(page.getByRole("dialog")).toContainText("files of 3 notes");
+    await button(page, "Delete permanently").click();
+    await expect(page.getByText("The trash is empty.")).toBeVisible();
+    await expect(page.locator("[data-note]", { hasText: /Sow|Weed/ })).toHaveCount(0);
+  });
 });

@@ -117,6 +117,23 @@ it("a folder that holds a locked note stays out of the trash", async () => {
   expect(listing(ana.space)).toEqual(["Rules", "Rules/Pay*", "Loose"]);
 });
 
+it("a note whose lock crossed its trashing is not deleted permanently until it is unlocked", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const { pay } = await handbook(ana);
+  await idle(ana, ben);
+  await ben.tab.app.setOffline(true);
+  await ben.space.catalog.trashNote(pay.note, true);
+  await lock(ana, pay.note);
+  await ben.tab.app.setOffline(false);
+  await idle(ana, ben);
+  const plan = await ana.tab.app.sharing.planDeletion(pay.space, [pay.note]);
+  await expect(plan.run()).rejects.toThrow(NoteLocked);
+  expect(await linesOf(ana, pay)).toEqual(["100"]);
+  await unlock(ana, pay.note);
+  await plan.run();
+  expect(ana.space.catalog.deleted.get()).toContain(pay.note);
+});
+
 it("only an owner, or the member who locked a note, can unlock it", async () => {
   const people = await together(world, "Ana", "Ben", "Cy");
   const [ana, ben, cy] = people;

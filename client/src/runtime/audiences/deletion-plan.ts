@@ -4,6 +4,7 @@
  */
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
+import { checkUnlocked } from "../api/note-locked.ts";
 import { type DeletionPlan, type PlannedOriginal, SharingRefused } from "./sharing-api.ts";
 import { type NoteRef, siblingsOf } from "./note-ref.ts";
 import type { Space } from "../../engine/space.ts";
@@ -50,6 +51,7 @@ export async function planDeletion(
     })),
     isComplete: traces.every(({ isComplete }) => isComplete),
     async run() {
+      for (const note of notes) checkUnlocked(space.catalog.tree.get(), note);
       // Delete the originals first: after an interruption, the remaining ones can still be traced
       // from the note.
       const trashed = due.filter((one) => fateOf(one) === "deleted");

@@ -2,7 +2,7 @@
 import type { Note } from "../model/model.ts";
 import { counts } from "../model/rules.ts";
 import { all, any, holds, surelyIf, type Verdict } from "../model/verdict.ts";
-import { type Feature, mostlyOwners, type Turn } from "../turn.ts";
+import { type Feature, mostlyOwners, skipUnless, type Turn } from "../turn.ts";
 import { withMessage } from "./chat.ts";
 import { listedNotes, pickNote, setTrashed } from "./notes.ts";
 
@@ -11,6 +11,8 @@ export async function deleteNote(turn: Turn, note: Note): Promise<void> {
     turn.app.sharing.planDeletion(note.place.space, [note.place.note]),
     "yes",
   );
+  // The trash does not offer a note whose lock crossed its trashing.
+  skipUnless(!turn.space(note.audience).catalog.tree.get().is("locked", note.place.note));
   const isAllowed = turn.space(note.audience).deletion.isAllowed.get();
   // The originals are deleted first, so a refusal can come after some are gone.
   const act = turn.did(`deletes ${note.title} in ${note.audience.name}`);

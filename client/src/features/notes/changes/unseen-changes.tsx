@@ -17,6 +17,7 @@ import { useMaybeObservable, useObservable, useShown } from "../../../ui/observa
 import { useSpace } from "../../common/app-context.ts";
 import { changesRequest } from "../../unread/changes-request.ts";
 import { actionText, sizeTexts } from "../../unread/note-news-text.ts";
+import { chosenToEdit } from "../reading.ts";
 import { ShownText } from "./shown-text.tsx";
 import "./unseen-changes.css";
 
@@ -28,6 +29,8 @@ export function ChangedWhileAway({ note }: { readonly note: DocumentId }): React
     changesRequest.get() === note ? "shown" : "offered",
   );
   useEffect(() => changesRequest.set(undefined), []);
+  // The changes stand in place of the text that the user has chosen to edit.
+  useEffect(() => chosenToEdit.subscribe(() => setStep("done")), []);
   useObservable(space.members);
   if (changes === undefined || step === "done") return null;
   const authors = space.people.authors();

@@ -32,7 +32,7 @@ export function LockNews({ note }: { readonly note: DocumentId }): ReactNode {
   const me = members.find(({ isMe }) => isMe)?.id;
   const isAllowed = !isGuest && me !== undefined && mayUnlock(holder, me, role);
   const nameOf = (member: MemberId | undefined): string =>
-    members.find(({ id }) => id === member)?.name ?? t("Somebody");
+    space.people.authors().find(({ id }) => id === member)?.name || t("Somebody");
   return (
     <>
       <div className="note-news lock-news">

@@ -9,6 +9,7 @@ import { useMayWrite } from "../../common/may-write.ts";
 import { useObservable } from "../../../ui/observable.ts";
 import { later, Meanwhile } from "../../../ui/later.tsx";
 import type { Deletion } from "./delete-dialog.tsx";
+import { erasableNotes } from "./erasable-notes.ts";
 import { flaggedRows } from "./flagged-rows.ts";
 import { noteLabel } from "../../../model/note/note-labels.ts";
 import { formatNames } from "../../../language/formatting.ts";
@@ -29,7 +30,8 @@ export function TrashView() {
   const mayDelete = useObservable(space.deletion.isAllowed);
   const [deletion, setDeletion] = useState<Deletion>();
   const moved = useObservable(space.deletion.awaitingOwner);
-  const all = rows.map(({ note }) => note.id);
+  const erasable = erasableNotes(tree);
+  const all = [...erasable];
   return (
     <>
       {deletion !== undefined && mayDelete && (
@@ -41,7 +43,7 @@ export function TrashView() {
         <Trash2 className="bar-icon" aria-hidden />
         <h1 className="bar-title">{t("Trash")}</h1>
         <span className="bar-space" />
-        {mayDelete && rows.length > 0 && (
+        {mayDelete && all.length > 0 && (
           <Button
             size="small"
             onPress={() => setDeletion({ title: t("Empty the trash?"), notes: all })}
@@ -83,6 +85,9 @@ export function TrashView() {
                     <FileText className="bar-icon" aria-hidden />
                   )}
                   <bdi className="row-label">{name}</bdi>
+                  {tree.is("locked", id) && (
+                    <span className="text-aside">{t("Locked", { context: "note" })}</span>
+                  )}
                   {mayWrite && (
                     <Button
                       size="small"
@@ -99,7 +104,7 @@ export function TrashView() {
                       {t("Restore")}
                     </Button>
                   )}
-                  {mayDelete && (
+                  {mayDelete && erasable.has(id) && (
                     <IconButton
                       label={t("Delete {name} permanently", { name })}
                       onPress={() =>
