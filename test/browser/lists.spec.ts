@@ -215,6 +215,21 @@ test("a new list is edited by keyboard and paste, embedded in a note, and only r
     await expect(cell(page, 1, 1)).toHaveText("Waiting");
   });
 
+  await test.step("a removed column's values stay visible in their rows, and it can be restored", async () => {
+    await choose(button(page, "Cost"), "Remove column");
+    await expect(button(page, "Cost")).toHaveCount(0);
+    await cell(page, 0, 0).click();
+    await page.keyboard.press("Alt+Enter");
+    await expect(page.getByRole("region", { name: "Properties" })).toContainText(
+      /not in a column:Cost12$/,
+    );
+    await tab.openNote("Jobs");
+    await choose(button(page, "View options"), "Columns");
+    await button(page, "Restore Cost").click();
+    await button(page, "Done").click();
+    await expect(cell(page, 0, 4)).toHaveText("12");
+  });
+
   await test.step("a calendar shows the rows on their days", async () => {
     await addView(page, "Calendar");
     await expect(page.locator(".month-day", { hasText: "Sow" })).toHaveCount(1);

@@ -7,11 +7,12 @@ import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { ColumnHeading } from "./column-heading.tsx";
 import { columnLabel } from "./labels.ts";
-import { useView } from "./list-context.ts";
+import { useCells, useView } from "./list-context.ts";
 import { TotalMenu } from "./totals.tsx";
 
 export function ColumnsDialog({ onClose }: { readonly onClose: () => void }): ReactNode {
   const { shown, setView, showDialog } = useView();
+  const { actions, source } = useCells();
   const visible = shown.columns.map(({ id }) => id);
   const hidden = shown.definition.columns.filter(({ id }) => !visible.includes(id));
   const toggle = (id: string): void =>
@@ -33,6 +34,22 @@ export function ColumnsDialog({ onClose }: { readonly onClose: () => void }): Re
               />
               <ColumnHeading column={column} />
               <TotalMenu column={column} />
+            </li>
+          ))}
+          {shown.definition.removed.map((column) => (
+            <li key={column.id} className="base-column-line">
+              <del className="base-text" dir="auto">
+                {columnLabel(column)}
+              </del>
+              <Button
+                size="small"
+                label={t("Restore {name}", { name: columnLabel(column) })}
+                onPress={() =>
+                  void actions.change(source, { kind: "restore column", column: column.id })
+                }
+              >
+                {t("Restore")}
+              </Button>
             </li>
           ))}
         </ul>

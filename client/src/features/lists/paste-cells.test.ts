@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { Roster } from "../../model/chat/roster.ts";
 import type { Column, Row } from "../../model/lists/list.ts";
-import { planPaste } from "./paste-cells.ts";
+import { newChoices, planPaste } from "./paste-cells.ts";
 
 const column = (id: string, isComputed = false): Column => ({
   id,
@@ -39,4 +39,13 @@ it("refuses a block that would lose a cell", () => {
   expect(planPaste([["a", "b", "c"]], target)).toBeUndefined();
   expect(planPaste([["a"]], { ...target, columns: [column("formula.f", true)] })).toBeUndefined();
   expect(planPaste([["a"], ["b"]], { ...target, list: undefined })).toBeUndefined();
+});
+
+it("adds each pasted value that a column of choices lacks, under its stored name", () => {
+  const choices = [{ value: "Open", label: "To do" }];
+  const columns = [column("file.name"), { ...column("note.a"), type: "choices" as const, choices }];
+  const block = [["Sow", "To do, Late"], ["Weed", "Late"], ["Dig"]];
+  expect(newChoices(block, { ...target, columns })).toEqual([
+    { kind: "retype column", column: "note.a", type: "choices", choices: ["Late"] },
+  ]);
 });

@@ -3,7 +3,12 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import type { Roster } from "../../model/chat/roster.ts";
 import { cellOf, valueFromText } from "../../model/lists/cells.ts";
-import { type Column, type Row, titleColumn } from "../../model/lists/list.ts";
+import {
+  type Column,
+  type DefinitionChange,
+  type Row,
+  titleColumn,
+} from "../../model/lists/list.ts";
 import type { CellEdit, NewRow } from "../../runtime/lists/api.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { showNotice } from "../../ui/notices.tsx";
@@ -58,6 +63,18 @@ export function planPaste(block: Block, target: PasteTarget): PastePlan | undefi
   };
 }
 
+/** Adds the pasted values that columns of choices do not offer yet. */
+export function newChoices(block: Block, { columns, roster }: PasteTarget): DefinitionChange[] {
+  return columns.flatMap((column, at) => {
+    const { id, type, isUntyped } = column;
+    if (isUntyped || (type !== "choice" && type !== "choices")) return [];
+    const pasted = block.flatMap((texts) => valueFromText(texts[at] ?? "", column, roster));
+    const known = new Set(["", ...column.choices.map(({ value }) => value)]);
+    const choices = [...new Set(pasted).difference(known)];
+    return choices.length > 0 ? [{ kind: "retype column", column: id, type, choices }] : [];
+  });
+}
+
 export async function pasteCells(
   block: Block,
   target: PasteTarget,
@@ -76,6 +93,8 @@ export async function pasteCells(
   // New rows come first, because the list may be too full for them.
   const added = list && plan.added.length > 0 ? await actions.addRows(list, plan.added) : [];
   if (added === undefined || !(await actions.setCells(plan.edits))) return;
+  if (list !== undefined)
+    for (const change of newChoices(block, target)) await actions.change({ note: list }, change);
   const undo = (): void =>
     attempt(
       Promise.all([actions.setCells(plan.undo), actions.removeRows(added)]),

@@ -3,6 +3,7 @@ import { type ReactNode, useId, useMemo, useRef, useState } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { cellOf } from "../../model/lists/cells.ts";
+import { otherColumnsOf } from "../../model/lists/definition.ts";
 import { type Column, type Row, titleColumn } from "../../model/lists/list.ts";
 import { focusWhenFree } from "../../ui/focus-when-free.ts";
 import { useObservable } from "../../ui/observable.ts";
@@ -27,6 +28,8 @@ export function RowForm({ note, readOnly, notes }: RowFormProps): ReactNode {
   const form = useObservable(useMemo(() => lists.watchRow(note), [lists, note]));
   if (typeof form === "string") return null;
   const { list, definition, row, roster } = form;
+  // The form stands for the note's properties, all of which its guests and exports get.
+  const others = otherColumnsOf(row, definition);
   return (
     <CellsContext value={{ source: { note: list }, roster, actions, notes, readOnly }}>
       <section className="base-view base-form" aria-label={t("Properties")}>
@@ -40,6 +43,16 @@ export function RowForm({ note, readOnly, notes }: RowFormProps): ReactNode {
               <Field key={column.id} row={row} column={column} />
             ))}
         </dl>
+        {others.length > 0 && (
+          <>
+            <p className="base-note">{t("This row also has values that are not in a column:")}</p>
+            <dl className="base-fields">
+              {others.map((column) => (
+                <Field key={column.id} row={row} column={column} />
+              ))}
+            </dl>
+          </>
+        )}
       </section>
     </CellsContext>
   );

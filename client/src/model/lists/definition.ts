@@ -186,6 +186,7 @@ export function readDefinition(yaml: string): Definition | undefined {
   const list = textIn(base.get("list"));
   return {
     columns: ids.map((id) => columnOf(id, properties.get(id))),
+    removed: declared.filter((id) => !exists(id)).map((id) => columnOf(id, properties.get(id))),
     views,
     filters: filters.filter((filter) => filter !== listFilter),
     formulas,
@@ -194,6 +195,14 @@ export function readDefinition(yaml: string): Definition | undefined {
     root: textIn(base.get("root")) || undefined,
     ...(list && { embeds: { list, view: textIn(base.get("view")) || undefined } }),
   };
+}
+
+/** Columns for the values of a row that its list does not show. */
+export function otherColumnsOf(row: Row, { columns, removed }: Definition): Column[] {
+  return [...row.cells]
+    .filter(([id, value]) => value.length > 0 || row.conflicts.has(id))
+    .filter(([id]) => !columns.some((column) => column.id === id))
+    .map(([id]) => removed.find((column) => column.id === id) ?? columnOf(id));
 }
 
 /** The definition of a note that has rows but no block: a column for each of their properties. */

@@ -185,6 +185,8 @@ export interface View extends ViewSettings {
 export interface Definition {
   /** All columns, including hidden ones. The title is first. */
   readonly columns: readonly Column[];
+  /** Removed columns, whose values the rows keep. */
+  readonly removed: readonly Column[];
   /** At least one. */
   readonly views: readonly View[];
   /** The filters of all views. */
