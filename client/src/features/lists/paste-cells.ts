@@ -70,7 +70,7 @@ export function newChoices(block: Block, { columns, roster }: PasteTarget): Defi
     if (isUntyped || (type !== "choice" && type !== "choices")) return [];
     const pasted = block.flatMap((texts) => valueFromText(texts[at] ?? "", column, roster));
     const known = new Set(["", ...column.choices.map(({ value }) => value)]);
-    const choices = [...new Set(pasted).difference(known)];
+    const choices = [...new Set(pasted)].filter((value) => !known.has(value));
     return choices.length > 0 ? [{ kind: "retype column", column: id, type, choices }] : [];
   });
 }
