@@ -145,6 +145,13 @@ for (const [name, orientation] of Object.entries(orientations)) {
     const extras: Record<string, object> = {
       token: { relay: relay.origin },
       compared: { link: "" },
+      pdf: { file: { name: "Minutes.pdf", object: { size: 200_000_000 } } },
+      ...Object.fromEntries(
+        ["move", "tag", "trash", "export"].map((verb) => [
+          `${verb} notes`,
+          { notes: [note], audience: space },
+        ]),
+      ),
     };
     for (const [method, file] of [
       ["show", "dialogs.tsx"],
