@@ -203,6 +203,7 @@ test("a new list is edited by keyboard and paste, embedded in a note, and only r
     const copied = `Sow\tIn progress\tAna\t${today}\t12\nWeed\tBlocked\t\t\tfree\n`;
     await page.keyboard.press("Home");
     await paste(copied);
+    await expect(page.locator(".notices")).toContainText("2 rows changed.");
     await button(page.locator(".notices"), "Undo").click();
     await expect(rows(page)).toHaveText([/^DigBlocked007$/]);
     await grid.focus();

@@ -141,6 +141,8 @@ for (const [name, orientation] of Object.entries(orientations)) {
 
     await page.goto(`${relay.origin}/#/s/${space}/n/${note}`);
     await expect(tab.editor).toBeVisible();
+    // Over a button, the pointer would open a tooltip, which takes the first Escape.
+    await page.mouse.move(0, 0);
     const subjects = { space, note, channel, name: "Laptop", message: "" };
     const extras: Record<string, object> = {
       token: { relay: relay.origin },
