@@ -67,6 +67,8 @@ test("pending pastes and files are added to a note after the user switches to an
   await expect(tab.composer).toBeVisible();
   await page.goBack();
   await expect(tab.noteLevel).toHaveText("Saving");
+  // The toolbar appears when one edits.
+  await tab.editor.focus();
   await choose(page, "Image or file", "four.txt");
   await tab.newNote("Rows");
   expect(await asksBeforeClosing(page)).toBe(true);

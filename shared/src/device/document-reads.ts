@@ -19,6 +19,8 @@ import {
   updatesAfter,
 } from "./tail-rows.ts";
 
+const tailsPerRead = 250;
+
 export class DocumentReads {
   readonly #kv: Kv;
 
@@ -48,7 +50,15 @@ export class DocumentReads {
 
   /** The uncompacted updates of every CRDT document, measured to decide which to compact. */
   async tails(space: SpaceTag): Promise<readonly TailLength[]> {
-    return this.#kv.read([stores.documents, stores.pending], (tx) => tailLengths(tx, space));
+    const tails: TailLength[] = [];
+    // In pages, because every edit waits for a running read.
+    for (;;) {
+      const page = await this.#kv.read([stores.documents, stores.pending], (tx) =>
+        tailLengths(tx, space, tails.at(-1)?.document ?? "", tailsPerRead),
+      );
+      tails.push(...page);
+      if (page.length < tailsPerRead) return tails;
+    }
   }
 
   /** The parts of an installed snapshot that have not arrived yet. */

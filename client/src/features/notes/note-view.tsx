@@ -114,6 +114,11 @@ function ExistingNote({ id }: { readonly id: DocumentId }) {
   useEffect(() => (isLooking ? undefined : note?.cover()), [note, isLooking]);
   const reading = useReading(id, row, note);
   const isLocked = useShown(space.catalog.tree, (tree) => tree.is("locked", id));
+  const hasRows = useShown(space.catalog.tree, (tree) => tree.childrenOf(id).length > 0);
+  useEffect(() => {
+    // The rows load while the note opens. The view reports a failure when it asks again.
+    if (hasRows) void Promise.allSettled([space.lists(), import("./list-parts.tsx")]);
+  }, [space, hasRows]);
   if (opening.kind === "failed") throw opening.error;
   return (
     <>
