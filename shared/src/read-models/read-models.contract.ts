@@ -1,5 +1,6 @@
 /** Tests how entries are projected into read models, over every `Kv` a device may run on. */
 import { afterEach, describe, expect, test } from "vitest";
+import type { DocumentId } from "../id/id.ts";
 import { type OrderKey, orderKey } from "../crdt/order-key.ts";
 import { segmentLimits } from "../chat/segment.ts";
 import { DeviceLog } from "../device/device-log.ts";
@@ -410,6 +411,15 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         expect(updates.map(({ nonce }) => nonce)).toEqual(nonces);
         // Neither entry recorded a time.
         expect(updates.map(({ timeMs }) => timeMs)).toEqual([undefined, undefined]);
+      });
+
+      test("lists every document once, over several reads", async () => {
+        const device = await leader();
+        const ids = Array.from({ length: 260 }, (_, at) => at.toString(16).padStart(16, "0"));
+        for (const id of ids)
+          await device.apply(told.write(ana, id as DocumentId, [noteUpdate("words")]));
+        const tails = await device.models.documents.tails(space);
+        expect(tails.map(({ document }) => document)).toEqual(ids);
       });
 
       test("keeps updates in the order in which they were applied, over many rows", async () => {
