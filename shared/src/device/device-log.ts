@@ -358,7 +358,7 @@ class LogAppender {
     if (run.first > to + 1) return { kind: "gap", to };
     if (this.#head === undefined) {
       if (to === 0 && !equalBytes(run.previous, zeroHash)) {
-        throw new Error(`a log's first run, from seq ${run.first}, has a nonzero previous hash`);
+        throw new Error(`a first run, from seq ${run.first}, has a previous hash`);
       }
     } else if (!(await this.#continuedBy(run, this.#head))) {
       return { kind: "fork", head: headOf(this.#replica, this.#head) };

@@ -15,11 +15,10 @@ import {
   type DocumentState,
   type TailLength,
   tailLengths,
+  tailsPerRead,
   type TailUpdate,
   updatesAfter,
 } from "./tail-rows.ts";
-
-const tailsPerRead = 250;
 
 export class DocumentReads {
   readonly #kv: Kv;
@@ -54,7 +53,7 @@ export class DocumentReads {
     // In pages, because every edit waits for a running read.
     for (;;) {
       const page = await this.#kv.read([stores.documents, stores.pending], (tx) =>
-        tailLengths(tx, space, tails.at(-1)?.document ?? "", tailsPerRead),
+        tailLengths(tx, space, tails.at(-1)?.document),
       );
       tails.push(...page);
       if (page.length < tailsPerRead) return tails;

@@ -186,15 +186,15 @@ export async function updatesAfter(
   return { updates, upTo: row.last };
 }
 
-/** At most `limit` documents, in order, whose ids follow `after`. */
-export async function tailLengths(
-  tx: Reading,
-  space: SpaceTag,
-  after: string,
-  limit: number,
-): Promise<TailLength[]> {
-  const from = [space, `${after}0`];
-  const rows = await tx.range(stores.documents, { ...beginningWith(space), from, limit });
+export const tailsPerRead = 250;
+
+/** The first `tailsPerRead` documents whose ids follow `after`. */
+export async function tailLengths(tx: Reading, space: SpaceTag, after = ""): Promise<TailLength[]> {
+  const rows = await tx.range(stores.documents, {
+    ...beginningWith(space),
+    from: [space, `${after}0`],
+    limit: tailsPerRead,
+  });
   return Promise.all(
     rows.map(async ({ key, value }) => {
       const { last, snapshot, bytes, changedMs, snapshotBytes } = value as DocumentRow;

@@ -415,6 +415,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
 
       test("lists every document once, over several reads", async () => {
         const device = await leader();
+        const told = new TestSpace();
         const ids = Array.from({ length: 260 }, (_, at) => at.toString(16).padStart(16, "0"));
         for (const id of ids)
           await device.apply(told.write(ana, id as DocumentId, [noteUpdate("words")]));

@@ -84,7 +84,7 @@ export class Account {
     const identity = await this.#record.rename(name);
     if (identity === undefined)
       // Untranslated: an error for developers.
-      throw new Error("The user cannot be renamed before this device has an identity.");
+      throw new Error("This device has no identity yet.");
     this.identity.set(identity);
     this.#device.tabs.post({ kind: "records" });
     this.#link.wish({ kind: "name", name });
@@ -121,7 +121,7 @@ export class Account {
     const personal = this.#held.personal.get();
     if (personal === undefined)
       // Untranslated: an error for developers.
-      throw new Error("Settings cannot be changed before this device has an identity.");
+      throw new Error("This device has no identity yet.");
     if (value === "" || !/^device\/\w+\/out$/u.test(key)) return personal.set(key, value);
     const { setSigned } = await import("../devices/signed-settings.ts");
     const { removeOther } = await import("../devices/removal-lock.ts");
