@@ -148,9 +148,7 @@ export class ProjectingStore extends DeviceLog implements DeviceStore {
       const last = outcomes.at(-1);
       const fit = outcomes.every((outcome) => outcome.kind === "held" && outcome.news);
       if (last?.kind !== "held" || !fit) {
-        throw new Error(
-          `an own run from seq ${first.first} after ${base.head?.to ?? 0} does not fit`,
-        );
+        throw new Error(`an own run from seq ${first.first} does not fit`);
       }
       const row: WriterRow = { lamport, named };
       tx.put(stores.writers, [space, replica], row);

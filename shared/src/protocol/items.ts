@@ -120,7 +120,7 @@ function assertRun(first: number, entries: readonly Pick<Entry, "body">[]): void
     bodyBytes <= limits.runBytesMax;
   if (!fits) {
     throw new RangeError(
-      `A run of ${entries.length} entries and ${bodyBytes} bytes from ${first} is out of range.`,
+      `A run of ${entries.length} entries and ${bodyBytes} bytes is out of range.`,
     );
   }
 }

@@ -418,7 +418,8 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         const told = new TestSpace();
         const ids = Array.from({ length: 260 }, (_, at) => at.toString(16).padStart(16, "0"));
         for (const id of ids)
-          await device.apply(told.write(ana, id as DocumentId, [noteUpdate("words")]));
+          told.write(ana, id as DocumentId, [noteUpdate("words", told.distance(ana))]);
+        await device.apply(...told.entries);
         const tails = await device.models.documents.tails(space);
         expect(tails.map(({ document }) => document)).toEqual(ids);
       });
