@@ -33,7 +33,13 @@ beforeEach(async () => {
     <AppNavigationContext value={{ app } as AppNavigation}>
       <SpaceContext
         value={
-          { tag: "garden" as SpaceTag, name: new Cell("Garden"), importNotes } as unknown as Space
+          {
+            tag: "garden" as SpaceTag,
+            name: new Cell("Garden"),
+            members: new Cell([]),
+            people: { authors: () => [] },
+            importNotes,
+          } as unknown as Space
         }
       >
         <ImportDialog onClose={() => {}} />
