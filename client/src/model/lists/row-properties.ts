@@ -112,7 +112,7 @@ export function withCells(blocks: readonly string[], cells: Cells): string[] | u
     const before = stored.get(columnOfKey(key)) ?? [""];
     if (JSON.stringify(before) === JSON.stringify([value.length > 0 ? value : ""])) continue;
     const old = entries.flat().filter((entry) => entry.key === key);
-    // Write anew even if a value is only chosen. Otherwise two members who choose differently
+    // Write again even if a value is only chosen. Otherwise two members who choose differently
     // would each delete the value that the other keeps.
     const remarks = old.map((entry) => remarksIn(entry.text, key)).join("");
     let text = entryOf(key, value);

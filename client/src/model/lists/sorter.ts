@@ -13,7 +13,7 @@ interface Placed<Item> {
   index: number;
 }
 
-/** With more changed items than this, sorting anew is faster than inserting each. */
+/** With more changed items than this, sorting again is faster than inserting each. */
 const insertedMax = 100;
 
 /** Code units in this text are mostly in the order of the language, and are compared quickly. */
