@@ -267,7 +267,7 @@ export async function readDevice(kv: Kv, version: number): Promise<unknown> {
       kept: await readStoredVersions(kv, space, documents.note),
       text: await versionText(kv, space, documents.note, 1),
     },
-    words: version >= 14 && {
+    words: version >= 15 && {
       messages: await new SearchIndexStore(kv, space).stretches(documents.channel, 9, 9),
       notes: await new SearchIndexStore(kv, space).notes([documents.note]),
     },

@@ -126,7 +126,7 @@ describe("the schema", () => {
     }
   });
 
-  test.each([10, 11, 12, 13])(
+  test.each([10, 11, 12, 13, 14])(
     "drops the stored search index when migrating from version %i",
     async (version) => {
       await leave(version);

@@ -118,9 +118,10 @@ export const migrations: readonly Migration[] = [
     migrate: clearSearchIndex,
   },
   {
-    // Protocol version 2. No row changes, but the upgrade closes the database in older tabs.
+    // Protocol version 2, for which the upgrade closes the database in older tabs. Search now
+    // stores the authors of imported messages, so its cache is rebuilt.
     version: 15,
-    migrate() {},
+    migrate: clearSearchIndex,
   },
 ];
 

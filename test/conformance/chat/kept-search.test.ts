@@ -4,6 +4,8 @@
  */
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import * as Y from "yjs";
+import { importedHeader } from "@skein/client/model/chat/imported.ts";
+import type { MessageTerms } from "@skein/client/model/search/message-scan.ts";
 import { SpaceSearch } from "@skein/client/runtime/search/space-search.ts";
 import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
@@ -124,6 +126,27 @@ it("a later search does not reindex unchanged messages or notes", async () => {
   expect(pages).toHaveBeenCalledOnce();
   await write("medlars");
   await note.close();
+});
+
+it("rebuilds the batches of release 0.5.0, so that from: finds the author of an imported message", async () => {
+  const [ana] = await talking(world, "Ana");
+  const plums = numbered("plum", 3 * messagesAtOnce);
+  await say(
+    ana,
+    plums.map((text) => `${importedHeader("Cleo", "Slack")}\n${text}`),
+  );
+  await foundAnew(ana, "plum");
+  // A device folder has no migration that drops them.
+  const cache = new SearchIndexStore(ana.space.core.device.kv, ana.space.tag);
+  const batches = await cache.stretches(ana.channel.id, Number.MAX_SAFE_INTEGER, plums.length);
+  expect(batches).not.toEqual([]);
+  await cache.lease(ana.channel.id, "0.5.0");
+  for (const batch of batches) {
+    const { authors, numbers, lines } = batch.words as MessageTerms;
+    const words = { form: 4, authors, numbers, lines };
+    expect(await cache.keep(ana.channel.id, "0.5.0", { ...batch, words })).toBe(true);
+  }
+  expect(await foundAnew(ana, "from:cleo plum")).toEqual(plums.toReversed());
 });
 
 it("deleting a message removes its text from the stored index, even with no search running", async () => {

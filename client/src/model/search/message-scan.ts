@@ -32,8 +32,8 @@ export interface MessageTerms {
   readonly form: number;
   /** A replica is listed once for its own messages, and once for each author that it imported. */
   readonly authors: readonly ReplicaId[];
-  /** For each of `authors`: the imported author's name, or "". Absent if nothing was imported. */
-  readonly importedNames?: readonly string[];
+  /** For each of `authors`: the imported author's name, or "". */
+  readonly importedNames: readonly string[];
   /** For each message: the index into `authors`, seq, index, Lamport time, `atMs`. */
   readonly numbers: readonly number[];
   /** One line per message, ending in a newline: its terms, tags and markers, each after a space. */
@@ -51,7 +51,7 @@ export interface MessageBatch {
 }
 
 /** The format version. Also raise it when `indexedTermsOf` or `writtenTags` change their output. */
-export const termsFormatVersion = 4;
+export const termsFormatVersion = 5;
 
 const messageNumbers = 5;
 /** Terms are lowercase, so none matches inside these. */
@@ -77,8 +77,7 @@ export function wordsOf(messages: readonly IndexedMessage[]): MessageTerms {
     numbers.push(place, id.seq, id.index, lamport, atMs);
     lines.push(lineOf(body, files));
   }
-  const imported = importedNames.some(Boolean) && { importedNames };
-  return { form: termsFormatVersion, authors, ...imported, numbers, lines: lines.join("") };
+  return { form: termsFormatVersion, authors, importedNames, numbers, lines: lines.join("") };
 }
 
 function lineOf(text: string, files: string | undefined): string {
@@ -217,7 +216,7 @@ function passesFrom(
   { from, fromImported = "" }: TextQuery,
 ): boolean {
   if (from === undefined) return true;
-  const [name, member] = [words.importedNames?.[place], members[place]];
+  const [name, member] = [words.importedNames[place], members[place]];
   return name ? beginsName(fromImported, name) : member !== undefined && from.includes(member);
 }
 
