@@ -1,11 +1,10 @@
 /** Knows the tasks, event and properties of each note in a space, and rereads changed notes. */
 import { updateKind } from "@skein/shared/device/placement.ts";
-import { stores } from "@skein/shared/device/stores.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Space } from "../../engine/space.ts";
 import { Cell, Events, type Observable, sameValue } from "../../platform/observable.ts";
 import type { TaskList } from "./api.ts";
-import { type IndexedNote, lastUpdates, saveTasks } from "./stored-tasks.ts";
+import { type IndexedNote, saveTasks } from "./stored-tasks.ts";
 
 /** The batch size. `prepare` leaves fewer changed notes than this until a view is opened. */
 const batchNotes = 25;
@@ -153,7 +152,8 @@ export class NoteIndex {
   async #compare(): Promise<void> {
     const { device, tag, catalogDocuments } = this.#space.core;
     this.#isCompared = true;
-    const last = await device.kv.read([stores.documents], (tx) => lastUpdates(tx, tag));
+    const tails = await device.models.tails(tag);
+    const last = new Map(tails.map(({ document, upTo }) => [document, upTo]));
     for (const document of catalogDocuments) last.delete(document);
     for (const [note, update] of last)
       if (this.indexed.get(note)?.[0] !== update) this.#stale.add(note);

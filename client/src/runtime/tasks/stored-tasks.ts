@@ -43,10 +43,10 @@ export async function loadTasks({ device, tag }: SpaceCore): Promise<Map<Documen
 }
 
 /** The number of the last update of each document whose id starts with `prefix`. */
-export async function lastUpdates(
+async function lastUpdates(
   tx: Reading,
   space: SpaceTag,
-  prefix = "",
+  prefix: string,
 ): Promise<Map<DocumentId, number>> {
   const range = { from: [space, prefix], before: [space, `${prefix}\uFFFF`] };
   const rows = await tx.range(stores.documents, range);

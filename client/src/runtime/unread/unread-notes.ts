@@ -6,7 +6,6 @@
 import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import { dominates, mergeVectors, type VersionVector } from "@skein/shared/clock/version-vector.ts";
 import { updateKind } from "@skein/shared/device/placement.ts";
-import { stores } from "@skein/shared/device/stores.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { shownMs } from "../../engine/core/shown-ms.ts";
 import type { Space } from "../../engine/space.ts";
@@ -18,7 +17,6 @@ import {
 } from "../../model/history/news-lines.ts";
 import { Cell, derived, type Observable, sameValue, until } from "../../platform/observable.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
-import { lastUpdates } from "../tasks/stored-tasks.ts";
 import type { UnreadNoteList, UnseenChanges } from "./api.ts";
 import { seenOnArrival } from "./arrival.ts";
 import { checkNote, seenToIn } from "./check-note.ts";
@@ -254,9 +252,8 @@ export class UnreadNotes {
   async #compare(): Promise<void> {
     const { device, tag } = this.#space.core;
     this.#isCompared = true;
-    const last = await device.kv.read([stores.documents], (tx) => lastUpdates(tx, tag));
-    for (const [note, update] of last)
-      if (this.#stored.notes.get(note)?.[0] !== update) this.#stale.add(note);
+    for (const { document, upTo } of await device.models.tails(tag))
+      if (this.#stored.notes.get(document)?.[0] !== upTo) this.#stale.add(document);
   }
 
   /** Returns whether it checked any note. */
