@@ -15,7 +15,7 @@ import { parseArgs } from "node:util";
 import { watchCores } from "./test/cores.ts";
 import { compareWithBaseline, keepFileTimes } from "./test/file-times.ts";
 import { supportsIdleTime } from "./test/idle-time.ts";
-import { endLeftovers, runFolder } from "./test/processes.ts";
+import { endLeftovers, run, runFolder } from "./test/processes.ts";
 import { failure, nothing, report, type Result, say, sayName } from "./test/report.ts";
 import { plan, type Step } from "./test/plan.ts";
 import { suites } from "./test/suites.ts";
@@ -52,6 +52,10 @@ async function main(): Promise<number> {
   const fillers = chosen.filter((each) => isLong && each.fillsIdleTime && supportsIdleTime());
   const installing = installAhead(chosen.flatMap(toolsOf));
   const filling = fillers.map(runOnIdleTime);
+  // Bundling takes several seconds, which a short run would not win back.
+  if (!isQuick && filters.length === 0 && chosen.some(({ startsPrograms }) => startsPrograms)) {
+    results.push(...(await bundlePrograms()));
+  }
   for (const suite of chosen) {
     if (companions.has(suite) || fillers.includes(suite)) continue;
     if ([suite, ...companionsOf(suite.name)].flatMap(toolsOf).length > 0) await installing;
@@ -77,6 +81,15 @@ async function main(): Promise<number> {
 
 function toolsOf({ needs = [], prefers = [] }: Step): ToolName[] {
   return [...needs, ...prefers];
+}
+
+/** Returns a result only on failure. The tests then start the programs from their source. */
+async function bundlePrograms(): Promise<Result[]> {
+  const deadlineMs = totalMsMax - earlier.ms;
+  const { code } = await run({ deadlineMs }, "scripts/test/bundle-programs.ts", []);
+  if (code === 0) process.env["SKEIN_TEST_BUNDLED"] = "1";
+  const outcome = failure("the relay and the commands could not be bundled");
+  return code === 0 ? [] : [{ name: "bundle", ms: 0, outcome, note: "" }];
 }
 
 async function runSuite(step: Step, isBackground: boolean): Promise<Result> {

@@ -9,7 +9,7 @@ import { build, normalizePath, type Plugin, type Rolldown } from "vite";
 import { readManifest, root } from "../workspace.ts";
 import { deviceChunks } from "./device-chunks.ts";
 
-const entries = {
+const packageEntries = {
   index: "client/src/sdk/index.ts",
   cli: "scripts/cli/main.ts",
 };
@@ -25,7 +25,7 @@ const external = Object.keys({ ...dependencies, ...optionalDependencies });
 const pageAsset = /\?(worker&)?url$/;
 
 /** Makes the files that Skein's own code finds at run time part of the bundle. */
-const ownFiles: Plugin = {
+const ownFiles = (assetRoot: string): Plugin => ({
   name: "skein-node",
   enforce: "pre",
   resolveId: (specifier) => (pageAsset.test(specifier) ? "\0page-asset" : null),
@@ -52,25 +52,29 @@ const ownFiles: Plugin = {
           },
         )
         // Paths such as ../../../client/dist then lead to the same place below dist/.
-        .replaceAll("import.meta.dirname", pathInDist(posix.dirname(file)));
+        .replaceAll("import.meta.dirname", pathInDist(posix.join(assetRoot, file, "..")));
       return code;
     },
   },
-};
+});
 
 const pathInDist = (path: string): string =>
   `process.getBuiltinModule("node:url").fileURLToPath(new URL("./${path}", import.meta.url))`;
 
 type Output = Rolldown.RolldownOutput["output"][number];
 
-export async function bundleNode(): Promise<Output[]> {
+/** @param assetRoot the folder that contains `client/dist`, relative to the bundle. */
+export async function bundleNode(
+  entries: Readonly<Record<string, string>> = packageEntries,
+  assetRoot = ".",
+): Promise<Output[]> {
   // All chunks share one folder, so that `import.meta.url` means the same in each.
   const { plugin, groups } = deviceChunks();
   const { output } = (await build({
     root,
     configFile: false,
     logLevel: "error",
-    plugins: [ownFiles, plugin],
+    plugins: [ownFiles(assetRoot), plugin],
     // Resolve packages as Node does in a checkout.
     ssr: { noExternal: true, resolve: { mainFields: ["main"], conditions: ["node"] } },
     build: {

@@ -24,6 +24,8 @@ export interface Suite {
    * tests must not depend on real time, and only the limit of the whole run applies to it.
    */
   readonly fillsIdleTime?: boolean;
+  /** Its tests start the programs of programs.ts. */
+  readonly startsPrograms?: boolean;
   readonly run: Runner;
 }
 
@@ -79,6 +81,7 @@ export const suites: readonly Suite[] = [
   },
   {
     name: "conformance",
+    startsPrograms: true,
     quick: quickRealTimeTests,
     // Without it the reftable tests fail, and the others still run.
     prefers: ["reftableGit"],
@@ -97,6 +100,7 @@ export const suites: readonly Suite[] = [
   },
   {
     name: "cluster",
+    startsPrograms: true,
     needs: [
       "postgres",
       "redis",
@@ -133,6 +137,7 @@ export const suites: readonly Suite[] = [
   },
   {
     name: "browser",
+    startsPrograms: true,
     quick: ["test/browser/journey.spec.ts"],
     needs: ["chromium"],
     prefers: ["headlessShell", "postgres", "redis", "pebble", "certutil"],

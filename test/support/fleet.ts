@@ -2,7 +2,7 @@
  * A cluster on loopback, using locally installed programs: PostgreSQL, Redis, and three relays with
  * the built app behind HAProxy. Used by `pnpm cluster` and by fault injection tests.
  */
-import { join } from "node:path";
+import { programPath } from "../../scripts/test/programs.ts";
 import { freePort } from "./free-port.ts";
 import { Haproxy, type RelayPorts } from "./haproxy.ts";
 import { LocalServer } from "./local-server.ts";
@@ -10,7 +10,7 @@ import { PostgresServer } from "./postgres.ts";
 import { RedisServer } from "./redis.ts";
 import { RedisCluster } from "./redis-cluster.ts";
 
-const relayProgram = join(import.meta.dirname, "../../server/src/main.ts");
+const relayProgram = programPath("relay");
 
 export interface FleetOptions {
   /** The public port. Defaults to a free one. */

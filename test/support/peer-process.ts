@@ -1,7 +1,7 @@
 /** Runs the headless peer's command as a child process. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { join } from "node:path";
+import { programPath } from "../../scripts/test/programs.ts";
 import { endingWithUs } from "./local-server.ts";
 
 export class PeerProcess {
@@ -11,7 +11,7 @@ export class PeerProcess {
   readonly exited: Promise<number | string>;
 
   constructor(args: readonly string[], environment: Record<string, string> = {}) {
-    const main = join(import.meta.dirname, "../../client/src/headless/main.ts");
+    const main = programPath("peer");
     const { PATH = "", HOME = "", NODE_COMPILE_CACHE = "" } = process.env;
     this.child = spawn(...endingWithUs(process.execPath, [main, ...args]), {
       stdio: ["ignore", "pipe", "pipe"],

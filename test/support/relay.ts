@@ -4,7 +4,6 @@
  */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { join } from "node:path";
 import type { Bus } from "@skein/server/bus/bus.ts";
 import { MemoryBusHub } from "@skein/server/bus/memory.ts";
 import { type RelayLimits, relayLimits } from "@skein/server/limits/limits.ts";
@@ -16,6 +15,7 @@ import type { RelayStore } from "@skein/server/store/store.ts";
 import { systemEnv } from "@skein/server/base/system-env.ts";
 import { MemoryYjsStore } from "@skein/server/yjs/memory-store.contract.ts";
 import type { Env } from "@skein/shared/env.ts";
+import { programPath } from "../../scripts/test/programs.ts";
 import { freePort } from "./free-port.ts";
 import { endingWithUs } from "./local-server.ts";
 
@@ -92,7 +92,7 @@ export class RelayProcess {
   readonly exited: Promise<number | string>;
 
   constructor(environment: Record<string, string>) {
-    const main = join(import.meta.dirname, "../../server/src/main.ts");
+    const main = programPath("relay");
     const { PATH = "", HOME = "", NODE_COMPILE_CACHE = "" } = process.env;
     this.child = spawn(...endingWithUs(process.execPath, [main]), {
       stdio: ["ignore", "pipe", "pipe"],

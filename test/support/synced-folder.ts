@@ -10,10 +10,11 @@ import { runtimeOf } from "@skein/client/sdk/space.ts";
 import type { Kv } from "@skein/shared/device/kv.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { expect, onTestFinished } from "vitest";
+import { programPath } from "../../scripts/test/programs.ts";
 import { UserCommand } from "./command.ts";
 import { startRelay } from "./relay.ts";
 
-const main = join(import.meta.dirname, "../../scripts/cli/main.ts");
+const main = programPath("skein");
 
 export async function deliver(from: FullSpace, to: FullSpace) {
   const [{ core }, { core: other, catalog }] = [runtimeOf(from).space, runtimeOf(to).space];

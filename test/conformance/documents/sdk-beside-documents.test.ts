@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import * as Y from "yjs";
+import { programPath } from "../../../scripts/test/programs.ts";
 import { UserCommand } from "../../support/command.ts";
 import { collect, patience, sdkPair } from "../../support/sdk-world.ts";
 
@@ -19,7 +20,7 @@ it("the SDK's `changes` stream does not report a connected Y.Doc as a note", asy
 
 it("the CLI joins through a link to another app's page, syncs no file for that app's document, and exports it with its files", async () => {
   const { ana, folder } = await sdkPair();
-  const main = join(import.meta.dirname, "../../../scripts/cli/main.ts");
+  const main = programPath("skein");
   const skein = (...words: string[]) =>
     new UserCommand(folder, [process.execPath, main, ...words, "--data=device"]).output();
   const doc = new Y.Doc();

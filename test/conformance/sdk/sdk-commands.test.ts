@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type Message, openSkein } from "@skein/client/sdk/index.ts";
 import { expect, it, onTestFinished } from "vitest";
+import { programPath } from "../../../scripts/test/programs.ts";
 import {
   cleanedPhoto,
   locatedPhoto,
@@ -13,7 +14,7 @@ import {
 } from "../../support/located-media.ts";
 import { startRelay } from "../../support/relay.ts";
 
-const main = join(import.meta.dirname, "../../../scripts/cli/main.ts");
+const main = programPath("skein");
 const patience = { timeout: 60_000 };
 
 it("the send, tail and note commands work from one data folder, and send exits with 3 when the relay is down", async () => {

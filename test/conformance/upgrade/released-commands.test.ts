@@ -7,6 +7,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { describe, expect, it, onTestFinished } from "vitest";
+import { programPath } from "../../../scripts/test/programs.ts";
 import { noteNamed, patiently, UpgradedWorld } from "../../upgrade/upgraded-world.ts";
 import { tempFolder } from "../../support/admin.ts";
 import { inviteFrom } from "../../support/app-people.ts";
@@ -25,7 +26,7 @@ import {
   writeFiles,
 } from "../../upgrade/fixture.ts";
 
-const main = join(import.meta.dirname, "../../../scripts/cli/main.ts");
+const main = programPath("skein");
 
 /** Call it before creating an `UpgradedWorld`, which moves the clock. */
 function commandsOf(release: string) {
