@@ -13,6 +13,7 @@ import { classicFirstLoad } from "./classic-first-load.ts";
 import { invitedPage, invitedPageName } from "./invited-page.ts";
 import { licensePlugins } from "./licenses.ts";
 import manifest from "./package.json" with { type: "json" };
+import { packSmallFiles } from "./offline-pack.ts";
 import { pdfPage } from "./pdf-page.ts";
 import { katexWithinPolicy, mermaidPage } from "./renderers.ts";
 import { membersText } from "./translation/members-text.ts";
@@ -206,7 +207,9 @@ export default defineConfig({
       injectManifest: {
         rollupFormat: "iife",
         buildPlugins: { vite: [licenses.collect] },
-        manifestTransforms: [(entries) => ({ manifest: entries.map(withIntegrity) })],
+        manifestTransforms: [
+          (entries) => ({ manifest: packSmallFiles(outDir, entries.map(withIntegrity)) }),
+        ],
         globPatterns: ["**/*.{html,js,css,svg,png,wasm,woff2}", "{emoji,assets}/**/*.json"],
         // The WebAssembly is over a megabyte. The service worker caches it when the page is idle.
         maximumFileSizeToCacheInBytes: 8_000_000,

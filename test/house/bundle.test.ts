@@ -8,6 +8,7 @@ import { existsSync, globSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { beforeAll, describe, expect, it } from "vitest";
+import { isDeferred, packPrefix } from "../../client/src/worker/cached-files.ts";
 import { staticGraph, type Manifest } from "./bundle.ts";
 
 const root = join(import.meta.dirname, "../..");
@@ -40,6 +41,16 @@ const gzipBytes = (files: Iterable<string>): number =>
 function firstLoad(): Set<string> {
   const named = readFileSync(join(dist, page), "utf8").match(/assets\/[^"]+/g) ?? [];
   return new Set([...named, ...staticGraph(manifest, page)]);
+}
+
+function listedFiles(): string[] {
+  const worker = readFileSync(join(dist, "service-worker.js"), "utf8");
+  return [...worker.matchAll(/"url":"([^"]+)"/g)].map(([, url = ""]) => url);
+}
+
+function packedFiles(): Record<string, string> {
+  const pack = listedFiles().find((url) => url.startsWith(packPrefix)) ?? "";
+  return JSON.parse(readFileSync(join(dist, pack), "utf8")) as Record<string, string>;
 }
 
 const isReact = (file: string) => /(?:^|\/)react-[^/]*\.js$/.test(file);
@@ -165,8 +176,7 @@ describe("in the whole build", () => {
   });
 
   it("the service worker caches the page, the shell and the editor", () => {
-    const worker = readFileSync(join(dist, "service-worker.js"), "utf8");
-    const kept = [...worker.matchAll(/"url":"([^"]+)"/g)].map((match) => match[1]);
+    const kept = [...listedFiles(), ...Object.keys(packedFiles())];
     const needed = [
       "index.html",
       "theme.js",
@@ -174,5 +184,22 @@ describe("in the whole build", () => {
       ...[editor, groupNamed("dialogs")].flatMap((name) => [...staticGraph(manifest, name)]),
     ];
     expect(needed.filter((file) => !kept.includes(file))).toEqual([]);
+  });
+
+  it("the service worker installs with at most 80 requests", () => {
+    expect(listedFiles().filter((url) => !isDeferred({ url })).length).toBeLessThanOrEqual(80);
+  });
+
+  it("the pack has exact copies of files, and none that the page or a deferred part names", () => {
+    const html = readFileSync(join(dist, page), "utf8");
+    const packed = Object.entries(packedFiles());
+    expect(packed.length).toBeGreaterThan(100);
+    const wrong = packed.filter(
+      ([url, text]) =>
+        html.includes(url) ||
+        isDeferred({ url }) ||
+        !Buffer.from(text).equals(readFileSync(join(dist, url))),
+    );
+    expect(wrong.map(([url]) => url)).toEqual([]);
   });
 });

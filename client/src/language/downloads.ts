@@ -6,6 +6,3 @@ export const deferredCache = "skein-rest";
 
 export const languageFolder = (language: Language): string =>
   `/${String(import.meta.env["SKEIN_LANGUAGE_FOLDER"])}/${language}`;
-
-export const languageOfFile = (url: string): string | undefined =>
-  /assets\/languages-\w+\/([\w-]+)\//.exec(url)?.[1];

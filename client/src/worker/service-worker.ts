@@ -7,9 +7,11 @@
  */
 import { createHandlerBoundToURL, precacheAndRoute } from "workbox-precaching";
 import { NavigationRoute, registerRoute } from "workbox-routing";
-import { deferredCache, languageOfFile } from "../language/downloads.ts";
+import { deferredCache } from "../language/downloads.ts";
 import type { ToWorker } from "../platform/messages.ts";
+import { isDeferred, isOnDemand, keptPartOf } from "./cached-files.ts";
 import { listenForNotificationClicks } from "./notification-clicks.ts";
+import { routePackedFiles } from "./packed-files.ts";
 import { listenForPushes } from "./push.ts";
 import { routeShares } from "./share-target.ts";
 
@@ -20,15 +22,6 @@ interface PrecacheEntry {
 }
 
 declare const self: ServiceWorkerGlobalScope;
-
-/** Names a file's language, or the PDF reader. A device that has used one keeps it across updates. */
-const keptPartOf = (url: string) => languageOfFile(url) ?? /\/pdf-reader-/.exec(url)?.[0];
-/** Those, the formula and diagram renderers and the HEIC decoder are cached when first needed. */
-const isOnDemand = (url: string) =>
-  /katex|mermaid|heic-worker|libheif/i.test(url) || keptPartOf(url) !== undefined;
-const isDeferred = ({ url }: PrecacheEntry) =>
-  isOnDemand(url) ||
-  /automerge|\/containers-|\/detect-encoding-|\/(?:read|write)-word-|\.wasm$/.test(url);
 
 // The build emits only objects, never the bare URL strings that Workbox also accepts.
 const files = self.__WB_MANIFEST as readonly PrecacheEntry[];
@@ -137,6 +130,9 @@ registerRoute(
     return response;
   },
 );
+
+// After the other routes, because it answers for every script and style that they do not list.
+routePackedFiles(files);
 
 self.addEventListener("activate", (event) => {
   event.waitUntil(
