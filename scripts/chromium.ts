@@ -53,6 +53,7 @@ export function findHeadlessShell(): string | undefined {
 export interface LaunchOptions {
   readonly executablePath?: string;
   readonly args: string[];
+  readonly ignoreDefaultArgs?: string[];
   readonly handleSIGTERM: boolean;
   readonly handleSIGHUP: boolean;
 }

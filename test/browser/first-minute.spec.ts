@@ -9,6 +9,8 @@ import { arrive } from "./harness/people.ts";
 import { freePort } from "../support/free-port.ts";
 import { test } from "./harness/test.ts";
 
+test.use({ reducedMotion: "no-preference" });
+
 const insecureHost = "skein.test";
 test.use({
   launchOptions: headlessShell(`--host-resolver-rules=MAP ${insecureHost} 127.0.0.1`),

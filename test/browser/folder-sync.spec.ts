@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "@playwright/test";
-import { root } from "../../scripts/workspace.ts";
+import { programPath } from "../../scripts/test/programs.ts";
 import { UserCommand } from "../support/command.ts";
 import { openTab } from "./harness/device.ts";
 import { RelayProcess } from "./harness/relay-process.ts";
@@ -42,7 +42,7 @@ test("an edit in a synced folder merges while someone types in the same note", a
   });
   sync = new UserCommand(home, [
     process.execPath,
-    join(root, "scripts/cli/main.ts"),
+    programPath("skein"),
     "sync",
     "notes",
     "--link",

@@ -6,7 +6,7 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { expect } from "@playwright/test";
-import { root } from "../../scripts/workspace.ts";
+import { programPath } from "../../scripts/test/programs.ts";
 import { UserCommand } from "../support/command.ts";
 import { untilIdle } from "../support/idle.ts";
 import { smallPdf } from "../support/small-pdf.ts";
@@ -144,7 +144,7 @@ test("a locked note resists typing, pasting, ticking, moving, a script and a syn
   await using stack = new AsyncDisposableStack();
   const home = mkdtempSync(join(tmpdir(), "skein-handbook-"));
   stack.defer(() => rmSync(home, { recursive: true }));
-  const command = [process.execPath, join(root, "scripts/cli/main.ts"), "sync", "notes"];
+  const command = [process.execPath, programPath("skein"), "sync", "notes"];
   const sync = new UserCommand(home, [...command, "--link", await ana.invite()]);
   stack.defer(async () => void (await sync.stop("SIGKILL")));
   const { tab } = await arrive(browser, relay, "Ben", { reducedMotion: "reduce" });

@@ -2,6 +2,8 @@ import { expect } from "@playwright/test";
 import { shareChatAndNote } from "./harness/journey.ts";
 import { test } from "./harness/test.ts";
 
+test.use({ reducedMotion: "no-preference" });
+
 test("two users create and share a space, chat, edit offline and converge", async ({
   browser,
   relay,

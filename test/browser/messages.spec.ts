@@ -3,6 +3,8 @@ import { expect } from "@playwright/test";
 import { arrive, pairUp } from "./harness/people.ts";
 import { test } from "./harness/test.ts";
 
+test.use({ reducedMotion: "no-preference" });
+
 test("two members see the same replies, edits, reactions, pins and deletions", async ({
   browser,
   relay,

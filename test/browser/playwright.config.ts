@@ -46,9 +46,10 @@ export default defineConfig({
   use: {
     browserName: "chromium",
     headless: true,
-    // The service worker caches the whole app for offline use, which is a third of the cost of most
-    // tests. Tests that need it opt in.
+    // The service worker caches the whole app for offline use. Tests that need it opt in.
     serviceWorkers: "block",
+    // Animations are drawn in software, so only a few files turn them on.
+    reducedMotion: "reduce",
     launchOptions: headlessShell(),
     // Tracing doubles a test's CPU time. Set SKEIN_TRACE=on to investigate a failure.
     trace: process.env["SKEIN_TRACE"] === "on" ? "retain-on-failure" : "off",

@@ -8,6 +8,7 @@ import { join } from "node:path";
 import { mock } from "node:test";
 import { type Browser, expect } from "@playwright/test";
 import manifest from "../../package.json" with { type: "json" };
+import { programPath } from "../../scripts/test/programs.ts";
 import { UserCommand } from "../support/command.ts";
 import { PushService } from "../support/push-service.ts";
 import { blankPage, loadBrowserData } from "../upgrade/browser-data.ts";
@@ -47,7 +48,7 @@ const browserData = async (release: string, name: string): Promise<string> =>
 async function serve(release: string, data: Files, environment = {}) {
   const folder = mkdtempSync(join(tmpdir(), "skein-upgrade-"));
   writeFiles(join(folder, "data"), data);
-  const main = [preloading(clockScript(release)), join(root, "scripts/cli/main.ts")];
+  const main = [preloading(clockScript(release)), programPath("skein")];
   const words = [process.execPath, ...main, "serve", `--port=${port}`];
   const relay = new UserCommand(folder, words, environment);
   await relay.address();

@@ -8,7 +8,8 @@ type TestDevice =
   | { workReports(): Promise<readonly WorkReport[]> };
 
 const timeoutMs = 30_000;
-const pollMs = 20;
+/** Asking a browser takes several milliseconds of processor time in three processes. */
+const pollMs = { inNode: 20, inBrowser: 100 };
 
 /** Includes data that one of these devices has written and another has yet to receive. */
 export async function pendingWork(...devices: readonly TestDevice[]): Promise<string[]> {
@@ -39,9 +40,10 @@ export async function pendingWork(...devices: readonly TestDevice[]): Promise<st
 /** Rejects with the names of the unfinished work if it does not end. */
 export async function untilIdle(...devices: readonly TestDevice[]): Promise<void> {
   const deadline = AbortSignal.timeout(timeoutMs);
+  const isInNode = devices.every((device) => "apps" in device);
   for (;;) {
     // Work hands over to its successor in microtasks, so look only between turns of the event loop.
-    await sleep(pollMs);
+    await sleep(isInNode ? pollMs.inNode : pollMs.inBrowser);
     const pending = await pendingWork(...devices);
     if (pending.length === 0) return;
     if (deadline.aborted) throw new Error(`Not idle: ${pending.join(", ")}`);

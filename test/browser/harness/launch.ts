@@ -1,4 +1,5 @@
 /** Launch options that make Chromium cheaper for short tests. Benchmarks must not use them. */
+import { existsSync, statfsSync } from "node:fs";
 import {
   chromiumLaunchOptions,
   headlessLaunchOptions,
@@ -11,7 +12,13 @@ const v8Flags = [
   "--wasm-lazy-validation",
   "--invocation-count-for-maglev=5000",
   "--invocation-count-for-turbofan=30000",
+  // Fewer collections, without helper threads that compete for the same processors.
+  "--min-semi-space-size=16",
+  "--single-threaded-gc",
 ];
+
+/** Playwright puts Chromium's shared memory on the disk, because containers have little of it. */
+const hasSharedMemory = existsSync("/dev/shm") && statfsSync("/dev/shm").bavail > 2 ** 19;
 
 /** Each window would load two hidden pages for its address bar, which takes seconds. */
 const addressBarFeatures = ["WebUIOmniboxPopup", "WebUIOmniboxAimPopup"];
@@ -54,5 +61,9 @@ export function fullBrowser(): LaunchOptions {
 }
 
 function withArgs(options: LaunchOptions, args: readonly string[]): LaunchOptions {
-  return { ...options, args: [...options.args, `--js-flags=${v8Flags.join(" ")}`, ...args] };
+  return {
+    ...options,
+    args: [...options.args, `--js-flags=${v8Flags.join(" ")}`, ...args],
+    ignoreDefaultArgs: hasSharedMemory ? ["--disable-dev-shm-usage"] : [],
+  };
 }

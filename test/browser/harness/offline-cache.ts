@@ -7,12 +7,12 @@ interface CacheState {
   readonly isComplete: boolean;
 }
 
-const pollMs = 1_000;
+const pollMs = 500;
 const activatesWithinMs = 10_000;
 
 /**
- * Resolves when the page can start without a network. The worker stores hundreds of files one by
- * one, which can take a minute on a busy machine. So the timeout restarts with each new file.
+ * Resolves when the page can start without a network. The workers of earlier releases store
+ * hundreds of files, which can take a minute. So the timeout restarts with each new file.
  */
 export async function untilCached(page: Page, timeoutMs: number): Promise<void> {
   let filesMax = 0;

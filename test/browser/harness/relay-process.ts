@@ -7,6 +7,7 @@ import { once } from "node:events";
 import { mkdtemp, readdir, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { programPath } from "../../../scripts/test/programs.ts";
 import { freePort } from "../../support/free-port.ts";
 import { endingWithUs } from "../../support/local-server.ts";
 
@@ -62,7 +63,7 @@ export class RelayProcess {
     const [command, ...args] = [
       ...this.#launcher,
       process.execPath,
-      join(checkout, "server/src/main.ts"),
+      checkout === root ? programPath("relay") : join(checkout, "server/src/main.ts"),
     ];
     const child = spawn(...endingWithUs(command, args), {
       cwd: root,
