@@ -113,6 +113,12 @@ export default defineConfig({
     // The engines and the encoding detector are larger than Vite's default and are loaded lazily.
     chunkSizeWarningLimit: 1_500,
     rolldownOptions: {
+      // The engine imports this on demand for `skein/browser`. The app loads it early on purpose.
+      onLog(level, log, report) {
+        const isExpected =
+          log.code === "INEFFECTIVE_DYNAMIC_IMPORT" && log.message.includes("object-compression");
+        if (!isExpected) report(level, log);
+      },
       // Otherwise the editor would import its parent view, and all dialogs, for the code they share.
       experimental: { chunkOptimization: { avoidRedundantChunkLoads: false } },
       output: {
