@@ -15,6 +15,7 @@ import type { NewRow, ViewState } from "@skein/client/runtime/lists/api.ts";
 import { changeNote } from "@skein/client/runtime/notes/change-note.ts";
 import { loadTasks } from "@skein/client/runtime/tasks/stored-tasks.ts";
 import { stores } from "@skein/shared/device/stores.ts";
+import { tailsPerRead } from "@skein/shared/device/tail-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { another, eventually, joined, spaceOf, together } from "../../support/app-people.ts";
 import { AppWorld } from "../../support/app-world.ts";
@@ -204,6 +205,46 @@ it("a new tab shows a list from the stored index, and an edit rereads and stores
   expect(new Set(read)).toEqual(new Set([row]));
   expect(before.size).toBeGreaterThan(50);
   expect((await stored()).filter((each) => !before.has(JSON.stringify(each)))).toHaveLength(1);
+});
+
+it("the first edit after a start is shown before anything lists all documents", async () => {
+  const [ana] = await together(world, "Ana");
+  const { note, rows } = await create(ana.space);
+  await untilIdle(ana.browser);
+  await ana.tab.close();
+  const { space } = await another(ana);
+  const { device } = space.core;
+  Object.assign(device.platform, { idleMs: () => 0 });
+  const { lines } = await view(space, note);
+  await untilIdle(ana.browser);
+  const listings = vi.spyOn(device.models, "tails");
+  await (await space.lists()).setCells([{ row: rows[0], cells: { "note.Hours": "2" } }]);
+  expect(lines()[1]).toBe("Dig|Open|2");
+  expect(listings).not.toHaveBeenCalled();
+  await expect.poll(() => listings.mock.calls, eventually).not.toEqual([]);
+});
+
+it("the index and the unread notes find changed documents in short reads, which delay no edit", async () => {
+  const [{ space, browser }] = await together(world, "Ana");
+  const { lists, note } = await create(space);
+  const unread = await space.unreadNotes();
+  await untilIdle(browser);
+  const { kv } = space.core.device;
+  const read = kv.read.bind(kv);
+  const limits: (number | undefined)[] = [];
+  vi.spyOn(kv, "read").mockImplementation((scope, body) =>
+    read(scope, (tx) => {
+      const range = tx.range.bind(tx);
+      tx.range = (store, bounds) => {
+        if (store === stores.documents) limits.push(bounds.limit);
+        return range(store, bounds);
+      };
+      return body(tx);
+    }),
+  );
+  space.core.onMissed.emit();
+  await Promise.all([lists.read({ note }), unread.read()]);
+  expect(new Set(limits)).toEqual(new Set([tailsPerRead]));
 });
 
 it("a permanently deleted list leaves nothing in the index, nor in the row of an earlier release", async () => {

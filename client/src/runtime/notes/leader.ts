@@ -11,7 +11,11 @@ import { withSnapshots } from "./compaction.ts";
 export function snapshots({ core }: LedSpace): Partial<SnapshotContent> {
   return {
     engines: () => enginesOf(core),
-    hasDocuments: () => hasCarriers(core),
+    async hasDocuments() {
+      // The first edit asks, and a user should not wait for a search among thousands of notes.
+      if (core.device.platform.idleMs) await core.device.typing.shortPause();
+      return hasCarriers(core);
+    },
     async beforeInstalling(_, installation) {
       await storeHistories(core);
       await keepLateDocuments(core, installation);
