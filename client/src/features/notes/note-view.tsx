@@ -43,6 +43,7 @@ import { publishingStatus } from "./publishing-status.ts";
 import { trashedMessage } from "./trashed-message.ts";
 import { authorsShownIn, setReadingView } from "./reading.ts";
 import { type Reading, useReading } from "./use-reading.ts";
+import { RowsFirst, usePreloadedRows } from "./rows-first.tsx";
 import { lockEntry } from "./locking/lock-actions.tsx";
 import { Title, unsavedTitle } from "./note-title.tsx";
 import { useHasLinkEnded, useIsGuestSpace } from "../common/is-guest-space.ts";
@@ -114,11 +115,7 @@ function ExistingNote({ id }: { readonly id: DocumentId }) {
   useEffect(() => (isLooking ? undefined : note?.cover()), [note, isLooking]);
   const reading = useReading(id, row, note);
   const isLocked = useShown(space.catalog.tree, (tree) => tree.is("locked", id));
-  const hasRows = useShown(space.catalog.tree, (tree) => tree.childrenOf(id).length > 0);
-  useEffect(() => {
-    // The rows load while the note opens. The view reports a failure when it asks again.
-    if (hasRows) void Promise.allSettled([space.lists(), import("./list-parts.tsx")]);
-  }, [space, hasRows]);
+  usePreloadedRows(id);
   if (opening.kind === "failed") throw opening.error;
   return (
     <>
@@ -519,17 +516,18 @@ function Opened({ note, row, me, reading, isLocked }: OpenedProps) {
         <NoteTags note={note.id} readOnly={readOnly || isGuest} />
         <NoteEvent note={note} readOnly={!mayComment || isLocked || reading === "chosen"} />
         <NoteList note={note} readOnly={!mayComment || isLocked || reading === "chosen"} />
-        <EditorView
-          key={note.id}
-          note={note}
-          me={me}
-          readOnly={readOnly}
-          mayComment={mayComment}
-          mayTick={mayComment && !isLocked && reading === "at first"}
-          onStranger={onStranger}
-          onReady={onReady}
-          onUp={() => focusTitle.current?.()}
-        />
+        <RowsFirst key={note.id} note={note.id} fallback={<Skeleton />}>
+          <EditorView
+            note={note}
+            me={me}
+            readOnly={readOnly}
+            mayComment={mayComment}
+            mayTick={mayComment && !isLocked && reading === "at first"}
+            onStranger={onStranger}
+            onReady={onReady}
+            onUp={() => focusTitle.current?.()}
+          />
+        </RowsFirst>
       </Meanwhile>
     </>
   );

@@ -8,12 +8,13 @@ import { kindOf } from "../../engine/core/space-kind.ts";
 import type { Space } from "../../engine/space.ts";
 import { ownBlockIn } from "../../model/lists/base-block.ts";
 import { impliedYaml, readDefinition } from "../../model/lists/definition.ts";
-import type { Definition, Row } from "../../model/lists/list.ts";
+import type { CellValue, ColumnId, Definition, Row } from "../../model/lists/list.ts";
 import type { NoteFacts } from "../../model/lists/note-facts.ts";
 import type { NoteIndex } from "../tasks/note-index.ts";
 import type { ListSource } from "./api.ts";
 
 const definitionsKeptMax = 200;
+const noConflicts: Row["conflicts"] = new Map();
 
 export interface FoundRows {
   readonly rows: readonly Row[];
@@ -55,10 +56,11 @@ export class ListReader {
     const known = this.#rows.get(note);
     if (known !== undefined && known[0] === facts) return known[1];
     if (!this.#index.knows(note.id)) return undefined;
-    const [cells, conflicts] = [new Map(), new Map()];
+    const cells = new Map<ColumnId, CellValue>();
+    let conflicts = noConflicts;
     for (const cell of facts?.cells ?? []) {
       cells.set(cell[0], cell[1]);
-      if (cell.length > 2) conflicts.set(cell[0], cell.slice(1));
+      if (cell.length > 2) conflicts = new Map(conflicts).set(cell[0], cell.slice(1));
     }
     const { id, title, icon, createdMs } = note;
     const targets = facts?.targets && { targets: new Map(facts.targets) };
