@@ -211,7 +211,7 @@ it("the first edit after a start is shown before anything lists all documents", 
   const [ana] = await together(world, "Ana");
   const { note, rows } = await create(ana.space);
   await untilIdle(ana.browser);
-  await ana.tab.close();
+  ana.tab.close();
   const { space } = await another(ana);
   const { device } = space.core;
   Object.assign(device.platform, { idleMs: () => 0 });
