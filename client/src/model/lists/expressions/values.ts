@@ -117,6 +117,8 @@ export function noteOf(value: Value, scope: Scope): DocumentId | undefined {
 }
 
 const refersToNote = (value: Value): boolean => isTyped(value) && "note" in value;
+const isResolved = (value: Value): boolean =>
+  isTyped(value) && "note" in value && value.note !== undefined;
 
 export function areEqual(a: Value, b: Value, scope: Scope): boolean {
   if (a === b) return true;
@@ -129,10 +131,14 @@ export function areEqual(a: Value, b: Value, scope: Scope): boolean {
     );
   }
   if (refersToNote(a) || refersToNote(b)) {
-    const [left, right] = [noteOf(a, scope), noteOf(b, scope)];
-    if (left !== undefined && right !== undefined) return left === right;
-    const nameOf = (value: Value): string => textOf(value, scope).replace(/^\[\[(.*)\]\]$/u, "$1");
-    return nameOf(a).toLowerCase() === nameOf(b).toLowerCase();
+    const nameOf = (value: Value): string =>
+      textOf(value, scope)
+        .replace(/^\[\[(.*)\]\]$/u, "$1")
+        .toLowerCase();
+    // A bare name matches each of its namesakes, such as the notes from Books.md and Books.base.
+    if (!(isResolved(a) && isResolved(b)) && nameOf(a) === nameOf(b)) return true;
+    const left = noteOf(a, scope);
+    return left !== undefined && left === noteOf(b, scope);
   }
   return isTyped(a) || isTyped(b) ? order(a, b) === 0 : textOf(a, scope) === textOf(b, scope);
 }
