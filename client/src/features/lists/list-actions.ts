@@ -5,6 +5,7 @@ import { t } from "../../language/t.ts";
 import { columnsMax, type DefinitionChange, rowsMax } from "../../model/lists/list.ts";
 import { announcingEdits } from "../../runtime/api/announce-rows.ts";
 import { notAnnounced } from "../../runtime/api/announce-task.ts";
+import { formOf } from "../../runtime/api/row-forms.ts";
 import type {
   CellEdit,
   ListRefusal,
@@ -14,6 +15,7 @@ import type {
 } from "../../runtime/lists/api.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { showNotice } from "../../ui/notices.tsx";
+import { CellHistory } from "./cell-history.ts";
 
 function refusalText(refusal: ListRefusal): string {
   switch (refusal) {
@@ -46,8 +48,13 @@ async function reported<Saved extends { readonly kind: "saved" }>(
 }
 
 export interface ListActions {
-  /** Resolves with whether all of them were saved. */
-  setCells(edits: readonly CellEdit[]): Promise<boolean>;
+  /**
+   * Resolves with whether all of them were saved.
+   * @param added the rows that `undo` removes when it reverts these edits.
+   */
+  setCells(edits: readonly CellEdit[], added?: readonly DocumentId[]): Promise<boolean>;
+  /** Reverts the last `setCells` that has not been reverted. */
+  undo(): void;
   addRows(list: DocumentId, rows: readonly NewRow[]): Promise<readonly DocumentId[] | undefined>;
   removeRows(rows: readonly DocumentId[]): Promise<unknown>;
   change(
@@ -62,14 +69,33 @@ export const listActions = (space: Space, lists: SpaceLists): ListActions =>
     ...announcingEdits(space, lists, (sending) => attempt(sending, notAnnounced)),
   });
 
-const reportingActions = (space: Space, lists: SpaceLists): ListActions => ({
-  async setCells(edits) {
-    const write = lists.setCells(edits);
-    return (
-      (await reported(write.then((kind) => (kind === "saved" ? { kind } : { kind })))) !== undefined
-    );
-  },
-  addRows: async (list, rows) => (await reported(lists.addRows(list, rows)))?.rows,
-  removeRows: (rows) => Promise.all(rows.map((row) => space.trashAndAnnounce(row, true))),
-  change: (source, change) => reported(lists.change(source, change)),
-});
+function reportingActions(space: Space, lists: SpaceLists): ListActions {
+  const history = new CellHistory((row) => formOf(lists, row)?.row);
+  const write = async (edits: readonly CellEdit[]): Promise<boolean> =>
+    (await reported(
+      lists.setCells(edits).then((kind) => (kind === "saved" ? { kind } : { kind })),
+    )) !== undefined;
+  const removeRows: ListActions["removeRows"] = (rows) =>
+    Promise.all(rows.map((row) => space.trashAndAnnounce(row, true)));
+  // An undo compares cells with what was written, so it waits for the writes before it.
+  let written: Promise<unknown> = Promise.resolve();
+  return {
+    setCells(edits, added) {
+      history.record(edits, added);
+      const writing = write(edits);
+      written = Promise.all([written, writing]).then(() => {});
+      return writing;
+    },
+    undo() {
+      const undoing = written.then(() => {
+        const { edits, added } = history.pop();
+        return Promise.all([write(edits), removeRows(added)]);
+      });
+      written = undoing.catch(() => {});
+      attempt(undoing, t("The note could not be moved. Please try again."));
+    },
+    addRows: async (list, rows) => (await reported(lists.addRows(list, rows)))?.rows,
+    removeRows,
+    change: (source, change) => reported(lists.change(source, change)),
+  };
+}

@@ -35,6 +35,17 @@ it("overwrites the rows from the selected cell on, and adds the rest", () => {
   });
 });
 
+it.each([
+  [undefined, "25/01/2027|03/04/2027|5 May 2027|soon", "2027-01-25|2027-04-03|5 May 2027|soon"],
+  [undefined, "01/25/2027|03/04/2027", "2027-01-25|2027-03-04"],
+  ["mdy", "25/01/2027|03/04/2027", "25/01/2027|03/04/2027"],
+] as const)("reads all pasted dates in one order (format %s: %s)", (format, pasted, expected) => {
+  const columns = [{ ...column("note.a"), type: "date" as const, format }];
+  const block = pasted.split("|").map((text) => [text]);
+  const plan = planPaste(block, { ...target, rows: [], columns });
+  expect(plan?.added.map(({ cells }) => cells?.["note.a"])).toEqual(expected.split("|"));
+});
+
 it("refuses a block that would lose a cell", () => {
   expect(planPaste([["a", "b", "c"]], target)).toBeUndefined();
   expect(planPaste([["a"]], { ...target, columns: [column("formula.f", true)] })).toBeUndefined();

@@ -1,10 +1,13 @@
 /** Writes a block of cells from the clipboard into a table, and offers to undo it. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { isMonthFirst } from "../../language/date-order.ts";
 import { t } from "../../language/t.ts";
 import type { Roster } from "../../model/chat/roster.ts";
 import { cellOf, valueFromText } from "../../model/lists/cells.ts";
+import { parseDate } from "../../model/lists/formats.ts";
 import {
   type Column,
+  type DateFormat,
   type DefinitionChange,
   type Row,
   titleColumn,
@@ -30,6 +33,14 @@ interface PastePlan {
   readonly added: readonly NewRow[];
 }
 
+/** The order in which more of the dates can be read, or else the user's own, as for typed dates. */
+function dateOrderOf(texts: readonly string[]): DateFormat {
+  const count = (order: DateFormat): number =>
+    texts.filter((text) => parseDate(text, order)).length;
+  const lead = count("mdy") - count("dmy");
+  return lead > 0 || (lead === 0 && isMonthFirst()) ? "mdy" : "dmy";
+}
+
 /** Undefined if a pasted cell has no place. Lines beyond the last row become new rows. */
 export function planPaste(block: Block, target: PasteTarget): PastePlan | undefined {
   const { list, rows, columns, roster } = target;
@@ -48,7 +59,17 @@ export function planPaste(block: Block, target: PasteTarget): PastePlan | undefi
           column.isComputed ? [] : [[column.id, value(column, texts[at] ?? "")]],
         ),
     );
-  const pasted = (column: Column, text: string) => valueFromText(text, column, roster);
+  const orders = columns.map((column, at) =>
+    column.type === "date" && column.format === undefined
+      ? dateOrderOf(block.map((texts) => texts[at] ?? ""))
+      : undefined,
+  );
+  const pasted = (column: Column, text: string) => {
+    const order = orders[columns.indexOf(column)];
+    // A date that fits as it is keeps its spelling.
+    const date = order && parseDate(text) === undefined ? parseDate(text, order) : undefined;
+    return date ?? valueFromText(text, column, roster);
+  };
   const covered = rows.slice(0, block.length).map((row, at) => ({ row, texts: block[at] ?? [] }));
   return {
     edits: covered.map(({ row, texts }) => ({ row: row.id, cells: cellsOf(texts, pasted) })),
@@ -92,7 +113,7 @@ export async function pasteCells(
   const { list } = target;
   // New rows come first, because the list may be too full for them.
   const added = list && plan.added.length > 0 ? await actions.addRows(list, plan.added) : [];
-  if (added === undefined || !(await actions.setCells(plan.edits))) return;
+  if (added === undefined || !(await actions.setCells(plan.edits, added))) return;
   if (list !== undefined)
     for (const change of newChoices(block, target)) await actions.change({ note: list }, change);
   const undo = (): void =>

@@ -13,7 +13,7 @@ import {
 import { direction } from "../../language/t.ts";
 import { cellOf } from "../../model/lists/cells.ts";
 import { readTsv, writeTsv } from "../../model/lists/files/csv.ts";
-import { hasMod, isDelete, isTyping } from "../../ui/keys.ts";
+import { hasMod, isDelete, isTyping, letterOf } from "../../ui/keys.ts";
 import { type EditEnd, mayEdit, toggleCell } from "./cell-editor.tsx";
 import { useCells, useView } from "./list-context.ts";
 import { pasteCells } from "./paste-cells.ts";
@@ -122,6 +122,7 @@ export function useTableCursor(
     const isCharacter =
       /^.$/u.test(key) && (event.getModifierState("AltGraph") || !(ctrlKey || metaKey));
     if (next !== undefined && !altKey) select(next);
+    else if (hasMod(event) && !event.shiftKey && letterOf(event) === "z") cells.actions.undo();
     else if (key === "Enter" && altKey) {
       const link = document
         .getElementById(id)
