@@ -14,6 +14,7 @@ import { rosterOf } from "@skein/client/runtime/api/roster.ts";
 import { exportSpace } from "@skein/client/runtime/export/export-space.ts";
 import { spaceOf, together } from "../../support/app-people.ts";
 import { AppWorld } from "../../support/app-world.ts";
+import { linesOf } from "../../support/note-places.ts";
 
 let world: AppWorld;
 beforeEach(() => {
@@ -68,6 +69,14 @@ it("keeps a title that is too long for a note in a column of its own", async () 
   const { cells } = await view(space, "L");
   expect(cells.map((row) => row[1])).toEqual(["Name", long, "a\nb", "c"]);
   expect(cells[3]).toEqual(["c", "c", "3"]);
+});
+
+it("keeps a CSV file's units and totals as text below the list", async () => {
+  const ana = await imported({ "L.csv": "Name,Yield\n,kg\nKale,1\nLeek,2\nTotal,3" });
+  const { cells, columns } = await view(ana.space, "L");
+  expect([cells.slice(1).join(" "), columns[1].type]).toEqual(["Kale,1 Leek,2", "number"]);
+  const lines = await linesOf(ana, { space: ana.space.tag, note: noteIn(ana.space, "L").id });
+  expect(lines.slice(-2)).toEqual(["Yield: kg", "Name: Total; Yield: 3"]);
 });
 
 it("asks about ambiguous dates and numbers, and applies the answer", async () => {
@@ -138,6 +147,16 @@ it("a .base file shows the notes of its own vault", async () => {
   });
   expect((await view(space, "Reading")).cells.slice(1)).toEqual([["Emma", "1815"]]);
   expect((await view(space, "Plans")).rows).toHaveLength(1);
+});
+
+it("a .base file finds the links to a note that has the same name as itself", async () => {
+  const { space } = await imported({
+    "Categories/Books.md": "Books",
+    "Emma.md": '---\ncategories:\n  - "[[Books]]"\n---',
+    "Shelf.base": 'filters: categories.contains(link("Books"))',
+    "Templates/Books.base": "filters: year > 0",
+  });
+  expect((await view(space, "Shelf")).rows.map(({ title }) => title)).toEqual(["Emma"]);
 });
 
 it("a list and a view of it survive an export, and a copy of the space", async () => {

@@ -82,6 +82,13 @@ export const wallMsOf = (date: string): number =>
 export const dateTextOf = (wallMs: number): string =>
   (new Date(wallMs).toJSON() ?? "").replace(/(?:T00:00:00)?\.\d+Z$/u, "");
 
+/** Spreadsheets count days from 30 December 1899. Only 1954 to 2050 is likely to be meant as a date. */
+export function parseSerialDate(text: string): string | undefined {
+  const days = /^\s*\d{5}(?:\.\d+)?\s*$/u.test(text) ? Number(text) : 0;
+  if (days < 20_000 || days > 55_000) return undefined;
+  return dateTextOf(Date.UTC(1899, 11, 30) + Math.round(days * 86_400) * 1_000);
+}
+
 /** The local time at an instant, as `wallMsOf` counts it. */
 export const localWallMs = (epochMs: number): number =>
   epochMs - new Date(epochMs).getTimezoneOffset() * 60_000;

@@ -5,7 +5,9 @@ import type { Roster } from "../../../model/chat/roster.ts";
 import type { Cells } from "../../../model/lists/files/csv.ts";
 import type { ColumnPlan } from "../../../model/lists/files/guess-column.ts";
 import {
+  type ExtraRows,
   guessPlan,
+  hasSerialDates,
   headerIn,
   labelsOf,
   type ListPlan,
@@ -13,6 +15,7 @@ import {
   rowsOf,
   valuesOf,
 } from "../../../model/lists/files/sheet.ts";
+import { parseSerialDate } from "../../../model/lists/formats.ts";
 import { Switch } from "../../../ui/field.tsx";
 import { useRoster } from "../../common/use-roster.ts";
 import { typeLabels } from "../labels.ts";
@@ -27,17 +30,39 @@ interface PlanFieldsProps {
 /** Use it in a form, which the browser does not submit while a format is undecided. */
 export function PlanFields({ cells, plan, onChange }: PlanFieldsProps) {
   const roster = useRoster();
-  const { header } = plan;
-  const rows = useMemo(() => rowsOf(cells, { header }), [cells, header]);
+  const { header, units, totals } = plan;
+  const rows = useMemo(
+    () => rowsOf(cells, { header, units, totals }),
+    [cells, header, units, totals],
+  );
+  const setExtra = (extra: ExtraRows): void =>
+    onChange(guessPlan(cells, header, roster, { units, totals, ...extra }));
   const labels = labelsOf(cells, plan);
   return (
     <>
       <Switch
         isOn={header !== undefined}
-        onChange={(isOn) => onChange(guessPlan(cells, isOn ? headerIn(cells) : undefined, roster))}
+        onChange={(isOn) =>
+          onChange(
+            guessPlan(cells, isOn ? headerIn(cells) : undefined, roster, {
+              units: units && isOn,
+              totals,
+            }),
+          )
+        }
       >
         {t("The first row has the column names")}
       </Switch>
+      {units !== undefined && header !== undefined && (
+        <Switch isOn={units} onChange={(isOn) => setExtra({ units: isOn })}>
+          {t("Keep the row of units as text below the list")}
+        </Switch>
+      )}
+      {totals !== undefined && (
+        <Switch isOn={totals} onChange={(isOn) => setExtra({ totals: isOn })}>
+          {t("Keep the row of totals as text below the list")}
+        </Switch>
+      )}
       <span className="field-hint">
         {t("{count, plural, one {# row} other {# rows}}", { count: rows.length })}
       </span>
@@ -146,6 +171,13 @@ function remarkOn(column: Role, values: readonly string[], roster: Roster): stri
     return column.type === "date"
       ? t("What comes first in the date {date}?", { date: column.ambiguous })
       : t("Which is the decimal sign in {number}?", { number: column.ambiguous });
+  const [number = ""] = values;
+  const date = parseSerialDate(number);
+  if (date !== undefined && ["number", "date"].includes(column.type) && hasSerialDates(values))
+    return t(
+      "A spreadsheet may have saved {date} as {number}. The type Date converts such numbers.",
+      { date, number },
+    );
   const count = misfitCount(values, column, roster);
   if (count === 0) return undefined;
   return t(

@@ -2,7 +2,13 @@
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { sha256 } from "@skein/shared/crypto/sha256.ts";
 import { nodesOf } from "../../export/space-file.ts";
-import { guessHeader, guessPlan, plannedList, rowsOf } from "../../lists/files/sheet.ts";
+import {
+  guessExtraRows,
+  guessHeader,
+  guessPlan,
+  plannedList,
+  rowsOf,
+} from "../../lists/files/sheet.ts";
 import { rowContent } from "../../lists/list-content.ts";
 import type { AdapterContext, SourceAdapter, SourceFile } from "../note-source.ts";
 import { listFile, madeFile, readCells, sheetOf } from "../sheet-files.ts";
@@ -24,9 +30,14 @@ async function listOf(file: SourceFile, context: AdapterContext): Promise<Source
   if (cells.length === 0) return [];
   const { roster } = context;
   context.ledger?.use(file);
-  const sheet = context.confirm(() =>
-    sheetOf(file.path, cells, guessPlan(cells, guessHeader(cells), roster)),
-  );
+  const sheet = context.confirm(() => {
+    const header = guessHeader(cells);
+    return sheetOf(
+      file.path,
+      cells,
+      guessPlan(cells, header, roster, guessExtraRows(cells, header)),
+    );
+  });
   const list = plannedList(cells, sheet.plan, roster);
   // Rows have no ids, so only the same file continues an earlier list. A changed one is a new list.
   const identity = toHex(sha256(new TextEncoder().encode(JSON.stringify([cells, sheet.plan]))));

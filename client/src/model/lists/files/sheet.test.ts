@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { Roster } from "../../chat/roster.ts";
 import { guessColumn } from "./guess-column.ts";
-import { guessHeader } from "./sheet.ts";
+import { guessExtraRows, guessHeader, guessPlan, plannedList } from "./sheet.ts";
 
 it.each([
   ["007|008", { type: "text" }],
@@ -24,7 +24,34 @@ it.each([
   ["Who,,,What\nName,Team,Bed,Sum\na,b,c,1\na,b,c,2", 1],
   ["Name,,,\na,b,c,1\na,b,c,2", 0],
   ["Name,2026,2027\na,1,2", 0],
+  ["Name,Team,Hours,Fee\n,,h,$\na,b,1,2\na,b,1,2", 0],
   ["19.10.2022,Shop\n20.10.2022,Bank", undefined],
 ])("finds the header of %j", (text, header) => {
   expect(guessHeader(text.split("\n").map((line) => line.split(",")))).toBe(header);
+});
+
+const cellsOf = (text: string): string[][] => text.split("|").map((line) => line.split(";"));
+
+it.each([
+  [";kg|a;1|b;2|Total;3", { units: true, totals: true }],
+  ["a;1,5|b;2|Summe;3,5", { totals: true }],
+  ["a;1|b;2|;3", { totals: true }],
+  ["a;1|b;2|c;3", {}],
+  ["1;1|2;2|3;3", {}],
+  ["a;1|b;2|Total;4", {}],
+  ["a;1|b;2|Summer;3", {}],
+  ["a;n/a|b;1|c;5", {}],
+])("finds rows of units and totals in %s", (text, expected) => {
+  expect(guessExtraRows(cellsOf(`Name;Sum|${text}`), 0)).toEqual(expected);
+});
+
+it("converts a spreadsheet's serial numbers only in a column that is chosen as a date", () => {
+  const [cells, roster] = [cellsOf("Name;Day|a;46095|b;46328.75"), new Roster([])];
+  const guessed = guessPlan(cells, 0, roster);
+  const chosen = { ...guessed, columns: [{ type: "text" }, { type: "date" }] as const };
+  const [kept, converted] = [guessed, chosen].map((plan) =>
+    cells.slice(1).map((row) => plannedList(cells, plan, roster).rowOf(row).cells["note.Day"]),
+  );
+  expect(kept).toEqual(["46095", "46328.75"]);
+  expect(converted).toEqual(["2026-03-14", "2026-11-02T18:00:00"]);
 });

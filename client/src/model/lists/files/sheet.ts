@@ -4,7 +4,7 @@ import { t, withoutIsolates } from "../../../language/t.ts";
 import type { Roster } from "../../chat/roster.ts";
 import { readCell, splitItems, valueFromText } from "../cells.ts";
 import { columnIdsFor } from "../definition.ts";
-import { parseDate } from "../formats.ts";
+import { parseDate, parseSerialDate } from "../formats.ts";
 import {
   type CellValue,
   type ColumnId,
@@ -13,10 +13,17 @@ import {
   type ViewSettings,
 } from "../list.ts";
 import type { Cells } from "./csv.ts";
+import { endsWithTotals, startsWithUnits } from "./extra-rows.ts";
 import { columnOf, type ColumnPlan, guessColumn } from "./guess-column.ts";
 
+/** Whether such a row becomes text below the list instead of a row. Undefined if there is none. */
+export interface ExtraRows {
+  readonly units?: boolean | undefined;
+  readonly totals?: boolean | undefined;
+}
+
 /** What the user sees and can change before a list is made. */
-export interface ListPlan {
+export interface ListPlan extends ExtraRows {
   /** The index of the row with the column names. Undefined if there is none. */
   readonly header: number | undefined;
   /** The index of the column with the titles. */
@@ -49,15 +56,28 @@ const filledWidth = (row: readonly string[]): number =>
 export const widthOf = (cells: Cells): number =>
   cells.reduce((most, row) => Math.max(most, filledWidth(row)), 0);
 
-export const rowsOf = (cells: Cells, { header = -1 }: Pick<ListPlan, "header">): Cells =>
-  cells.slice(header + 1);
+export const rowsOf = (
+  cells: Cells,
+  { header = -1, units, totals }: Pick<ListPlan, "header" | keyof ExtraRows>,
+): Cells => cells.slice(header + (units ? 2 : 1), totals ? -1 : undefined);
 
 export const valuesOf = (rows: Cells, column: number): string[] =>
   rows.map((row) => row[column] ?? "");
 
-/** The lines above the header, such as a report's title. */
-export const captionOf = (cells: Cells, { header = 0 }: ListPlan): string[] =>
-  cells.slice(0, header).map((row) => row.filter((text) => text.trim()).join(" "));
+/** The lines that are not rows: those above the header, such as a report's title, and `ExtraRows`. */
+export function captionOf(cells: Cells, plan: ListPlan): string[] {
+  const [labels, all] = [labelsOf(cells, plan), rowsOf(cells, { header: plan.header })];
+  const above = cells.slice(0, plan.header ?? 0);
+  const extra = [plan.units && all[0], plan.totals && all.at(-1)].flatMap((row) =>
+    row ? [row] : [],
+  );
+  return [
+    ...above.map((row) => row.filter((text) => text.trim()).join(" ")),
+    ...extra.map((row) =>
+      row.flatMap((text, at) => (text.trim() ? `${labels[at]}: ${text}` : [])).join("; "),
+    ),
+  ];
+}
 
 export const labelsOf = (cells: Cells, { header, columns }: ListPlan): string[] =>
   columns.map((_, at) =>
@@ -86,8 +106,21 @@ export function guessHeader(cells: Cells): number | undefined {
   return names.some((name, at) => isData(name) && isData(next[at])) ? undefined : header;
 }
 
-export function guessPlan(cells: Cells, header: number | undefined, roster: Roster): ListPlan {
+export function guessExtraRows(cells: Cells, header: number | undefined): ExtraRows {
   const rows = rowsOf(cells, { header });
+  return {
+    ...(header !== undefined && startsWithUnits(rows) && { units: true }),
+    ...(endsWithTotals(rows) && { totals: true }),
+  };
+}
+
+export function guessPlan(
+  cells: Cells,
+  header: number | undefined,
+  roster: Roster,
+  extra: ExtraRows = {},
+): ListPlan {
+  const rows = rowsOf(cells, { header, ...extra });
   const columns = Array.from({ length: widthOf(cells.slice(header)) }, (_, at) =>
     guessColumn(valuesOf(rows, at), roster),
   );
@@ -95,8 +128,12 @@ export function guessPlan(cells: Cells, header: number | undefined, roster: Rost
     ({ type }, at) =>
       type === "text" && valuesOf(rows, at).filter(Boolean).length * 2 >= rows.length,
   );
-  return { header, title: Math.max(0, title), columns };
+  return { header, title: Math.max(0, title), columns, ...extra };
 }
+
+/** Whether the column may hold dates that a spreadsheet saved as numbers. As dates, they are converted. */
+export const hasSerialDates = (texts: readonly string[]): boolean =>
+  texts.every((text) => text.trim() === "" || parseSerialDate(text) !== undefined);
 
 /** The number of values that would be marked as not fitting the column. */
 export function misfitCount(texts: readonly string[], plan: ColumnPlan, roster: Roster): number {
@@ -129,11 +166,17 @@ export function plannedList(cells: Cells, plan: ListPlan, roster: Roster): Plann
     return { label, type, choices: short.slice(0, choicesMax) };
   });
   const ids = columnIdsFor(columns);
+  const converted = sources.filter(
+    (at) => plan.columns[at]?.type === "date" && hasSerialDates(valuesOf(rows, at)),
+  );
   return {
     titleLabel: labels[plan.title] ?? "",
     columns,
     views: [{ columns: ids.toSpliced(plan.title, 0, titleColumn) }],
-    rowOf(texts) {
+    rowOf(spelled) {
+      const texts = spelled.map(
+        (text, at) => (converted.includes(at) && parseSerialDate(text)) || text,
+      );
       const title = texts[plan.title] ?? "";
       const values = columns.map((column, at): [ColumnId, CellValue] => [
         ids[at] as ColumnId,
