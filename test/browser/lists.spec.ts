@@ -196,6 +196,10 @@ test("a new list is edited by keyboard and paste, embedded in a note, and only r
     await page.keyboard.press("ArrowUp");
     await page.keyboard.press("Delete");
     await expect(cell(page, 0, 3)).toHaveText("");
+    await page.keyboard.press("Control+z");
+    await expect(cell(page, 0, 3)).toHaveText(/2031$/);
+    await page.keyboard.press("Control+z");
+    await expect(cell(page, 0, 3)).toHaveText("");
   });
 
   await test.step("pasted cells overwrite and add rows, and a value that does not fit is marked", async () => {
@@ -216,14 +220,14 @@ test("a new list is edited by keyboard and paste, embedded in a note, and only r
     await expect(cell(page, 1, 1)).toHaveText("Waiting");
   });
 
-  await test.step("a removed column's values stay visible in their rows, and it can be restored", async () => {
+  await test.step("a removed column's values leave their rows' forms, and return with it", async () => {
     await choose(button(page, "Cost"), "Remove column");
     await expect(button(page, "Cost")).toHaveCount(0);
     await cell(page, 0, 0).click();
     await page.keyboard.press("Alt+Enter");
-    await expect(page.getByRole("region", { name: "Properties" })).toContainText(
-      /not in a column:Cost12$/,
-    );
+    const form = page.getByRole("region", { name: "Properties" });
+    await expect(form).toContainText("Status");
+    await expect(form).not.toContainText(/not in a column|Cost/);
     await tab.openNote("Jobs");
     await choose(button(page, "View options"), "Columns");
     await button(page, "Restore Cost").click();

@@ -303,6 +303,32 @@ describe("note publishing in the app", () => {
     expect(isCarried()).toBe(true);
   });
 
+  it("publishes a row's value only while its list has the column", async () => {
+    const [ana] = await together(world, "Ana");
+    const { catalog, publishing, tag } = ana.space;
+    const lists = await ana.space.lists();
+    await lists.create({
+      title: "Staff",
+      columns: ["Pay", "Job"].map((label) => ({ label, type: "text" })),
+      rows: [{ title: "Kim", cells: { "note.Pay": "Plums", "note.Job": "Dig" } }],
+    });
+    const [list, row] = ["Staff", "Kim"].map(
+      (title) => catalog.notes.get().find((note) => note.title === title)!.id,
+    );
+    await lists.change({ note: list }, { kind: "remove column", column: "note.Pay" });
+    await publishing.publish(row, "open sesame");
+    room = catalog.notes.get().find(({ id }) => id === row)?.published?.address.room ?? "";
+    const fred = await stranger();
+    await until(() => textOf(contentOf(fred)).includes("Job: Dig"));
+    expect(Buffer.from(Y.encodeStateAsUpdate(fred.doc)).includes("Plums")).toBe(false);
+    write(contentOf(fred), "from Fred");
+    await expect
+      .poll(() => linesOf(ana, { space: tag, note: row }))
+      .toEqual(["Pay: Plums", "Job: Dig", "from Fred"]);
+    await lists.change({ note: list }, { kind: "restore column", column: "note.Pay" });
+    await until(() => textOf(contentOf(fred)).includes("Pay: Plums"));
+  });
+
   it.each(["current", "former"])(
     "permanently deleting a note empties its %s published copy",
     async (which) => {

@@ -18,6 +18,7 @@ import { checkRelayCopy } from "./checks/relay-copy.ts";
 import { checkRoles } from "./checks/roles.ts";
 import { checkWarnings } from "./checks/warnings.ts";
 import { actions } from "./features.ts";
+import { recordLateRows } from "./late-rows.ts";
 import { Audience, Channel } from "./model/model.ts";
 import type { AppOptions, Step } from "./options.ts";
 import { Simulation, Violation } from "./simulation.ts";
@@ -135,6 +136,7 @@ async function finish(sim: Simulation, options: AppOptions): Promise<void> {
   const probes = await writeProbes(sim);
   await sim.sync();
 
+  await recordLateRows(sim);
   const survey = await takeSurvey(sim);
   await checkDelivery(sim, survey);
   checkRoles(sim, survey);

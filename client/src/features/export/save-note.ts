@@ -7,6 +7,8 @@ import type { Content } from "../../model/content/content.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
 import { readPictureKind } from "../../model/files/picture-format.ts";
 import { isPicture } from "../../model/files/voice.ts";
+import { hideCells } from "../../model/lists/hidden-cells.ts";
+import { removedColumnsOf } from "../../runtime/api/removed-columns.ts";
 import { textColours, markerColours } from "../../model/note/colour-marks.ts";
 import type { Space } from "../../engine/space.ts";
 import { pathOf } from "../../model/places/place.ts";
@@ -39,11 +41,12 @@ interface Read {
 
 /** Reads the live document, so the latest keystrokes are included. */
 async function read(space: Space, id: DocumentId): Promise<Read> {
+  const removed = await removedColumnsOf(space, id);
   const note = await space.notes.open(id);
   try {
     const live = new LiveContent(note.doc.getXmlFragment(note.fragment));
     const content = withPlainMentions(
-      live.content,
+      hideCells(live.content, removed),
       (member) => rosterOf(space).get(member)?.name,
       (member) => rosterOf(space).get(member)?.label,
     );

@@ -29,7 +29,7 @@ export function ColumnHeading(props: {
   const moveTo = (place: number) => () => setView({ columns: others.toSpliced(place, 0, id) });
   const remove = async (): Promise<void> => {
     if (!(await actions.change(source, { kind: "remove column", column: id }))) return;
-    showNotice(t("“{name}” was removed. Its values stay in the rows.", { name }), {
+    showNotice(t("“{name}” was removed.", { name }), {
       label: t("Undo"),
       run: () => void actions.change(source, { kind: "restore column", column: id }),
     });

@@ -28,7 +28,7 @@ export function RowForm({ note, readOnly, notes }: RowFormProps): ReactNode {
   const form = useObservable(useMemo(() => lists.watchRow(note), [lists, note]));
   if (typeof form === "string") return null;
   const { list, definition, row, roster } = form;
-  // The form stands for the note's properties, all of which its guests and exports get.
+  // The form shows every property that the note's guests and exports get.
   const others = otherColumnsOf(row, definition);
   return (
     <CellsContext value={{ source: { note: list }, roster, actions, notes, readOnly }}>

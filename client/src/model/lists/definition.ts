@@ -197,12 +197,12 @@ export function readDefinition(yaml: string): Definition | undefined {
   };
 }
 
-/** Columns for the values of a row that its list does not show. */
+/** Columns for the values of a row that never had one. */
 export function otherColumnsOf(row: Row, { columns, removed }: Definition): Column[] {
   return [...row.cells]
     .filter(([id, value]) => value.length > 0 || row.conflicts.has(id))
-    .filter(([id]) => !columns.some((column) => column.id === id))
-    .map(([id]) => removed.find((column) => column.id === id) ?? columnOf(id));
+    .filter(([id]) => ![...columns, ...removed].some((column) => column.id === id))
+    .map(([id]) => columnOf(id));
 }
 
 /** The definition of a note that has rows but no block: a column for each of their properties. */

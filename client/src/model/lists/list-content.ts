@@ -6,7 +6,8 @@ import { linkedName } from "./cells.ts";
 import { baseLanguage } from "./list.ts";
 import { type Cells, rowYaml, withCells } from "./row-properties.ts";
 
-const textOf = (text: string): Content => (text === "" ? [] : [new Text([{ text, marks: {} }])]);
+export const textOf = (text: string): Content =>
+  text === "" ? [] : [new Text([{ text, marks: {} }])];
 const codeBlock = (language: string, text: string): Element =>
   new Element("codeBlock", { language }, textOf(text));
 const emptyLine = new Element("paragraph", {}, []);

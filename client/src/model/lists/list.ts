@@ -185,7 +185,7 @@ export interface View extends ViewSettings {
 export interface Definition {
   /** All columns, including hidden ones. The title is first. */
   readonly columns: readonly Column[];
-  /** Removed columns, whose values the rows keep. */
+  /** Removed columns, whose values the rows keep but do not share (hidden-cells.ts). */
   readonly removed: readonly Column[];
   /** At least one. */
   readonly views: readonly View[];

@@ -48,6 +48,10 @@ function pairsIn(entry: string): Pair[] {
   });
 }
 
+/** The columns that one of `entriesIn` sets. */
+export const columnsIn = (entry: string): ColumnId[] =>
+  pairsIn(entry).map(([key]) => columnOfKey(key));
+
 /** `frontMatterText` keeps a concurrent value as a comment below the one that applies. */
 function commentedPairs(entry: string, key: string): Pair[] {
   const comments = entry.split("\n").filter((line) => line.startsWith("# "));

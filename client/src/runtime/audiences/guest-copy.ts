@@ -9,9 +9,11 @@ import { type Content, Element, isSame, type Piece, sizeOf } from "../../model/c
 import { merge } from "../../model/content/merge.ts";
 import { NoteSchemaFilter } from "../../model/content/note-schema-filter.ts";
 import { GuestRedaction } from "../../model/content/redact.ts";
+import { hideCells, restoreCells } from "../../model/lists/hidden-cells.ts";
 import { guestNoteId } from "../../model/note/derived-ids.ts";
 import type { GuestRole } from "./sharing-api.ts";
 import { NoteFiles } from "../files/note-files.ts";
+import { removedColumnsOf } from "../api/removed-columns.ts";
 import { copyFiles, fileNamesIn } from "./copy-files.ts";
 import { awaitsOtherHalf, countMerge } from "./merge-counts.ts";
 import { copyOrigin, withNote, withPair } from "./note-pair.ts";
@@ -50,8 +52,10 @@ export async function syncGuestCopy(
   const redaction = new GuestRedaction(space.core.device.suite, source.note + space.tag);
   const form = new NoteSchemaFilter();
   const content = await withPair(source, target, async (note, copy) => {
+    const removed = await removedColumnsOf(source.space, source.note);
+    const shared = (): Content => redaction.hide(hideCells(note.text.content, removed));
     if (role === "reader") {
-      copy.text.put(redaction.hide(note.text.content), copyOrigin);
+      copy.text.put(shared(), copyOrigin);
       return note.text.content;
     }
     const mustWait = (): boolean =>
@@ -64,9 +68,12 @@ export async function syncGuestCopy(
       if (mustWait()) return undefined;
       // Skip the merge if another device has done it meanwhile.
       if (isSame(before, base.content)) {
-        const mine = redaction.hide(note.text.content);
+        const mine = shared();
         const merged = form.hold(form.allow(merge(before, mine, allowed), mine, allowed), mine);
-        note.text.put(redaction.restore(merged), copyOrigin);
+        note.text.put(
+          restoreCells(redaction.restore(merged), note.text.content, removed),
+          copyOrigin,
+        );
         countMerge(space.core, target.note, note);
         // Commit the note first. After a crash, a merge base that is ahead of the note would undo
         // the guests' edits.
@@ -76,7 +83,7 @@ export async function syncGuestCopy(
       }
     }
     if (isLast) return note.text.content;
-    const mine = redaction.hide(note.text.content);
+    const mine = shared();
     const merged = form.allow(
       merge(base.content, mine, copy.text.content),
       mine,

@@ -14,6 +14,7 @@ import { kindOf } from "../../engine/core/space-kind.ts";
 import { lastComments } from "../erasure/note-writers.ts";
 import { copyComments } from "./copy-comments.ts";
 import { copyFiles } from "./copy-files.ts";
+import { keepLateRows } from "./keep-late-rows.ts";
 import { keepOwnWriting } from "./keep-own-writing.ts";
 import { newLateEditsNote } from "./late-edits-note.ts";
 import { lastLabels, lateTitle, lateVersions } from "./late-versions.ts";
@@ -43,6 +44,7 @@ export async function keepLateEdits(
     const moves = rules.deletions.moves
       .get()
       .filter(({ step, original }) => step !== "withdraw" && original === note);
+    for (const { copy } of moves) await keepLateRows(held, from, copy);
     if (moves.length > 0 && !(await isDeletedForGood(held, from)))
       for (const move of moves) await keep(held, from, move);
     else if (seen !== undefined) await keepOwnWriting(held, from, seen);

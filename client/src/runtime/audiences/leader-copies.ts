@@ -21,7 +21,7 @@ import {
   type Records,
 } from "./records.ts";
 import { watchDocument } from "../../engine/core/watch-document.ts";
-
+import { watchListOf } from "../api/watch-list.ts";
 import { dismissRemovedMembers } from "./removed-guests.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
 import type { Engine } from "../../engine/engine.ts";
@@ -230,6 +230,7 @@ export class LeaderCopies {
           : [
               ...[space, parent].map(({ core }) => core.membership.subscribe(onChange)),
               watchDocument(space.core, grant.note, onChange),
+              watchListOf(space, grant.note, onChange),
               watchDocument(target.core, guestNoteId(target.tag), onChange),
               listingOf({ space, note: grant.note }).subscribe(onChange),
             ]),
@@ -264,9 +265,10 @@ export class LeaderCopies {
   }
 }
 
-/** Changes when the note is listed, renamed, locked, trashed, restored or deleted. */
+/** Changes when the note is listed, renamed, locked, trashed, restored or deleted, or gets a row. */
 const listingOf = ({ space, note }: NoteRef): Observable<string> =>
   derived(
     [space.catalog.tree],
-    (tree) => `${tree.is("trashed", note)} ${tree.is("locked", note)} ${tree.get(note)?.title}`,
+    (tree) =>
+      `${tree.is("trashed", note)} ${tree.is("locked", note)} ${tree.childrenOf(note).length} ${tree.get(note)?.title}`,
   );

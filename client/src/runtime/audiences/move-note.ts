@@ -2,7 +2,7 @@
  * Changes who can read a note, by copying it to the space of those readers (an *audience*) and
  * trashing the original, which retire-original.ts has erased. Also merges "late" edits, which reach the original afterwards.
  */
-import { removalBlocker } from "@skein/shared/catalog/note-lock.ts";
+import { lockHolder, removalBlocker } from "@skein/shared/catalog/note-lock.ts";
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
@@ -11,6 +11,7 @@ import { type Content, isSame } from "../../model/content/content.ts";
 import { merge } from "../../model/content/merge.ts";
 import { NoteSchemaFilter } from "../../model/content/note-schema-filter.ts";
 import { withoutTitles } from "../../model/content/redact.ts";
+import { hideCells } from "../../model/lists/hidden-cells.ts";
 import { lineageOf } from "../../model/note/derived-ids.ts";
 import { NoteLocked } from "../api/note-locked.ts";
 import type { NotePlan } from "../catalog/catalog.ts";
@@ -19,6 +20,7 @@ import { SharingRefused } from "./sharing-api.ts";
 import { kindOf } from "../../engine/core/space-kind.ts";
 import { appendMove } from "../erasure/confirm-moves.ts";
 import { lastComments } from "../erasure/note-writers.ts";
+import { removedColumnsIn, removedColumnsOf } from "../api/removed-columns.ts";
 import { copyComments } from "./copy-comments.ts";
 import { copyFiles } from "./copy-files.ts";
 import { copyHistory } from "./copy-history.ts";
@@ -27,6 +29,7 @@ import { rowsMovingWith } from "./moved-rows.ts";
 import { basesOf, copyOrigin, type PairedNote, withNote, withPair } from "./note-pair.ts";
 import {
   editsOf,
+  hasNewReaders,
   isUnambiguous,
   type NoteRef,
   parentOf,
@@ -43,12 +46,16 @@ const fileMissing = t(
   "A file in this note could not be downloaded. Connect and try again, or remove the file.",
 );
 
-/** A list's rows move with it. Resolves with the new id. */
+/**
+ * A list's rows move with it. Resolves with the new id.
+ * @param into the list in `space` whose row it becomes.
+ */
 export async function moveNote(
   held: OpenSpaces,
   from: NoteRef,
   space: Space,
   isFromTrash = false,
+  into?: DocumentId,
 ): Promise<DocumentId> {
   const { core } = from.space;
   await space.core.ready;
@@ -58,7 +65,7 @@ export async function moveNote(
   if (blocker !== undefined) throw new SharingRefused(new NoteLocked(blocker).message);
   const rows = rowsMovingWith(from);
   await untilReadable(core);
-  const list = await copyNote(held, from, space, isFromTrash);
+  const list = await copyNote(held, from, space, isFromTrash, into);
   const copies = [list];
   const ids = new Map([[from.note, list.note]]);
   for (const { id, parent, archived } of rows) {
@@ -106,11 +113,13 @@ async function copyNote(
   from: NoteRef,
   space: Space,
   isFromTrash: boolean,
+  parent?: DocumentId,
 ): Promise<Copy> {
   const note = unusedId(held, from);
   const to = { space, note };
   // Read before the text: an edit that arrives in between then counts as late, and is not missed.
   const [copied, comments] = [await editsOf(from), await lastComments(from.space.core, from.note)];
+  const redacted = await redactionFor(held, from, space, parent);
   return withPair(from, to, async (original, copy) => {
     const row = (isFromTrash && from.space.catalog.tree.get().get(from.note)) || requireNote(from);
     if (row.published !== undefined)
@@ -118,24 +127,36 @@ async function copyNote(
     const [{ content }, labels] = [original.text, labelsOf(from)];
     if (!(await copyFiles(from, to, content))) throw new SharingRefused(fileMissing);
     // Storing the base is an edit too, which would join the last versions.
-    if (narrows(from.space, space))
-      await copyHistory(from, to, (each) => redacted(held, space, each));
+    if (narrows(from.space, space)) await copyHistory(from, to, redacted);
     original.createBase(note).put(content, copyOrigin);
     storeLabels(original, note, labels);
-    copy.text.put(redacted(held, space, content), copyOrigin);
+    copy.text.put(redacted(content), copyOrigin);
     markInitialText(copy.doc);
     await Promise.all([original.commit(), copy.commit()]);
     const { title, icon, tags, template, createdMs } = row;
-    const plan = { id: note, title, icon, tags, template, createdMs };
+    const plan = { id: note, title, icon, tags, template, createdMs, parent };
     return { note, original: from.note, plan, copied, comments };
   });
 }
 
+/** Adds rows that missed their list's move to the moved list. */
+export async function moveRows(
+  held: OpenSpaces,
+  rows: readonly NoteRef[],
+  to: NoteRef,
+): Promise<void> {
+  for (const row of rows) {
+    requireNote(to);
+    const holder = lockHolder(to.space.catalog.tree.get(), to.note);
+    if (holder !== undefined) throw new SharingRefused(new NoteLocked(holder).message);
+    await moveNote(held, row, to.space, true, to.note);
+  }
+}
+
 /** Copies the history and the comments that `to` lacks. */
 export async function copyPast(held: OpenSpaces, from: NoteRef, to: NoteRef): Promise<void> {
-  await withPair(from, to, () =>
-    copyHistory(from, to, (content) => redacted(held, to.space, content)),
-  );
+  const redacted = await redactionFor(held, from, to.space, listOf(to));
+  await withPair(from, to, () => copyHistory(from, to, redacted));
   await copyComments(from, to, movedHeader);
 }
 
@@ -173,6 +194,7 @@ export const mergeLateText = (
   withPair(from, to, async (original, copy) => {
     const base = original.base(move);
     if (base === undefined) return;
+    const redacted = await redactionFor(held, from, to.space, listOf(to));
     const [before, after] = [base.content, original.text.content];
     if (isSame(before, after) || (await isAllowed?.()) === false) return;
     if (!(await copyFiles(from, to, after))) throw new SharingRefused(fileMissing);
@@ -182,8 +204,8 @@ export const mergeLateText = (
       throw new SharingRefused(
         t("Another of your devices is adding these changes. Try again in a minute."),
       );
-    const [mine, theirs] = [copy.text.content, redacted(held, to.space, after)];
-    const merged = merge(redacted(held, to.space, before), mine, theirs);
+    const [mine, theirs] = [copy.text.content, redacted(after)];
+    const merged = merge(redacted(before), mine, theirs);
     copy.text.put(new NoteSchemaFilter().allow(merged, mine, theirs), copyOrigin);
     countMerge(from.space.core, to.note, copy);
     await copy.commit();
@@ -242,15 +264,35 @@ export function storedLabels({ doc }: PairedNote, move: string): readonly string
   return Array.isArray(stored) ? stored.map(String) : [];
 }
 
-function redacted(held: OpenSpaces, audience: Space, content: Content): Content {
-  if (kindOf(audience.core) === "private notes") return content;
+const listOf = ({ space, note }: NoteRef): DocumentId | undefined =>
+  space.catalog.tree.get().listOf(note);
+
+/**
+ * Hides the titles of notes that `audience` cannot read. If it has new readers, also hides the
+ * values of removed columns. Otherwise they move along, because the original may be erased.
+ * @param list the note's list in `audience`, if it is there already.
+ */
+async function redactionFor(
+  held: OpenSpaces,
+  from: NoteRef,
+  audience: Space,
+  list?: DocumentId,
+): Promise<(content: Content) => Content> {
+  if (kindOf(audience.core) === "private notes") return (content) => content;
+  const isWider = audience.within === undefined || hasNewReaders(from.space, audience);
+  const removed = isWider
+    ? await (list ? removedColumnsIn(audience, list) : removedColumnsOf(from.space, from.note))
+    : [];
+  if (removed === "unknown")
+    throw new SharingRefused(t("The settings of this view are not valid YAML, or are too long."));
   const readable = [audience, parentOf(held, audience)];
-  return withoutTitles(content, (id) => {
-    const note = id as DocumentId;
-    return readable.some(
-      (space) => space.catalog.tree.get().get(note) && isUnambiguous(held, { space, note }),
-    );
-  });
+  return (content) =>
+    withoutTitles(hideCells(content, removed), (id) => {
+      const note = id as DocumentId;
+      return readable.some(
+        (space) => space.catalog.tree.get().get(note) && isUnambiguous(held, { space, note }),
+      );
+    });
 }
 
 function unusedId(held: OpenSpaces, { space, note }: NoteRef): DocumentId {

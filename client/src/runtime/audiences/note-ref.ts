@@ -65,6 +65,13 @@ export function canEdit({ core }: Pick<Space, "core">, member: MemberId | undefi
   return known !== undefined && !known.hasLeft && known.role !== "reader";
 }
 
+/** Whether `to` has a reader that `from` lacks. */
+export function hasNewReaders(from: Space, to: Space): boolean {
+  const { members } = from.core.membership.get();
+  const readers = [...to.core.membership.get().members.values()];
+  return readers.some(({ id, hasLeft }) => !hasLeft && members.get(id)?.hasLeft !== false);
+}
+
 /** Returns, for each log, the sequence number of its last entry that changed the note. */
 export const editsOf = ({ space, note }: NoteRef): Promise<Map<ReplicaId, number>> =>
   lastEdits(space.core, note);

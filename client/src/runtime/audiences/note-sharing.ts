@@ -13,6 +13,7 @@ import {
   type NoteSharing,
   SharingRefused,
 } from "./sharing-api.ts";
+import { lateRowsOf } from "./late-rows.ts";
 import { isUnambiguous, type NoteRef, siblingsOf } from "./note-ref.ts";
 import type { Space } from "../../engine/space.ts";
 import type { OpenSpaces } from "../../engine/open-spaces.ts";
@@ -110,15 +111,26 @@ export class LiveNoteSharing {
   async settle(answer: "merge" | "ignore"): Promise<void> {
     const edited = this.#edited.get();
     if (edited === undefined) return;
-    const { ignoreLateEdits, mergeLateLabels, mergeLateText } = await loadMoves();
+    const { hasLateEdits, ignoreLateEdits, mergeLateLabels, mergeLateText, moveRows } =
+      await loadMoves();
     const { from, move, isKept } = edited;
-    if (answer === "merge") {
+    const rows = isKept ? [] : lateRowsOf(from);
+    if (answer === "ignore") {
+      if (!isKept) await ignoreLateEdits(from, move);
+      for (const { note } of rows) await from.space.catalog.trashNote(note, true);
+    } else if (isKept && (await hasLateEdits(from, move)) === undefined) {
+      // A private note without a merge base is a late row.
+      if (from.space === this.#ref.space)
+        await from.space.catalog.moveNote(from.note, this.#ref.note, "last");
+      else await moveRows(this.#held, [from], this.#ref);
+    } else {
       await mergeLateText(this.#held, from, this.#ref, move);
       await mergeLateLabels(from, this.#ref, move);
-    } else if (!isKept) await ignoreLateEdits(from, move);
-    if (isKept && answer === "merge") {
-      await (await import("./copy-comments.ts")).copyComments(from, this.#ref, movedHeader);
-      await from.space.catalog.trashNote(from.note, true);
+      await moveRows(this.#held, rows, this.#ref);
+      if (isKept) {
+        await (await import("./copy-comments.ts")).copyComments(from, this.#ref, movedHeader);
+        await from.space.catalog.trashNote(from.note, true);
+      }
     }
     if (isKept) await recordLateEdits(from.space.core, from.note, undefined);
     await this.#refresh();
@@ -200,7 +212,7 @@ export class LiveNoteSharing {
     );
     const from = originals
       .slice(0, end < 0 ? undefined : end)
-      .find(({ space, isEdited }) => isEdited && space.core.mayWrite);
+      .find((each) => (each.isEdited || lateRowsOf(each).length > 0) && each.space.core.mayWrite);
     this.originals.set(originals.map(({ space, note }) => ({ space: space.tag, note })));
     const edited = from ? { from, move: from.move, isKept: false } : await this.#findKept();
     this.#edited.set(this.#ref.space.core.mayWrite ? edited : undefined);

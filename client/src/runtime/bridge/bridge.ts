@@ -25,6 +25,7 @@ import { isMassDeletion } from "../../model/content/mass-deletion.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
 import { merge } from "../../model/content/merge.ts";
 import { NoteSchemaFilter } from "../../model/content/note-schema-filter.ts";
+import { hideCells, type RemovedColumns, restoreCells } from "../../model/lists/hidden-cells.ts";
 import { bridgesOf, commonOf, contentOf, lossKey } from "./room.ts";
 import { UnseenTextRescue } from "../../model/content/unseen-text-rescue.ts";
 
@@ -45,9 +46,19 @@ export class Bridge {
   readonly #form = new NoteSchemaFilter();
   readonly #unread: UnseenTextRescue;
   readonly #isLocked: () => boolean;
+  readonly #removed: () => RemovedColumns;
 
-  /** @param isLocked while true, the room's edits stay in the room. */
-  constructor(note: Y.XmlFragment, room: Y.Doc, isLocked: () => boolean = () => false) {
+  /**
+   * @param isLocked while true, the room's edits stay in the room.
+   * @param removed the columns whose values stay in the note.
+   */
+  constructor(
+    note: Y.XmlFragment,
+    room: Y.Doc,
+    isLocked: () => boolean = () => false,
+    removed: () => RemovedColumns = () => [],
+  ) {
+    this.#removed = removed;
     this.#isLocked = isLocked;
     this.#doc = room;
     this.#note = new LiveContent(note);
@@ -73,7 +84,7 @@ export class Bridge {
     const room = this.#unread.restored(common, this.#room.content);
     const bridges = bridgesOf(this.#doc);
     if (!bridges.has(lossKey) && !isMassDeletion(common, room)) {
-      this.#writeMerged(merge(common, this.#note.content, room));
+      this.#merge(common, room);
       return "joined";
     }
     // The flag is stored in the room, so that it survives when another device takes over the
@@ -89,7 +100,7 @@ export class Bridge {
   settle(loss: Loss): void {
     const [common, room] = [this.#common.content, this.#room.content];
     const intended = loss === "take out" ? room : unionOf(common, room);
-    this.#writeMerged(merge(common, this.#note.content, intended));
+    this.#merge(common, intended);
     bridgesOf(this.#doc).delete(lossKey);
   }
 
@@ -98,14 +109,15 @@ export class Bridge {
     for (const each of [this.#note, this.#room, this.#common]) each.close();
   }
 
-  #writeMerged(content: Content): void {
-    const [note, room] = [this.#note.content, this.#room.content];
-    const allowed = this.#form.allow(content, note, room);
+  #merge(common: Content, theirs: Content): void {
+    const [whole, removed] = [this.#note.content, this.#removed()];
+    const [note, room] = [hideCells(whole, removed), this.#room.content];
+    const allowed = this.#form.allow(merge(common, note, theirs), note, room);
     const held = this.#isLocked() ? note : this.#form.hold(allowed, note);
-    this.#note.put(held, bridgeOrigin);
+    this.#note.put(restoreCells(held, whole, removed), bridgeOrigin);
     this.#doc.transact(() => {
-      this.#room.put(allowed, bridgeOrigin);
-      this.#common.put(held, bridgeOrigin);
+      this.#room.put(this.#isLocked() ? allowed : hideCells(allowed, removed), bridgeOrigin);
+      this.#common.put(hideCells(held, removed), bridgeOrigin);
     }, bridgeOrigin);
   }
 }

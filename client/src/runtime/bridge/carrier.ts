@@ -22,6 +22,7 @@ import type * as Y from "yjs";
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { newDocument } from "@skein/shared/crdt/engine/yjs-document.ts";
 import type { Env } from "@skein/shared/env.ts";
+import type { RemovedColumns } from "../../model/lists/hidden-cells.ts";
 import type { CarrierState, Loss, RoomAddress } from "../notes/api.ts";
 import { Cell, type Observable } from "../../platform/observable.ts";
 import { Bridge, bridgeOrigin } from "./bridge.ts";
@@ -44,6 +45,8 @@ export interface CarriedNote {
 export interface CarrierOptions {
   readonly note: CarriedNote;
   readonly isLocked?: Observable<boolean>;
+  /** The columns that were removed from the note's list. Their values are not published. */
+  readonly removed?: Observable<RemovedColumns>;
   readonly address: RoomAddress;
   readonly env: Env;
   readonly newSocket: (address: string) => WebSocket;
@@ -68,13 +71,21 @@ export class Carrier {
   readonly #mark: string;
   readonly #bridges: Y.Map<unknown>;
   readonly #timer: Timer;
-  readonly #stopWatchingLock: (() => void) | undefined;
+  readonly #unsubscribers: readonly ((() => void) | undefined)[];
   #due: { readonly atMs: number; readonly task: () => void } | undefined;
   #nextMergeAtMs = 0;
   #closed = false;
 
   constructor(options: CarrierOptions) {
-    const { note, isLocked, address, env, newSocket, scheduler = new Scheduler() } = options;
+    const {
+      note,
+      isLocked,
+      removed,
+      address,
+      env,
+      newSocket,
+      scheduler = new Scheduler(),
+    } = options;
     this.#options = options;
     this.#timer = scheduler.timer();
     this.#mark = toHex(env.random.bytes(8));
@@ -83,8 +94,11 @@ export class Carrier {
       note.doc.getXmlFragment(note.fragment),
       this.#room,
       () => isLocked?.get() === true,
+      () => removed?.get() ?? [],
     );
-    this.#stopWatchingLock = isLocked?.subscribe(() => this.#mergeSoon());
+    this.#unsubscribers = [isLocked, removed].map((each) =>
+      each?.subscribe(() => this.#mergeSoon()),
+    );
     this.#provider = connectRoom(address, this.#room, (to) =>
       roomSocket(to, {
         newSocket,
@@ -130,7 +144,7 @@ export class Carrier {
     this.#closed = true;
     this.#cancelScheduled();
     this.#options.note.doc.off("afterTransaction", this.#onNote);
-    this.#stopWatchingLock?.();
+    for (const stop of this.#unsubscribers) stop?.();
     this.#provider.destroy();
     this.#bridge.close();
     this.#room.destroy();

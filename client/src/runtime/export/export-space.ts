@@ -4,6 +4,7 @@
  * chunk.
  */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
+import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import { NoteAuthors } from "@skein/shared/read-models/authored-updates.ts";
@@ -16,6 +17,8 @@ import { NoteSession } from "@skein/shared/note/note-session.ts";
 import { t } from "../../language/t.ts";
 import type { Content } from "../../model/content/content.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
+import { hideCells, type RemovedColumns } from "../../model/lists/hidden-cells.ts";
+import { removedColumnsIn } from "../api/removed-columns.ts";
 import { NoteFiles } from "../files/note-files.ts";
 import { programFiles } from "../../engine/blobs/program-files.ts";
 import { shownMs } from "../../engine/core/shown-ms.ts";
@@ -143,6 +146,7 @@ async function exportNotes(
   const names = [...space.core.membership.get().members.keys()].map((member) =>
     space.core.nameOf(member),
   );
+  const removedByList = new Map<DocumentId | undefined, Promise<RemovedColumns>>();
   for (const note of tree.notes) {
     const { id, kind, title, icon, archived, template, tags } = note;
     if (kind === "folder") continue;
@@ -184,7 +188,10 @@ async function exportNotes(
     const up = "../".repeat(path.split("/").length - 1);
     const addressOf = (to: string | undefined) => to && `${up}${addressIn(to)}`;
     const head = { title, createdMs, icon, tags, template, archived };
-    const text = noteFileText(head, contentOf(content), {
+    // Only `space.json`, the backup, has the values of removed columns.
+    const list = space.catalog.tree.get().listOf(id);
+    const removed = await getOrInsert(removedByList, list, () => removedColumnsIn(space, list));
+    const text = noteFileText(head, hideCells(contentOf(content), removed), {
       self: id,
       wikiName: (other) => {
         const to = paths.get(other);

@@ -125,15 +125,19 @@ export class NoteCarriers {
       },
     };
     const begin = async (): Promise<void> => {
-      const [note, { Carrier: Begun }] = await Promise.all([
+      const [note, { Carrier: Begun }, { watchRemovedColumns }] = await Promise.all([
         notes.loaded.carry(id, { despiteLock: true }),
         import("../bridge/carrier.ts"),
+        import("../api/removed-columns.ts"),
       ]);
       end.push(() => void note.close());
+      const { removed, stop } = await watchRemovedColumns(this.#space, id);
+      end.push(stop);
       if (isClosed) return carried.close();
       const carrier = new Begun({
         note,
         isLocked: derived([catalog.tree], (tree) => tree.is("locked", id)),
+        removed,
         address,
         env,
         onBug,

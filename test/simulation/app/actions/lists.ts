@@ -6,7 +6,14 @@ import type { NewColumn } from "@skein/client/model/lists/list.ts";
 import { listContent } from "@skein/client/model/lists/list-content.ts";
 import type { Added, SpaceLists } from "@skein/client/runtime/lists/api.ts";
 import type { Act } from "../model/history.ts";
-import { choices, columnNames, type Columns, Field, type PlannedList } from "../model/lists.ts";
+import {
+  choices,
+  columnNames,
+  type Columns,
+  Field,
+  movedFields,
+  type PlannedList,
+} from "../model/lists.ts";
 import { type Audience, Note } from "../model/model.ts";
 import type { Verdict } from "../model/verdict.ts";
 import { changeContent } from "../screen.ts";
@@ -94,7 +101,7 @@ async function addRow(turn: Turn, { note: list, columns, rows }: PlannedList): P
   if (list.isTrashed.ever.includes(true)) leaveBehind(note, act);
 }
 
-/** A row that misses its list's move is in the trash with the original, unless that is erased. */
+/** A row that misses its list's move is in the trash with the original, until it follows (late-rows.ts). */
 const leaveBehind = (row: Note, act: Act): void => row.isTrashed.write(act, true, () => "maybe");
 
 async function moveList(turn: Turn): Promise<void> {
@@ -102,18 +109,19 @@ async function moveList(turn: Turn): Promise<void> {
   const listed = list.rows.filter((row) => isListed(turn, row.note));
   const note = await move(turn, list.note, to);
   const act = note.created;
-  const moved = <Name extends string>(fields: Readonly<Record<Name, Field>>) =>
-    Object.fromEntries(
-      Object.entries<Field>(fields).map(([name, field]) => [name, field.movedBy(act)]),
-    ) as Record<Name, Field>;
-  const copy: PlannedList = { note, columns: list.columns, rows: [], labels: moved(list.labels) };
+  const copy: PlannedList = {
+    note,
+    columns: list.columns,
+    rows: [],
+    labels: movedFields(list.labels, act),
+  };
   turn.model.lists.push(copy);
   const children = turn.space(to).catalog.tree.get().childrenOf(note.place.note);
   for (const row of list.rows) {
     const child = children.find(({ title }) => title === row.note.title);
     if (child !== undefined) {
       const rowNote = recordMove(turn.model, act, row.note, to, child.id);
-      copy.rows.push({ note: rowNote, cells: moved(row.cells) });
+      copy.rows.push({ note: rowNote, cells: movedFields(row.cells, act) });
     } else if (listed.includes(row))
       turn.sim.fail("a row does not move with its list", row.note.title);
     else leaveBehind(row.note, act);

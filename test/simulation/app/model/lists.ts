@@ -71,6 +71,14 @@ export class Field {
   }
 }
 
+export const movedFields = <Name extends string>(
+  fields: Readonly<Record<Name, Field>>,
+  act: Act,
+): Record<Name, Field> =>
+  Object.fromEntries(
+    Object.entries<Field>(fields).map(([name, field]) => [name, field.movedBy(act)]),
+  ) as Record<Name, Field>;
+
 export interface PlannedRow {
   readonly note: Note;
   readonly cells: Readonly<Record<(typeof editedColumns)[number], Field>>;
