@@ -75,6 +75,20 @@ function nativeProject(...options: Parameters<typeof nodeProject>) {
   return { test: { ...test, ...withoutVite, setupFiles: setUp } };
 }
 
+/**
+ * For workers that run whole apps for minutes. With V8's defaults, they collect garbage often, on
+ * threads that compete with other workers, and compile code again that an earlier file has used.
+ */
+const longLived = {
+  execArgv: [
+    "--min-semi-space-size=64",
+    "--max-semi-space-size=64",
+    "--initial-old-space-size=512",
+    "--single-threaded-gc",
+    "--no-flush-bytecode",
+  ],
+};
+
 /** These import components. */
 const conformanceWithVite = [
   "test/fuzz/**/*.test.ts",
@@ -154,12 +168,14 @@ export default defineConfig({
       {
         test: {
           ...conformance,
+          ...longLived,
           exclude: [...conformance.exclude, ...virtualTests, ...conformanceWithVite],
         },
       },
       {
         test: {
           ...conformance,
+          ...longLived,
           name: "conformance-virtual",
           include: [...virtualTests],
           setupFiles: [...setupFiles, "./test/support/virtual/vitest-setup.ts", guards.globals],
@@ -172,6 +188,7 @@ export default defineConfig({
         test: {
           ...simulation,
           ...withoutVite,
+          ...longLived,
           setupFiles: [...setupFiles, pauses, "./test/support/idle-time-setup.ts", guards.globals],
         },
       },
