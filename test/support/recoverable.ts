@@ -72,12 +72,18 @@ async function decrypted(
   manifests: (Uint8Array | undefined)[],
 ): Promise<Uint8Array[]> {
   const found: Uint8Array[] = [];
-  const store = {
-    read: logs.read.bind(logs),
-    hashes: logs.hashes.bind(logs),
-    sessionNonce: device.store.sessionNonce.bind(device.store),
-  } as DeviceStore;
   for (const { replica, from, to } of await logs.heads(tag)) {
+    // A device hashes a whole segment for each of these reads, so they are not repeated per entry.
+    const base = Math.max(1, from - 1);
+    const hashes = await logs.hashes(tag, replica, base, to);
+    const nonces = new Map<number, Promise<Uint8Array | undefined>>();
+    const store = {
+      read: logs.read.bind(logs),
+      hashes: async (_tag, _log, first, last): Promise<readonly Uint8Array[]> =>
+        hashes.slice(first - base, last - base + 1),
+      sessionNonce: (_tag, _log, seq) =>
+        nonces.getOrInsertComputed(seq, () => device.store.sessionNonce(tag, replica, seq)),
+    } as DeviceStore;
     for (let seq = from; seq <= to; seq++) {
       const [entry] = await openHeld({ keyring, store }, replica, seq, 1);
       found.push(...(entry?.plain?.operations.map(({ payload }) => payload) ?? []));

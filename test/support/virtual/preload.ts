@@ -6,7 +6,6 @@ import { globSync, readFileSync } from "node:fs";
 import { registerHooks, type ResolveHookSync } from "node:module";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { loadAutomerge } from "@skein/client/node/node-platform.ts";
 import { resolveWithoutVite } from "../without-vite.ts";
 
 const root = join(import.meta.dirname, "../../..");
@@ -33,10 +32,17 @@ async function load(): Promise<void> {
   resolveWithoutVite();
   registerHooks({ resolve });
   for (const address of new Set(addresses)) if (!browserOnly.test(address)) await import(address);
-  await loadAutomerge();
+  await (await import("@skein/client/node/node-platform.ts")).loadAutomerge();
 }
 
-const resolve: ResolveHookSync = (name, context, next) =>
-  name === "@noble/hashes/argon2.js"
-    ? { url: new URL("argon2.ts", import.meta.url).href, shortCircuit: true }
-    : next(name, context);
+/** Faster replacements in this folder, by the name under which the product imports the original. */
+const replacements = new Map([
+  ["@noble/hashes/argon2.js", "argon2.ts"],
+  ["./sha256.ts", "sha256.ts"],
+]);
+
+const resolve: ResolveHookSync = (name, context, next) => {
+  const file = replacements.get(name);
+  if (file === undefined) return next(name, context);
+  return { url: new URL(file, import.meta.url).href, shortCircuit: true };
+};
