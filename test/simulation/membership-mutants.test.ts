@@ -12,7 +12,7 @@ const likelySeeds: Readonly<Record<string, number>> = {
   "a removed member's entries stay blocked although valid entries depend on them": 61,
   "a removed member's blocked log is not read ahead": 120,
   "devices pick different winners when two owners remove each other": 17,
-  "requests for earlier content keys get no reply": 3,
+  "requests for earlier content keys get no reply": 7,
   "devices keep writing with the first key": 12,
 };
 

@@ -10,13 +10,17 @@ import { promiseOf, shrink } from "./shrink.ts";
 const likelySeeds: Readonly<Record<string, number>> = {
   "a clock counts for both branches": 8,
   "acknowledge what was dropped": 27,
-  "proofs of access not verified": 25,
+  "proofs of access not verified": 44,
+  "entries not verified": 18,
+  "failure taken for a commit": 27,
+  "confirm before commit": 20,
+  "own append never tried again": 18,
   "only the first dependency named": 13,
-  "peer id used again": 4,
+  "peer id used again": 27,
   "lost entries are not reported": 27,
-  "branch without its proof": 18,
+  "branch without its proof": 27,
   "receipts cover snapshot parts that have not arrived": 14,
-  "pins follow arrival order": 18,
+  "pins follow arrival order": 8,
 };
 
 describe("planted bugs", () => {

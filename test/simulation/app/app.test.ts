@@ -31,7 +31,7 @@ const findings: Record<string, readonly [seed: number, summary: RegExp]> = {
   "old keys are not archived": [312, /a new device lacks an old key/],
   "an allowed action is always refused": [3, /an allowed action is refused: setTopic/],
   "a deleted message stays on disk": [18, /deleted text stays on a device/],
-  "concurrent moves mix an event's times": [304, /an event is missing/],
+  "concurrent moves mix an event's times": [314, /an event is missing/],
   "the original of a note that moved to fewer readers stays": [2, /a deleted .* note is shown/],
   "a deleted note's title stays in the catalog": [6, /a newcomer recovers deleted content/],
 };
