@@ -67,11 +67,12 @@ function nodeProject(name: string, include: string[], testTimeoutMs = 30_000) {
 
 /** Node loads the files itself. Vite turns every import into a getter, which costs a tenth of the time. */
 const withoutVite = { experimental: { viteModuleRunner: false, nodeLoader: false } };
+const withoutViteSetup = "./test/support/without-vite-setup.ts";
 
 /** For tests that import no components and mock no modules. */
 function nativeProject(...options: Parameters<typeof nodeProject>) {
   const { test } = nodeProject(...options);
-  const setUp = ["./test/support/without-vite-setup.ts", ...test.setupFiles];
+  const setUp = [withoutViteSetup, ...test.setupFiles];
   return { test: { ...test, ...withoutVite, setupFiles: setUp } };
 }
 
@@ -189,7 +190,13 @@ export default defineConfig({
           ...simulation,
           ...withoutVite,
           ...longLived,
-          setupFiles: [...setupFiles, pauses, "./test/support/idle-time-setup.ts", guards.globals],
+          setupFiles: [
+            withoutViteSetup,
+            ...setupFiles,
+            pauses,
+            "./test/support/idle-time-setup.ts",
+            guards.globals,
+          ],
         },
       },
       browserProject("chromium", headlessLaunchOptions()),
