@@ -17,6 +17,7 @@ import { deviceStores } from "@skein/shared/device/stores.ts";
 import type { BlobId } from "@skein/shared/id/id.ts";
 import type { LogStore } from "@skein/shared/log/store.ts";
 import type { RelayStore } from "@skein/server/store/store.ts";
+import { Memo } from "./virtual/memo.ts";
 
 type GetBlob = (id: BlobId) => Promise<Uint8Array | undefined>;
 
@@ -24,16 +25,21 @@ export const asText = (...parts: readonly Uint8Array[]): string =>
   Buffer.concat(parts).toString("latin1");
 
 const automergeDocument = /\x85oJ\x83.{4}\0/gsu;
+/** Tests poll the same stores, and decoding a history is slow. */
+const histories = new Memo<string>(64);
 
 /** Automerge compresses a saved document, which has every value that it ever had. */
 function automergeHistoriesIn(bytes: Uint8Array, text: string): string[] {
   return Array.from(text.matchAll(automergeDocument), ({ index, 0: header }) => {
     const reader = new Reader(bytes.subarray(index + header.length));
     const length = reader.varint();
-    const doc = load(bytes.subarray(index, index + header.length + reader.position + length));
-    const changes = getAllChanges(doc).map((change) => decodeChange(change).ops);
-    free(doc);
-    return JSON.stringify(changes);
+    const end = index + header.length + reader.position + length;
+    return histories.get(text.slice(index, end), () => {
+      const doc = load(bytes.subarray(index, end));
+      const changes = getAllChanges(doc).map((change) => decodeChange(change).ops);
+      free(doc);
+      return JSON.stringify(changes);
+    });
   });
 }
 

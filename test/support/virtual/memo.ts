@@ -1,5 +1,5 @@
 /** A bounded cache of results. It drops a whole generation at a time, so a hit costs one lookup. */
-export class Memo<T extends object | boolean> {
+export class Memo<T extends object | boolean | string> {
   readonly #generationSize: number;
   #current = new Map<string, T>();
   #previous = new Map<string, T>();
