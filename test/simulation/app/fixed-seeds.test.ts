@@ -1,5 +1,6 @@
 /** Runs fixed seeds of the app workload, ten of them long, and prints what they covered. */
 import { afterAll, expect, it } from "vitest";
+import { catchingUpSteps } from "./catching-up-steps.ts";
 import { excessExcuses } from "./excuses.ts";
 import { neverEffective, sumOf, type Tally } from "./tally.ts";
 import { listSteps } from "./list-steps.ts";
@@ -78,7 +79,10 @@ it("exercises every action at least once across the fixed seeds", async () => {
   );
   const locking = await thread.run({ ...world, steps });
   expect(locking.violations).toEqual([]);
-  const total = sumOf([...tallies, replacing.tally, listing.tally, locking.tally]);
+  const catchingUp = await thread.run(catchingUpSteps);
+  expect(catchingUp.violations).toEqual([]);
+  const scripted = [replacing, listing, locking, catchingUp].map(({ tally }) => tally);
+  const total = sumOf([...tallies, ...scripted]);
   process.stdout.write(`${JSON.stringify(total, undefined, 2)}\n`);
   expect(tallies).toHaveLength(seeds.length);
   expect(neverEffective(total)).toEqual([]);
