@@ -3,7 +3,8 @@ import { text as readText } from "node:stream/consumers";
 import { afterEach, assert, beforeEach, expect, it } from "vitest";
 import type { Space } from "@skein/client/engine/space.ts";
 import { copiedMarkdown } from "@skein/client/features/export/save-note.ts";
-import { contentWithCells } from "@skein/client/model/lists/list-content.ts";
+import { plainText } from "@skein/client/model/content/content.ts";
+import { contentWithCells, listContent } from "@skein/client/model/lists/list-content.ts";
 import { guestNoteId } from "@skein/client/model/note/derived-ids.ts";
 import { exportSpace } from "@skein/client/runtime/export/export-space.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
@@ -123,4 +124,55 @@ it("a list that moves to fewer readers takes the values along", async () => {
   const [{ list }, mine] = [await staff(ana.space), await onlyMe(ana)];
   const moved = await (await sharingOf(ana, list)).move(mine.tag);
   expect(await linesOf(ana, firstRow(mine, moved))).toEqual(["Pay: Plums", "Job: Dig"]);
+});
+
+it("only those who get a removed column's values get its choices, and a guest's edit keeps them", async () => {
+  const [[ana], [gus]] = [await together(world, "Ana", "Ben"), await together(world, "Gus")];
+  const mine = await onlyMe(ana);
+  const { list, pay } = await staff(mine);
+  await pay("restore column");
+  const choices = ["Quinces", "Pears"];
+  await (
+    await mine.lists()
+  ).change(
+    { note: list.note },
+    { kind: "retype column", column: "note.Pay", type: "choice", choices },
+  );
+  await pay("remove column");
+  const before = (await linesOf(ana, list)).join("\n");
+  expect(before).toContain("Quinces");
+
+  const sharing = await sharingOf(ana, list);
+  const guests = await joined(gus.tab, await sharing.createLink("editor"));
+  const copy = { space: guests.tag, note: guestNoteId(guests.tag) };
+  const textFor = async (person: Person, place: typeof list) =>
+    (await linesOf(person, place)).join("\n");
+  await expect.poll(() => textFor(gus, copy), eventually).toContain("displayName: Job");
+  await edit(gus, copy, ([block, ...rest]) => [
+    ...listContent(plainText([block]).replace("displayName: Job", "displayName: Work")).slice(0, 1),
+    ...rest,
+  ]);
+  await expect
+    .poll(() => textFor(ana, list), eventually)
+    .toBe(before.replace("displayName: Job", "displayName: Work"));
+  await untilIdle(ana.browser, gus.browser);
+  expect(await recoverableAtRelay(guests.core, relay.store)).not.toContain("Quinces");
+});
+
+it("a list takes a removed column's choices to fewer readers, but not to new ones", async () => {
+  const [ana] = await together(world, "Ana", "Ben");
+  const [lists, mine] = [await ana.space.lists(), await onlyMe(ana)];
+  const columns = [{ label: "Pay", type: "choice", choices: ["Quinces"] }] as const;
+  const created = await lists.create({ title: "Staff", columns, rows: [] });
+  assert(created.kind === "saved");
+  await lists.change({ note: created.list }, { kind: "remove column", column: "note.Pay" });
+  const move = async (from: Space, note: DocumentId, to: Space) => {
+    const moved = await (await sharingOf(ana, { space: from.tag, note })).move(to.tag);
+    return { moved, text: (await linesOf(ana, { space: to.tag, note: moved })).join("\n") };
+  };
+  const narrowed = await move(ana.space, created.list, mine);
+  expect(narrowed.text).toContain("Quinces");
+  const widened = await move(mine, narrowed.moved, ana.space);
+  expect(widened.text).toContain("removed: true");
+  expect(widened.text).not.toContain("Quinces");
 });

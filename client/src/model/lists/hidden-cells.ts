@@ -6,6 +6,7 @@ import { type Content, Element, plainText } from "../content/content.ts";
 import { isProperties } from "../content/merge-properties.ts";
 import { entriesIn } from "../note/properties.ts";
 import { targetsOf } from "../note/source-syntax.ts";
+import { hideChoices, restoreChoices } from "./hidden-choices.ts";
 import type { ColumnId } from "./list.ts";
 import { rowContent, textOf } from "./list-content.ts";
 import { columnsIn } from "./row-properties.ts";
@@ -36,8 +37,8 @@ function withEntries(
 }
 
 export function hideCells(content: Content, removed: RemovedColumns): Content {
-  if (removed.length === 0) return content;
-  return content.map((piece) => {
+  if (removed.length === 0) return hideChoices(content);
+  return hideChoices(content).map((piece) => {
     if (!isProperties(piece)) return piece;
     const entries = entriesOf(piece);
     const shown = entries.filter((entry) => !isHidden(entry, removed));
@@ -50,8 +51,8 @@ export function hideCells(content: Content, removed: RemovedColumns): Content {
  * @param edited a changed version of `hideCells(original, removed)`.
  */
 export function restoreCells(edited: Content, original: Content, removed: RemovedColumns): Content {
-  if (removed.length === 0) return edited;
-  let content = edited;
+  let content = restoreChoices(edited, original);
+  if (removed.length === 0) return content;
   for (const [index, source] of original.filter(isProperties).entries()) {
     const stored = entriesOf(source);
     if (!stored.some((entry) => isHidden(entry, removed))) continue;

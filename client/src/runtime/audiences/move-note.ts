@@ -287,7 +287,7 @@ async function redactionFor(
     throw new SharingRefused(t("The settings of this view are not valid YAML, or are too long."));
   const readable = [audience, parentOf(held, audience)];
   return (content) =>
-    withoutTitles(hideCells(content, removed), (id) => {
+    withoutTitles(isWider ? hideCells(content, removed) : content, (id) => {
       const note = id as DocumentId;
       return readable.some(
         (space) => space.catalog.tree.get().get(note) && isUnambiguous(held, { space, note }),
