@@ -200,6 +200,15 @@ test("a new list is edited by keyboard and paste, embedded in a note, and only r
     await expect(cell(page, 0, 3)).toHaveText(/2031$/);
     await page.keyboard.press("Control+z");
     await expect(cell(page, 0, 3)).toHaveText("");
+    await page.context().grantPermissions(["clipboard-write"]);
+    await page.evaluate(() => navigator.clipboard.writeText("2032-01-25"));
+    await page.keyboard.press("Enter");
+    await expect(grid.locator("input[type=date]")).toBeFocused();
+    await page.keyboard.press("ControlOrMeta+v");
+    await expect(cell(page, 0, 3)).toHaveText(/^(25 Jan|Jan 25,) 2032$/);
+    await expect(grid).toBeFocused();
+    await page.keyboard.press("Delete");
+    await expect(cell(page, 0, 3)).toHaveText("");
   });
 
   await test.step("pasted cells overwrite and add rows, and a value that does not fit is marked", async () => {

@@ -47,10 +47,10 @@ export function CellEditor({ row, column, typed, anchor, onEnd }: CellEditorProp
     const isDate = column.type === "date";
     // The browser's date field would spread a typed `2027-03-04` over its own order of parts.
     const isDay = isDate && typed === undefined && (cell.text === "" || cell.date?.length === 10);
+    const dateOf = (text: string): string =>
+      parseDate(text, column.format ?? (isMonthFirst() ? "mdy" : "dmy")) ?? text;
     const valueOf = (text: string): CellValue =>
-      isDate && typed !== undefined
-        ? (parseDate(text, column.format ?? (isMonthFirst() ? "mdy" : "dmy")) ?? text)
-        : valueFromText(text, column, roster);
+      isDate && typed !== undefined ? dateOf(text) : valueFromText(text, column, roster);
     return (
       <TextEditor
         label={columnLabel(column)}
@@ -58,6 +58,7 @@ export function CellEditor({ row, column, typed, anchor, onEnd }: CellEditorProp
         typed={typed}
         kind={isDay ? "day" : column.type === "number" ? "number" : "text"}
         onSave={(text) => save(valueOf(text))}
+        onPasteDay={(text) => save(dateOf(text))}
         onEnd={onEnd}
       />
     );
@@ -85,6 +86,7 @@ interface TextEditorProps {
   readonly typed: string | undefined;
   readonly kind: "text" | "number" | "day";
   readonly onSave: (text: string) => void;
+  readonly onPasteDay: (text: string) => void;
   readonly onEnd: (end: EditEnd) => void;
 }
 
@@ -96,7 +98,8 @@ function focusAtEnd(field: Field | null): void {
     field.setSelectionRange(field.value.length, field.value.length);
 }
 
-function TextEditor({ label, text, typed, kind, onSave, onEnd }: TextEditorProps): ReactNode {
+function TextEditor(props: TextEditorProps): ReactNode {
+  const { label, text, typed, kind, onSave, onPasteDay, onEnd } = props;
   /** Undefined until the user changes the text, so that looking at a cell overwrites nothing. */
   const draft = useRef(typed);
   const save = (): void => {
@@ -141,7 +144,16 @@ function TextEditor({ label, text, typed, kind, onSave, onEnd }: TextEditorProps
       event.stopPropagation();
     },
   };
-  if (kind === "day") return <input {...field} type="date" min="1000-01-01" max="9999-12-31" />;
+  // The browser's date field ignores a paste.
+  const onPaste = ({ clipboardData }: React.ClipboardEvent): void => {
+    const pasted = clipboardData.getData("text/plain").trim();
+    if (pasted === "") return;
+    draft.current = undefined;
+    onPasteDay(pasted);
+    onEnd("stay");
+  };
+  if (kind === "day")
+    return <input {...field} type="date" min="1000-01-01" max="9999-12-31" onPaste={onPaste} />;
   return (
     <textarea
       {...field}
