@@ -18,10 +18,11 @@ export function routePackedFiles(files: readonly { readonly url: string }[]): vo
       const text = pack?.texts[url.pathname.slice(1)];
       // The file belongs to another version, or the browser has lost the cache.
       if (pack === undefined || text === undefined) return fetch(request);
-      const response = new Response(text, { headers: pack.headers });
+      // WebKit reads the type when a response is constructed, and ignores a later change.
+      const headers = new Headers(pack.headers);
       const type = url.pathname.endsWith(".css") ? "text/css" : "text/javascript";
-      response.headers.set("Content-Type", `${type}; charset=utf-8`);
-      return response;
+      headers.set("Content-Type", `${type}; charset=utf-8`);
+      return new Response(text, { headers });
     },
   );
 }
