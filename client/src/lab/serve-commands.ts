@@ -21,8 +21,6 @@ import {
 
 const reportEveryMs = 400;
 const shownCharacters = 80;
-/** The first tab creates the space. The others reload when it says so, or after this timeout. */
-const reloadAfterMs = 15_000;
 
 /** Puts this tab under the lab's control. `tab` is its number, from 1. */
 export async function serveLabCommands(app: Engine, tab: number): Promise<void> {
@@ -68,6 +66,7 @@ interface Open {
   readonly channel: OpenChannel;
 }
 
+/** The first tab creates the space, and then reports repeatedly. */
 const untilBegun = (): Promise<void> =>
   new Promise((resolve) => {
     new BroadcastChannel(labChannelName).addEventListener(
@@ -76,7 +75,6 @@ const untilBegun = (): Promise<void> =>
         if (data.kind === "shows") resolve();
       },
     );
-    setTimeout(resolve, reloadAfterMs);
   });
 
 async function begin(app: Engine): Promise<Space | undefined> {
