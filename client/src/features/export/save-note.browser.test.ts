@@ -46,7 +46,9 @@ function spaceWith(nodes: readonly SavedNode[], here: readonly string[] = []): S
     notes: {
       open: async () => ({ doc, fragment: "content", files: { find }, close: async () => {} }),
     },
-    catalog: { tree: { get: () => new Map([[id, head]]) } },
+    catalog: {
+      tree: { get: () => Object.assign(new Map([[id, head]]), { listOf: () => undefined }) },
+    },
     files: async () => ({ open }),
   } as unknown as Space;
 }
