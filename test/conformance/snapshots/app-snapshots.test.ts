@@ -809,6 +809,48 @@ it("a newcomer who reloads offline before the snapshot's note list was verified 
   await vi.waitFor(() => expect(notes.get()).toMatchObject([{ title: "Roses" }]), eventually);
 });
 
+/** Ana has published a snapshot. `chunks` hold its list of notes. */
+async function publishedWithNote() {
+  world.snapshots = { ...eager, spreadMs: 1e12 };
+  const { space, general } = await busySpace();
+  await write(space, "Roses", ["red"]);
+  const url = await link(space);
+  await vi.waitFor(() => expect(published(space)).toHaveLength(1), eventually);
+  const chunks = (await manifestOf(space)).parts.flatMap((part) =>
+    part.kind === "engine" && space.core.isCatalog(part.document) ? part.object.chunks : [],
+  );
+  expect(chunks).not.toEqual([]);
+  const { store } = world.relayAt("http://relay.test") ?? {};
+  if (store === undefined) throw new Error("no relay");
+  return { space, general, url, chunks, store };
+}
+
+it("a newcomer sees the newest messages while the list of notes is still downloading", async () => {
+  const { general, url, chunks, store } = await publishedWithNote();
+  const download = Promise.withResolvers<void>();
+  const blob = store.blob.bind(store);
+  store.blob = async (tag, id) => {
+    if (chunks.includes(id)) await download.promise;
+    return blob(tag, id);
+  };
+  const { space: hers } = await joined("Cleo", url);
+  const channel = await hers.chat.open(general.id);
+  const newest = `message ${eager.publishEntries - 1}`;
+  await vi.waitFor(() => expect(channel.messages.get().at(-1)?.text).toBe(newest), eventually);
+  expect(hers.catalog.notes.get()).toEqual([]);
+  download.resolve();
+  await vi.waitFor(() => expect(hers.catalog.notes.get()).toHaveLength(1), eventually);
+});
+
+it("a newcomer replays the entries if the relay has lost the snapshot's list of notes", async () => {
+  const { space, url, chunks, store } = await publishedWithNote();
+  await store.dropBlobs(space.tag, chunks, Number.MAX_SAFE_INTEGER);
+  const { space: hers } = await joined("Cleo", url);
+  await vi.waitFor(() => expect(hers.catalog.notes.get()).toHaveLength(1), eventually);
+  const heads = await hers.core.device.store.heads(hers.tag);
+  expect(heads.find(({ replica }) => replica === space.core.log)?.from).toBe(1);
+});
+
 it("refuses an export until the snapshot's list of notes and channels is verified", async () => {
   const { hers, automerge } = await joinedWithoutAutomerge();
   vi.spyOn(hers.catalog, "untilCurrent").mockResolvedValueOnce();

@@ -2,7 +2,13 @@
 import { equalBytes } from "../../bytes/bytes.ts";
 import type { DocumentId } from "../../id/id.ts";
 import { catalogDocuments } from "../../log/known-document.ts";
-import { essentialsOf, type Manifest, type Stored } from "./manifest.ts";
+import {
+  type EnginePart,
+  essentialsOf,
+  type Manifest,
+  type OperationsPart,
+  type Stored,
+} from "./manifest.ts";
 import type { PendingPart } from "./pending-rows.ts";
 import type { SnapshotSource } from "./source.ts";
 import type { KeeperOptions, SnapshotCoordinator } from "./coordinator.ts";
@@ -25,8 +31,8 @@ export class PartLoader {
 
   /**
    * Fetches the objects that an installation needs. Undefined if one is missing or invalid.
-   * @param onScreen the only channel to load now. The catalog's CRDT state is then downloaded but
-   * left pending, because verifying it needs the engines, a larger download than all the rest.
+   * @param onScreen the only channel to load now. The catalog's CRDT state must then be available but
+   * is left pending, because verifying it needs the engines, a larger download than all the rest.
    */
   async gather(
     manifest: Manifest,
@@ -34,10 +40,17 @@ export class PartLoader {
   ): Promise<Map<Stored, Uint8Array> | undefined> {
     const { suite, space } = this.#options.keyring;
     const catalog = catalogIn(manifest, Object.values({ ...catalogDocuments(suite, space) }));
-    const needed = [...essentialsOf(manifest), ...catalog];
+    const { later = [], now = [] } = Object.groupBy(catalog, ({ kind }) =>
+      kind === "engine" && onScreen !== undefined ? "later" : "now",
+    );
+    const needed = [...essentialsOf(manifest), ...now];
     const newest = newestIn(manifest, onScreen);
-    const given = await this.fetch([...needed, ...newest.map(([segment]) => segment)]);
-    if (given === undefined || !needed.every((stored) => given.has(stored))) return undefined;
+    const [isAvailable, given] = await Promise.all([
+      this.#source.isAvailable(later.flatMap(({ object }) => object.chunks)),
+      this.fetch([...needed, ...newest.map(([segment]) => segment)]),
+    ]);
+    if (!isAvailable || given === undefined || !needed.every((stored) => given.has(stored)))
+      return undefined;
     // These are optional, so their absence does not block joining.
     const amendments = (await this.fetch(newest.flatMap(([, ...parked]) => parked))) ?? [];
     for (const [stored, plain] of amendments) given.set(stored, plain);
@@ -45,7 +58,6 @@ export class PartLoader {
       if (!parked.every((stored) => given.has(stored))) given.delete(segment);
     }
     for (const part of manifest.parts) {
-      if (part.kind === "engine" && onScreen !== undefined) given.delete(part);
       const plain = part.kind === "engine" ? given.get(part) : undefined;
       if (part.kind !== "engine" || plain === undefined) continue;
       if (!(await this.matchesDigest(part.document, plain, part))) return undefined;
@@ -107,7 +119,10 @@ export class PartLoader {
 const eagerChannelsMax = 32;
 
 /** The catalog must be available, because a space is unusable without its notes and channels. */
-const catalogIn = ({ parts }: Manifest, catalog: readonly DocumentId[]): Stored[] =>
+const catalogIn = (
+  { parts }: Manifest,
+  catalog: readonly DocumentId[],
+): (EnginePart | OperationsPart)[] =>
   parts.flatMap((part) =>
     part.kind !== "channel" && catalog.includes(part.document) ? [part] : [],
   );

@@ -50,6 +50,16 @@ export class SnapshotSource {
     return undefined;
   }
 
+  /** Whether the connected peers together have these chunks. It downloads none. */
+  async isAvailable(blobs: readonly BlobId[]): Promise<boolean> {
+    for (const session of [...this.#options.sessions()]) {
+      if (blobs.length === 0) break;
+      const reply = await session.askForBlob({ type: "keep", blobs });
+      if (reply.type === "lacking") blobs = reply.blobs;
+    }
+    return blobs.length === 0;
+  }
+
   /** Undefined if a chunk is unavailable, and "void" if the object is invalid. */
   async object(ref: PartRef, shouldStore = true): Promise<Uint8Array | "void" | undefined> {
     const { suite, compression } = this.#options;
