@@ -85,6 +85,60 @@ it("after a reload, a channel shows authors' names, edits and the unread marker 
   await expect.poll(() => receipt.get().level, eventually).toBe("delivered");
 });
 
+/** Ben's page has shown these messages' ticks, and has had time to store them. */
+async function showTicks(...texts: string[]): Promise<void> {
+  const page = await reload();
+  page.paint();
+  ben = page;
+  for (const text of texts) await say(ben, text);
+  await ana.channel.markAllRead();
+  await expect.poll(() => ticksOf(ben), eventually).toEqual(texts.map(() => "read"));
+  await pause(1_000);
+}
+
+const ticksOf = ({ channel }: Talker): string[] =>
+  channel.messages.get().map(({ key }) => {
+    const { isUnknown, level } = channel.receipt(key).get();
+    return isUnknown ? "unknown" : level;
+  });
+
+it("after a reload, a channel shows its last ticks before the member list has loaded", async () => {
+  await showTicks("Beans", "Peas");
+  const before = ben.channel.receipt(firstKey(ben)).get();
+  const page = await reload();
+  expect(page.space.isLoaded.get()).toBe(false);
+  expect(ticksOf(page)).toEqual(["read", "read"]);
+  expect(page.channel.receipt(firstKey(page)).get()).toEqual(before);
+});
+
+it("after a reload, a message that was last shown as waiting has no tick until the member list has loaded", async () => {
+  await showTicks("Beans");
+  ben.browser.online.set(false);
+  await ben.channel.post("Peas");
+  await expect.poll(() => ticksOf(ben), eventually).toEqual(["read", "waiting"]);
+  await pause(1_000);
+  ben.browser.online.set(true);
+  const page = await reload();
+  expect(ticksOf(page)).toEqual(["read", "unknown"]);
+  page.paint();
+  await expect.poll(() => ticksOf(page), eventually).toEqual(["read", "delivered"]);
+});
+
+it("after a reload, a message that was edited since its last tick has none until the member list has loaded", async () => {
+  await showTicks("Beans", "Peas");
+  await ben.channel.edit(firstKey(ben), "Leeks");
+  expect(ticksOf(await reload())).toEqual(["unknown", "read"]);
+});
+
+it("after a reload, the last ticks show no reads if the user has turned read receipts off since", async () => {
+  await showTicks("Beans");
+  await ben.space.core.device.privacy.set(ben.space.tag, false);
+  const page = await reload();
+  expect(ticksOf(page)).toEqual(["unknown"]);
+  page.paint();
+  await expect.poll(() => ticksOf(page), eventually).toEqual(["delivered"]);
+});
+
 it("a reload takes the user's many read marks from a cache, and decrypts only the one that has changed", async () => {
   const { device, keyring, sealer, tag } = ben.space.core;
   const inbox = await inboxNameOf(keyring, ana.space.core.me);

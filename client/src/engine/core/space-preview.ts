@@ -41,6 +41,9 @@ export interface PreviewReads {
 /** Long enough for the browser to paint a frame. */
 const repaintMs = 50;
 
+/** Smaller spaces need no outline, because they load within a frame or two. */
+export const outlineMembersMin = 32;
+
 export const outlineKey = (space: SpaceTag): readonly string[] => [space, "outline 1"];
 
 export class SpacePreview {

@@ -6,12 +6,14 @@ import { stores } from "@skein/shared/device/stores.ts";
 import { sameValue } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { unreadSince } from "../core/unread-since.ts";
-import { type Outline, outlineKey } from "../core/space-preview.ts";
+import { type Outline, outlineKey, outlineMembersMin } from "../core/space-preview.ts";
 
 const refreshMs = 2_000;
 
-/** @param membersMin smaller spaces need no outline, because they load within a frame or two. */
-export function maintainOutline(core: SpaceCore, membersMin = 32): { close(): void } {
+export function maintainOutline(
+  core: SpaceCore,
+  membersMin = outlineMembersMin,
+): { close(): void } {
   let stored: Outline | undefined | "unknown" = "unknown";
   let isClosed = false;
   const isLarge = (): boolean =>

@@ -5,6 +5,7 @@
 import { type AttachedFile, objectsOf } from "@skein/shared/chat/file.ts";
 import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
+import { type OrderKey, orderKey } from "@skein/shared/crdt/order-key.ts";
 import type { OpId } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import {
@@ -16,6 +17,9 @@ import {
 import { membersAt } from "@skein/shared/space/member.ts";
 import type { MessageInfo, Receipt } from "./api.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
+import type { CoalescedTask } from "../../platform/scheduler.ts";
+import { outlineMembersMin } from "../../engine/core/space-preview.ts";
+import type { Ticks } from "./last-ticks.ts";
 import type { SendingFaults } from "../outbox/sending-faults.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { awaitingPush } from "../../engine/receipts/awaiting-push.ts";
@@ -36,7 +40,11 @@ export interface ChannelReceiptsOptions {
   readonly changes: (message: StoredMessage) => readonly OpId[];
   /** Notifies when `changes` may return something else. */
   readonly changed: Observable<unknown>;
+  /** Set if the channel opens before the space's members load. Shown until they have. */
+  readonly lastTicks?: Ticks | undefined;
 }
+
+const storeTicksAfterMs = 500;
 
 export class ChannelReceipts {
   readonly #options: ChannelReceiptsOptions;
@@ -45,6 +53,8 @@ export class ChannelReceipts {
   readonly #progress: Observable<Map<ReplicaId, ProgressCache>>;
   readonly #receipts = new Map<string, Observable<Receipt>>();
   readonly #infos = new Map<string, Observable<MessageInfo>>();
+  readonly #unstored = new Map<OrderKey, Receipt>();
+  readonly #storeTicks: CoalescedTask;
 
   constructor(options: ChannelReceiptsOptions) {
     this.#options = options;
@@ -53,6 +63,12 @@ export class ChannelReceipts {
     const known = [core.record, core.membership, core.registersVersion, core.sent, core.outgoing];
     this.#sources = [changed, ...known, faults, sharing, awaitingPush(core)];
     this.#progress = derived(this.#sources, () => new Map<ReplicaId, ProgressCache>());
+    this.#storeTicks = core.device.scheduler.coalesce(storeTicksAfterMs, () =>
+      import("./store-ticks.ts")
+        .then(({ storeTicks }) => storeTicks(core, options.channel, this.#unstored))
+        // A failure only delays the ticks at the next start.
+        .catch(() => {}),
+    );
   }
 
   /** Evicts all cached observables except these. Existing subscribers keep theirs. */
@@ -64,7 +80,7 @@ export class ChannelReceipts {
 
   receipt(message: string): Observable<Receipt> {
     return getOrInsert(this.#receipts, message, () =>
-      derived(this.#sourcesOf(message), () => this.#receipt(message), sameValue),
+      derived(this.#sourcesOf(message), () => this.#tick(message), sameValue),
     );
   }
 
@@ -119,19 +135,25 @@ export class ChannelReceipts {
     });
   }
 
-  #receipt(key: string): Receipt {
-    const { core, message, faults } = this.#options;
+  #tick(key: string): Receipt {
+    const { core, message, changes, lastTicks } = this.#options;
     const stored = message(key);
     if (core.preview?.outline !== undefined) {
-      return {
-        level: "saving",
-        ...unseen,
-        delivered: 0,
-        of: 0,
-        reason: undefined,
-        isUnknown: true,
-      };
+      const last = stored && lastTicks?.get(orderKey(stored));
+      // Since then, the user may have edited the message offline, or turned read receipts off.
+      const holds = last && changes(stored).length === 0 && (!last.read || this.#seesReads);
+      return holds ? last : unknown;
     }
+    const receipt = this.#receipt(stored);
+    if (stored && (lastTicks || core.membership.get().members.size >= outlineMembersMin)) {
+      this.#unstored.set(orderKey(stored), receipt);
+      this.#storeTicks.request();
+    }
+    return receipt;
+  }
+
+  #receipt(stored: StoredMessage | undefined): Receipt {
+    const { core, faults } = this.#options;
     if (stored === undefined) {
       const of = Math.max(0, core.membership.get().members.size - 1);
       return { level: "saving", delivered: 0, read: 0, of, sharing: 0, reason: undefined };
@@ -209,3 +231,11 @@ export class ChannelReceipts {
 }
 
 const unseen = { read: 0, sharing: 0 } as const;
+const unknown: Receipt = {
+  level: "saving",
+  ...unseen,
+  delivered: 0,
+  of: 0,
+  reason: undefined,
+  isUnknown: true,
+};

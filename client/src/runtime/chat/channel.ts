@@ -24,6 +24,7 @@ import { ChannelDraft, draftTargetOf, stampsOf } from "./channel-draft.ts";
 import { ChannelLoader } from "./channel-loader.ts";
 import { ChannelPages } from "./channel-pages.ts";
 import { ChannelReceipts } from "./channel-receipts.ts";
+import type { Ticks } from "./last-ticks.ts";
 import { ChannelWindow, type ChannelHost } from "./channel-window.ts";
 import { ChannelWriter } from "./channel-writer.ts";
 import { StoredDraft } from "./draft.ts";
@@ -40,6 +41,7 @@ export interface ChannelOptions {
   /** Loads only the message that `reach` asks for, and no first page, draft or pins. */
   readonly isSparse?: boolean;
   readonly reading: ReadState;
+  readonly lastTicks?: Ticks;
 }
 
 export class LiveChannel implements OpenChannel {
@@ -122,6 +124,7 @@ export class LiveChannel implements OpenChannel {
       message: (key) => this.#window.message(key),
       files: (message) => this.#amendments.filesOf(message),
       changes: (message) => this.#amendments.of(message).changes,
+      lastTicks: options.lastTicks,
     });
     this.#pages = new ChannelPages({
       ...host,

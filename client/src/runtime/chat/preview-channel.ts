@@ -8,6 +8,7 @@ import { mergeVectors, type VersionVector } from "@skein/shared/clock/version-ve
 import { RegisterValues } from "@skein/shared/device/register-topics.ts";
 import { isAddressed } from "@skein/shared/log/addressed.ts";
 import { type ChannelOptions, LiveChannel } from "./channel.ts";
+import { readTicks } from "./last-ticks.ts";
 
 /** Undefined if there is no outline, or if what the channel shows depends on someone's rights. */
 export async function previewChannel(options: ChannelOptions): Promise<LiveChannel | undefined> {
@@ -18,9 +19,10 @@ export async function previewChannel(options: ChannelOptions): Promise<LiveChann
   // Read marks are stored in registers (signed values per device). Decode them separately here, so
   // that the space's own `RegisterValues` still sees every register as new.
   const board = new RegisterValues(core.keyring);
-  const [settings, registers] = await Promise.all([
+  const [settings, registers, lastTicks] = await Promise.all([
     device.models.operations(tag, core.documents.settings),
     Promise.all(preview.outline.own.map((own) => device.store.registers(tag, own))),
+    readTicks(core, channel),
     board.know([{ kind: "read", document: channel }]),
   ]);
   if (restrictionsIn(settings).has(channel)) return preview.miss();
@@ -37,7 +39,10 @@ export async function previewChannel(options: ChannelOptions): Promise<LiveChann
       (all, each) => mergeVectors(all, each),
       reading.mark(),
     );
-  const live = await LiveChannel.open({ ...options, reading: { ...reading, mark } }, true);
+  const live = await LiveChannel.open(
+    { ...options, reading: { ...reading, mark }, lastTicks },
+    true,
+  );
   // Rendering looks up every author and permission of the first paint, which sets `isSufficient`.
   live.messages.get();
   if (preview.isSufficient) return live;
