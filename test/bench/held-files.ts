@@ -6,6 +6,7 @@ import { setImmediate as yieldNow, setTimeout as sleep } from "node:timers/promi
 import type { Space } from "@skein/client/engine/space.ts";
 import { openFolder } from "@skein/client/node/peer-folder.ts";
 import type { OpenChannel } from "@skein/client/runtime/chat/api.ts";
+import { openSkein } from "@skein/client/sdk/index.ts";
 import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import { DeviceFileStore } from "@skein/shared/device/file-store.ts";
 import { RelayProcess } from "../browser/harness/relay-process.ts";
@@ -31,6 +32,8 @@ export const heldFilesBench: Bench = {
       const few = await costsWith(relay, isShort ? 20 : 200);
       say("the smaller space is measured");
       const many = await costsWith(relay, isShort ? 200 : 2_000);
+      const fewInSdk = await sdkCostsWith(relay, isShort ? 20 : 200);
+      const manyInSdk = await sdkCostsWith(relay, isShort ? 200 : 2_000);
       return [
         {
           figure: "upload at a reconnect, after one new file",
@@ -46,6 +49,13 @@ export const heldFilesBench: Bench = {
           reference: few.deletionMs,
           goal: "<= 1.5 ×",
         },
+        ...(["deleteFile", "getFile"] as const).map((call) => ({
+          figure: `the SDK's ${call}`,
+          value: manyInSdk[call],
+          unit: "ms",
+          reference: fewInSdk[call],
+          goal: "<= 1.5 ×",
+        })),
       ];
     } finally {
       await relay.remove();
@@ -83,6 +93,38 @@ async function costsWith(relay: RelayProcess, fileCount: number): Promise<Costs>
     app.close();
     await folder.close();
     rmSync(path, { recursive: true });
+  }
+}
+
+/** A deletion lasts until the relay has it, which includes dropping the local copy. */
+async function sdkCostsWith(
+  relay: RelayProcess,
+  fileCount: number,
+): Promise<Record<"deleteFile" | "getFile", number>> {
+  const data = mkdtempSync(join(tmpdir(), "skein-held-files-"));
+  const skein = await openSkein({ data, name: "Ana", relay: relay.origin });
+  try {
+    const space = await skein.createSpace("Garden");
+    const ids: string[] = [];
+    while (ids.length < fileCount) ids.push((await space.addFile(new Blob(["Plums"]))).id);
+    await space.sync();
+    await sleep(renewalMs);
+
+    const [reads, deletions]: [number[], number[]] = [[], []];
+    for (const id of ids.slice(0, rounds)) {
+      const startedMs = performance.now();
+      await space.getFile(id);
+      const readMs = performance.now();
+      await space.deleteFile(id);
+      await space.sync();
+      reads.push(readMs - startedMs);
+      deletions.push(performance.now() - readMs);
+      await sleep(reconnectMs);
+    }
+    return { deleteFile: median(deletions), getFile: median(reads) };
+  } finally {
+    await skein.close();
+    rmSync(data, { recursive: true });
   }
 }
 

@@ -1,9 +1,11 @@
 /** The SDK's invites, files and moves between relays. */
 import { DeviceFileStore } from "@skein/shared/device/file-store.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { knownDocument } from "@skein/shared/log/known-document.ts";
 import { setTimeout as sleep } from "node:timers/promises";
-import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import * as Y from "yjs";
+import { spaceOf } from "../../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../../support/app-world.ts";
 import { cleanedPhoto, locatedPhoto, unsupportedVideo } from "../../support/located-media.ts";
 import { serveStorage } from "../../support/relay-storage-routes.ts";
@@ -116,6 +118,40 @@ describe.each(runtimes)("%s", (runtime) => {
     await sleep(30_000);
     expect(Math.round((await relay.store.usage(tag)).blobBytes / content.length)).toBe(1);
     expect(await (await later.space().getFile(kept.id)).text()).toBe(content);
+  });
+
+  it("gets and deletes files without reading the list again, and sees other devices' changes", async () => {
+    const { ana, ben, anaDevice, tag } = await pair();
+    const first = await ana.addFile(picture);
+    await ana.getFile(first.id);
+    await sleep(15_000);
+    using operations = vi.spyOn(anaDevice.app.device.models, "operations");
+    const second = await ben.addFile(picture);
+    await sleep(2_000);
+    expect(await (await ana.getFile(second.id)).text()).toBe(content);
+    await ana.deleteFile(first.id);
+    await expect(ana.getFile(first.id)).rejects.toMatchObject({ code: "not-found" });
+    await ben.deleteFile(second.id);
+    await sleep(2_000);
+    await expect(ana.deleteFile(second.id)).rejects.toMatchObject({ code: "not-found" });
+    const { kv, suite } = anaDevice.app.device;
+    expect(await new DeviceFileStore(kv, tag).all()).toEqual([]);
+    const list = knownDocument(suite, tag, "files");
+    expect(operations.mock.calls.filter(([, document]) => document === list)).toEqual([]);
+  });
+
+  it("finds a file in a tab that was not told of its entry", async () => {
+    const { ana, anaDevice, tag } = await pair();
+    const tab = await sdk.open({}, anaDevice.browser);
+    await tab.space().getFile((await tab.space().addFile(picture)).id);
+    const { entries } = spaceOf(tab, tag).core;
+    const untold = vi.spyOn(entries, "applied").mockResolvedValue();
+    const missed = await ana.addFile(picture);
+    await sleep(2_000);
+    untold.mockRestore();
+    await ana.addFile(picture);
+    await sleep(2_000);
+    expect(await (await tab.space().getFile(missed.id)).text()).toBe(content);
   });
 
   it("rejects `sync` while the relay has no room for a file", async () => {

@@ -17,10 +17,10 @@ import type { LeaderFeature } from "../core/leader-feature.ts";
 import { storageTask } from "../core/device.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { SpaceStatus } from "../core/status.ts";
-import { deleteFileKind } from "@skein/shared/space/space-file-kinds.ts";
 import type { FileCommand } from "./file-command.ts";
 import { hasLostFiles, lackingAt } from "./lost-files.ts";
-import { fileAddedBy, programFiles } from "./program-files.ts";
+import { indexedFiles } from "./program-file-index.ts";
+import { fileAddedBy, fileDeletedBy } from "./program-files.ts";
 
 const dayMs = 24 * 3_600_000;
 /** Leases last thirty days. A blob whose lease has ended can be reclaimed. */
@@ -185,13 +185,15 @@ export class FileKeeper implements LeaderFeature {
     const operations = entries.flatMap((entry) => entry.operations);
     if (this.fetchesAll)
       this.fetchAll(operations.flatMap((each) => fileAddedBy(each)?.object ?? []));
-    if (operations.some(({ kind }) => kind === deleteFileKind)) this.dropDeleted();
+    const deleted = operations.flatMap((each) => fileDeletedBy(each) ?? []);
+    if (deleted.length > 0) this.dropDeleted(deleted);
   }
 
-  /** Removes the local copies of files that programs have deleted. */
-  dropDeleted(): void {
+  /** Removes the local copies of files that programs have deleted: these, or else all. */
+  dropDeleted(ids?: readonly BlobId[]): void {
     this.inBackground(async () => {
-      const files = await programFiles(this.#options.core);
+      const table = await indexedFiles(this.#options.core);
+      const files = ids?.flatMap((id) => table.get(id) ?? []) ?? table.all();
       await this.#dropGone(files.filter(({ isDeleted }) => isDeleted).map(({ object }) => object));
     });
   }
@@ -283,7 +285,7 @@ export class FileKeeper implements LeaderFeature {
 
   /**
    * Yields all of the space's files in batches.
-   * @param chunks skips the attachments that have none of these.
+   * @param chunks skips the files that have none of these.
    */
   async *#allFiles(chunks?: readonly BlobId[]): AsyncGenerator<readonly FileReference[]> {
     for await (const batch of this.#attachments?.batches(chunks) ?? []) {
@@ -291,11 +293,14 @@ export class FileKeeper implements LeaderFeature {
       yield batch;
     }
     if (this.#closed) return;
-    yield (await programFiles(this.#options.core)).map(({ operation, object, isDeleted }) => ({
-      id: operation,
-      objects: [object],
-      isDeleted: () => isDeleted,
-    }));
+    const table = await indexedFiles(this.#options.core);
+    yield (chunks ? table.withChunks(chunks) : table.all()).map(
+      ({ operation, object, isDeleted }) => ({
+        id: operation,
+        objects: [object],
+        isDeleted: () => isDeleted,
+      }),
+    );
   }
 
   /** Deletes abandoned attachments and partial downloads. */

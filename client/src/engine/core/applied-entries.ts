@@ -3,6 +3,7 @@
  * the leader tab, and which are shown before they are stored.
  */
 import { covers, dominates, entriesWithin } from "@skein/shared/clock/version-vector.ts";
+import type { KeptMembershipOperation } from "@skein/shared/space/membership-gate.ts";
 import type { AppliedState, ReadyEntry } from "@skein/shared/device/store.ts";
 import { Arrivals } from "./arrivals.ts";
 import type { SpaceCore } from "./space-core.ts";
@@ -111,7 +112,15 @@ export class AppliedEntries {
   }
 }
 
-const storedOperations = ({ replica, seq, hash, lamport, deps, named, operations }: ReadyEntry) =>
+export const storedOperations = ({
+  replica,
+  seq,
+  hash,
+  lamport,
+  deps,
+  named,
+  operations,
+}: ReadyEntry): KeptMembershipOperation[] =>
   operations.map(({ kind, payload }, index) => ({
     id: { replica, seq, index },
     hash,

@@ -3,6 +3,7 @@ import { nameOfObject, type ObjectRef } from "@skein/shared/crypto/sealed-object
 import { isWhole } from "@skein/shared/device/file-reads.ts";
 import { DeviceFileStore } from "@skein/shared/device/file-store.ts";
 import type { StallReason } from "@skein/shared/device/file-transfers.ts";
+import type { BlobId } from "@skein/shared/id/id.ts";
 import {
   encodeAddedFile,
   encodeDeletedFile,
@@ -11,6 +12,7 @@ import {
 } from "@skein/shared/space/space-file.ts";
 import { filesDocument } from "../../engine/blobs/file-operations.ts";
 import { LocalFiles } from "../../engine/blobs/local-files.ts";
+import { indexedFiles } from "../../engine/blobs/program-file-index.ts";
 import { type ProgramFile, programFiles } from "../../engine/blobs/program-files.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { steadyRead } from "../../engine/core/steady-reads.ts";
@@ -85,8 +87,10 @@ async function upload(
 }
 
 export async function listFiles(context: SpaceContext, signal: AbortSignal): Promise<FileInfo[]> {
-  const files = await currentFiles(context, signal);
-  return files.map(({ id, name, type, object }) => ({ id, name, type, size: object.size }));
+  const files = await readWhenListed(context, signal, programFiles);
+  return files
+    .filter(({ isDeleted }) => !isDeleted)
+    .map(({ id, name, type, object }) => ({ id, name, type, size: object.size }));
 }
 
 export async function getFile(
@@ -182,22 +186,23 @@ async function findFile(
   id: string,
   signal: AbortSignal,
 ): Promise<ProgramFile> {
-  const file = (await currentFiles(context, signal)).find((each) => each.id === id);
-  if (file === undefined)
+  const file = (await readWhenListed(context, signal, indexedFiles)).get(id as BlobId);
+  if (file === undefined || file.isDeleted)
     throw new SkeinError("not-found", `There is no file ${id} in this space.`);
   return file;
 }
 
 /** Waits while a snapshot's list of files is still downloading. */
-async function currentFiles(
+async function readWhenListed<Result>(
   { app, space: { core } }: SpaceContext,
   signal: AbortSignal,
-): Promise<ProgramFile[]> {
+  read: (core: SpaceCore) => Promise<Result>,
+): Promise<Result> {
   const document = filesDocument(core);
   await core.ready;
   while ((await core.device.models.pending(core.tag)).some((part) => part.document === document)) {
     app.link.wish({ kind: "want", space: core.tag, document });
     await pause(recheckMs, signal);
   }
-  return (await steadyRead(core, () => programFiles(core))).filter(({ isDeleted }) => !isDeleted);
+  return steadyRead(core, () => read(core));
 }
