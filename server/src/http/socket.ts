@@ -349,7 +349,6 @@ const quietTicks = 8;
 class SyncHandler implements ProtocolHandler, Wire, HeartbeatTarget {
   readonly connection: Connection;
   readonly isFromProgram: boolean;
-  roundsLeft = 0;
   readonly #line: LimitedSocket;
   readonly #meter: Meter;
   readonly #heartbeats: HeartbeatSender;
@@ -386,10 +385,6 @@ class SyncHandler implements ProtocolHandler, Wire, HeartbeatTarget {
 
   get spokenAtMs(): number {
     return this.#line.spokenAtMs;
-  }
-
-  wasSpokenTo(): boolean {
-    return this.#line.hasSpoken();
   }
 
   // `ProtocolHandler`

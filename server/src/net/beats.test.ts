@@ -1,23 +1,17 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { limits } from "@skein/shared/protocol/limits.ts";
-import { HeartbeatSender, type HeartbeatTarget } from "./beats.ts";
+import { HeartbeatSender } from "./beats.ts";
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 function newListener() {
   const beatsAtMs: number[] = [];
-  const listener: HeartbeatTarget & { isSpokenTo: boolean } = {
-    roundsLeft: 0,
-    isSpokenTo: false,
-    wasSpokenTo() {
-      const { isSpokenTo } = listener;
-      listener.isSpokenTo = false;
-      return isSpokenTo;
-    },
+  const listener = {
+    spokenAtMs: performance.now(),
     send() {
       beatsAtMs.push(performance.now());
-      listener.isSpokenTo = true;
+      listener.spokenAtMs = performance.now();
     },
   };
   return { listener, beatsAtMs };
@@ -60,10 +54,8 @@ describe("heartbeats", () => {
     const lines = [10, 40, 70, 230].map((entryEveryMs) => {
       const line = {
         entryEveryMs,
-        roundsLeft: 0,
         spokenAtMs: startMs,
         filledGapsMs: [] as number[],
-        wasSpokenTo: () => false,
         send() {
           line.filledGapsMs.push(performance.now() - line.spokenAtMs);
           line.spokenAtMs = performance.now();
@@ -94,7 +86,7 @@ describe("heartbeats", () => {
     const [busy, quiet] = [newListener(), newListener()];
     for (let entry = 0; entry < 100; entry++) {
       for (const { listener } of [busy, quiet]) beats.stir(listener);
-      busy.listener.isSpokenTo = true;
+      busy.listener.spokenAtMs = performance.now();
       vi.advanceTimersByTime(limits.beatAfterMs / 4);
     }
     expect(busy.beatsAtMs).toEqual([]);

@@ -19,12 +19,8 @@ const heartbeatFrame = encodeFrame({ type: "pong", token: 0 });
 
 /** A connection that can receive heartbeats. */
 export interface HeartbeatTarget {
-  /** 1 while the connection gets heartbeats, otherwise 0. Only `HeartbeatSender` writes it. */
-  roundsLeft: number;
-  /** `performance.now()` of the last write. Without it, `wasSpokenTo` costs more heartbeats. */
-  readonly spokenAtMs?: number;
-  /** Whether anything was written to the connection since the last call. */
-  wasSpokenTo(): boolean;
+  /** `performance.now()` of the last write. */
+  readonly spokenAtMs: number;
   send(frame: Uint8Array): void;
 }
 
@@ -46,7 +42,6 @@ export class HeartbeatSender {
     if (period !== undefined) period.untilMs = untilMs;
     else if (this.#periods.size < listenersMax) {
       this.#periods.set(listener, { untilMs, gapMs: firstGapMs, dueMs: nowMs + firstGapMs });
-      listener.roundsLeft = 1;
       if (this.#periods.size === 1) setTimeout(() => this.#round(), firstGapMs).unref();
     }
   }
@@ -57,10 +52,7 @@ export class HeartbeatSender {
     for (const [listener, period] of this.#periods) {
       if (period.dueMs <= nowMs + slackMs) beatIfSilent(listener, period, nowMs);
       if (period.dueMs <= period.untilMs) nextMs = Math.min(nextMs, period.dueMs);
-      else {
-        this.#periods.delete(listener);
-        listener.roundsLeft = 0;
-      }
+      else this.#periods.delete(listener);
     }
     if (this.#periods.size === 0) return;
     setTimeout(() => this.#round(), Math.floor(nextMs - nowMs)).unref();
@@ -68,10 +60,9 @@ export class HeartbeatSender {
 }
 
 function beatIfSilent(listener: HeartbeatTarget, period: Period, nowMs: number): void {
-  const { spokenAtMs = listener.wasSpokenTo() ? nowMs : Number.NEGATIVE_INFINITY } = listener;
-  period.dueMs = spokenAtMs + period.gapMs;
+  period.dueMs = listener.spokenAtMs + period.gapMs;
   if (period.dueMs > nowMs + slackMs) return;
   listener.send(heartbeatFrame);
-  if (listener.spokenAtMs !== undefined) period.gapMs = limits.beatAfterMs;
+  period.gapMs = limits.beatAfterMs;
   period.dueMs = nowMs + period.gapMs;
 }

@@ -153,13 +153,7 @@ export class LimitedSocket {
     this.#outlet.send(message, pace);
   }
 
-  /** Whether the socket was written to since the last call. Batched messages do not count yet. */
-  hasSpoken(): boolean {
-    const { hasWritten } = this.#outlet;
-    this.#outlet.hasWritten = false;
-    return hasWritten;
-  }
-
+  /** `performance.now()` of the last write. Batched messages do not count yet. */
   get spokenAtMs(): number {
     return this.#outlet.writtenAtMs;
   }

@@ -128,14 +128,14 @@ test("a busy relay pauses after a flush, and batches new messages into one write
   expect(lengths()).toEqual([12, 36]);
 });
 
-test("a connection's hasWritten flag is set when a queued message is flushed, not when it is queued", async () => {
+test("a connection's time of writing is set when a queued message is flushed, not when it is queued", async () => {
   const { send, outlet } = await afterSecondOf(10_000);
   await send(10, "news");
-  outlet.hasWritten = false;
+  outlet.writtenAtMs = -1;
   await send(10, "news");
-  expect(outlet.hasWritten).toBe(false);
+  expect(outlet.writtenAtMs).toBe(-1);
   vi.advanceTimersByTime(20);
-  expect(outlet.hasWritten).toBe(true);
+  expect(outlet.writtenAtMs).not.toBe(-1);
 });
 
 test("a reply is sent immediately, together with the queued messages", async () => {

@@ -96,8 +96,6 @@ class Rounds {
 
 /** The send queue of one WebSocket. All messages on that socket must go through it. */
 export class Outlet {
-  /** Set by each write. A caller resets it to detect the next one. */
-  hasWritten = false;
   /** `performance.now()` of the last write. */
   writtenAtMs: number = Number.NEGATIVE_INFINITY;
   readonly #outgoing: Outgoing;
@@ -156,7 +154,6 @@ export class Outlet {
     this.#batch = undefined;
     // Nothing may follow a close frame.
     if (batch === undefined || this.#ws.readyState !== this.#ws.OPEN) return;
-    this.hasWritten = true;
     this.writtenAtMs = performance.now();
     const pieces = batch.pieces();
     const waits = this.#socket.writableLength > 0;
