@@ -16,7 +16,6 @@ import {
   type NoteOperation,
   NoteSession,
   noteUpdateBytesMax,
-  retryIntervalMs,
 } from "./note-session.ts";
 
 interface Peer extends WritingPeer {
@@ -58,11 +57,6 @@ class Tab {
     this.log.push(...open);
     this.session.persisted();
     return open;
-  }
-
-  fail(): void {
-    this.open = undefined;
-    this.session.failed();
   }
 
   /** Advances the clock, and fires the timer if it is due. */
@@ -181,46 +175,19 @@ describe("typing", () => {
   });
 });
 
-describe("a commit that fails", () => {
-  it("is retried unchanged, before all later commits", () => {
-    const tab = begun();
-    tab.type("first");
-    const failed = tab.open?.map(({ update }) => toHex(update)) ?? [];
-    tab.wait(100);
-    tab.type("second");
-    tab.fail();
-    tab.wait(flushIntervalMs);
-    tab.type("third");
-    expect(tab.open).toBeUndefined();
-    tab.wait(retryIntervalMs);
-    const again = tab.open?.map(({ update }) => toHex(update)) ?? [];
-    expect(again.slice(0, failed.length)).toEqual(failed);
-    expect(again).toHaveLength(failed.length + 1);
-    while (tab.open) tab.commit();
-
-    const other = new Tab(ben);
-    const outcomes = other.session.receive(authored(tab.log));
-    expect(outcomes.every(({ kind }) => kind === "applied")).toBe(true);
-    expect(shown(other.session)).toBe(".firstsecondthird");
-  });
-
-  it("until the note is closed prevents the next editing session from reusing its Yjs client id", () => {
+describe("a commit that has not completed", () => {
+  it("when the note is closed prevents the next editing session from reusing its Yjs client id", () => {
     const tab = begun();
     expect(tab.session.resumable()).toEqual({ peer: tab.session.peer, clock: 2 });
     tab.type("lost");
-    tab.fail();
     tab.session.close();
-    tab.fail();
     expect(tab.session.resumable()).toBeUndefined();
   });
 
-  it("prevents taking a snapshot of the note until a retry has saved the edit", () => {
+  it("prevents taking a snapshot of the note until it has saved the edit", () => {
     const tab = begun();
     tab.type("a");
     expect(tab.session.snapshot()).toBeUndefined();
-    tab.fail();
-    expect(tab.session.snapshot()).toBeUndefined();
-    tab.wait(retryIntervalMs);
     while (tab.open) tab.commit();
     expect(tab.session.snapshot()).toBeInstanceOf(Uint8Array);
   });
@@ -475,12 +442,12 @@ describe("a newer note schema version", () => {
   });
 });
 
-describe("with any disk delays and failures", () => {
+describe("with any disk delays", () => {
   it("the log contains all typed text once, in order", async () => {
     const act = fc.oneof(
       { weight: 4, arbitrary: fc.record({ do: fc.constant("type" as const), ms: fc.nat(300) }) },
       { weight: 3, arbitrary: fc.record({ do: fc.constant("commit" as const), ms: fc.nat(300) }) },
-      { weight: 1, arbitrary: fc.record({ do: fc.constant("fail" as const), ms: fc.nat(3_000) }) },
+      { weight: 1, arbitrary: fc.record({ do: fc.constant("wait" as const), ms: fc.nat(3_000) }) },
     );
     await fc.assert(
       fc.property(fc.array(act, { maxLength: 60 }), (acts) => {
@@ -492,7 +459,6 @@ describe("with any disk delays and failures", () => {
             typed += key;
             tab.type(key);
           } else if (step.do === "commit" && tab.open) tab.commit();
-          else if (step.do === "fail" && tab.open) tab.fail();
           tab.wait(step.ms);
         }
         tab.session.close();

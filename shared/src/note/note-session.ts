@@ -1,19 +1,14 @@
 /**
  * One open note in one tab. It batches edits at the host's pace and queues them until
- * they are on disk. It does no I/O: it emits effects, and the host replies through `woke`,
- * `persisted` and `failed`.
+ * they are on disk. It does no I/O: it emits effects, and the host replies through `woke`
+ * and `persisted`. The host retries a failed commit itself.
  *
  *             edited and due                 persisted, queue empty
  *   resting ──────────────────▶ persisting ──────────────────────────▶ resting
- *                                 │    ▲
- *                          failed │    │ woke
- *                                 ▼    │
- *                                stalled
  *
  *   any state ── close, or a document beyond repair ──▶ ended
  *
- * 1. Operations reach the disk in queue order. A failed one is retried unchanged, before all later
- *    ones.
+ * 1. Operations reach the disk in queue order.
  * 2. At most one `persist` is in flight.
  * 3. `snapshot` and `resumable` return a value only when everything is persisted, so that the
  *    document in memory matches the log.
@@ -35,7 +30,7 @@ export interface NoteOperation<Peer extends WritingPeer> {
 }
 
 export type NoteEffect<Peer extends WritingPeer> =
-  /** Append these in order in one strict commit, then call `persisted` or `failed`. */
+  /** Append these in order in one strict commit, then call `persisted`. */
   | { readonly kind: "persist"; readonly operations: readonly NoteOperation<Peer>[] }
   /** Call `woke` at this time. Replaces any earlier `wake`. */
   | { readonly kind: "wake"; readonly at: number }
@@ -64,8 +59,6 @@ export interface NoteSessionOptions<Peer extends WritingPeer> {
 
 /** Typing alone writes one log entry per interval, so that several keys share a signature. */
 export const flushIntervalMs = 400;
-/** The delay after a failed commit. The user may free disk space meanwhile. */
-export const retryIntervalMs = 2_000;
 
 /**
  * Leaves room in a body for dependencies, peer and padding. The raw Yjs update is limited to 48
@@ -81,7 +74,7 @@ export class NoteSession<Peer extends WritingPeer> {
   readonly #emit: (effect: NoteEffect<Peer>) => void;
   readonly #intervalMs: () => number;
   readonly #document: YjsDocument<Peer>;
-  #state: "resting" | "persisting" | "stalled" | "ended" = "resting";
+  #state: "resting" | "persisting" | "ended" = "resting";
   #queue: NoteOperation<Peer>[] = [];
   /** The number of operations at the front of the queue that are being persisted. */
   #inFlightCount = 0;
@@ -170,18 +163,9 @@ export class NoteSession<Peer extends WritingPeer> {
     else if (this.#document.hasEdits) this.#edited();
   }
 
-  /** Called when the pending `persist` committed nothing. It is retried with later edits. */
-  failed(): void {
-    if (this.#inFlightCount === 0) throw new Error(`failed() was called while ${this.#state}`);
-    this.#inFlightCount = 0;
-    if (this.#state === "ended") return;
-    this.#state = "stalled";
-    this.#wakeAt(this.#clock.now() + retryIntervalMs);
-  }
-
   /** Persists pending edits immediately, for example before the page is hidden. */
   flush(): void {
-    if (this.#state === "resting" || this.#state === "stalled") this.#flush();
+    if (this.#state === "resting") this.#flush();
   }
 
   /**
@@ -251,7 +235,6 @@ export class NoteSession<Peer extends WritingPeer> {
     if (this.saved) return;
     this.#flushedAt = this.#clock.now();
     if (!this.#enqueueEdits()) return;
-    this.#state = "resting";
     if (this.#queue.length > 0) this.#persist();
   }
 
