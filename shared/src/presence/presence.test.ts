@@ -72,22 +72,6 @@ describe("this device's own presence", () => {
     expect(presence.voice.dueAtMs).toBe(renewTypingMs);
     expect(speak(presence, renewTypingMs)).toBeDefined();
   });
-
-  it("sends no updates after announcing that it left", () => {
-    const presence = presenceOf(anas);
-    speak(presence, 0);
-    presence.voice.set({ ...here, where: general });
-    expect(presence.voice.leave(1)).toMatchObject({
-      version: 2,
-      status: "left",
-      where: undefined,
-    });
-    presence.hear([rumour(anas, { incarnation: 99 })], bens, 2);
-    presence.hearMention(mention(anas, { version: 2, silentS: 1 }), bens, 2);
-    expect(speak(presence, 100_000)).toBeUndefined();
-    expect(presence.voice.dueAtMs).toBe(Number.POSITIVE_INFINITY);
-    expect(seen(presence, anas, 3)?.presence).toBe("offline");
-  });
 });
 
 describe("other devices", () => {

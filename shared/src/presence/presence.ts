@@ -125,7 +125,7 @@ export class Presence {
   /** One fingerprint per bucket, including this device. See `Gossip`. */
   get prints(): readonly number[] {
     const prints = [...this.#prints];
-    const own = this.voice.hasLeft ? undefined : this.voice.rumour;
+    const own = this.voice.rumour;
     if (own !== undefined) {
       const bucket = bucketOf(own.replica);
       const print = printOf(own.replica, own.incarnation, own.version);
@@ -361,12 +361,12 @@ export class Presence {
 
   /** Returns this device first, and then all other known devices. */
   devices(now: number): readonly DevicePresence[] {
-    const { hasLeft, own } = this.voice;
+    const { own } = this.voice;
     const first: DevicePresence = {
       replica: this.#self,
-      presence: hasLeft ? "offline" : own.status,
-      where: hasLeft ? undefined : own.where,
-      typing: !hasLeft && own.typing,
+      presence: own.status,
+      where: own.where,
+      typing: own.typing,
       heardAtMs: now,
       via: undefined,
     };

@@ -38,7 +38,6 @@ export class Voice {
   #refutedAt = Number.NEGATIVE_INFINITY;
   #mustRefute = false;
   #changed = true;
-  #left = false;
 
   /** @param incarnation should exceed the last one, as wall-clock ms do. If not, peers fix it. */
   constructor(self: ReplicaId, incarnation: number) {
@@ -48,10 +47,6 @@ export class Voice {
 
   get own(): OwnPresence {
     return this.#own;
-  }
-
-  get hasLeft(): boolean {
-    return this.#left;
   }
 
   /** The newest signed rumour. */
@@ -76,22 +71,14 @@ export class Voice {
       this.#mustRefute = false;
       this.#refutedAt = now;
     }
-    return this.#nextUpdate(now, this.#own);
+    return this.#nextUpdate(now);
   }
 
   get dueAtMs(): number {
-    if (this.#left) return Number.POSITIVE_INFINITY;
     const { gapMs, refuteEveryMs, renewTypingMs } = voiceTimes;
     if (this.#mustRefute) return this.#refutedAt + refuteEveryMs;
     if (this.#changed) return this.#lastUpdateAt + gapMs;
     return this.#own.typing ? this.#lastUpdateAt + renewTypingMs : Number.POSITIVE_INFINITY;
-  }
-
-  /** The final update, which says that this device is leaving. Nothing is `due` after it. */
-  leave(now: number): RumourContent {
-    const content = this.#nextUpdate(now, { status: "left", where: undefined, typing: false });
-    this.#left = true;
-    return content;
   }
 
   /** Records a signed rumour. Returns false if it is not newer than the previous one. */
@@ -104,7 +91,7 @@ export class Voice {
 
   /** Called when a peer reports this device as gone. */
   refute(): void {
-    if (this.#left || this.#mustRefute) return;
+    if (this.#mustRefute) return;
     this.#goBeyond(this.#incarnation, this.#version);
     this.#mustRefute = true;
   }
@@ -121,7 +108,6 @@ export class Voice {
 
   /** Whether a rumour is newer than our own, or has the same version but different content. */
   isForeign(rumour: Rumour): boolean {
-    if (this.#left) return false;
     if (rumour.incarnation !== this.#incarnation) return rumour.incarnation > this.#incarnation;
     if (rumour.version !== this.#version) return rumour.version > this.#version;
     const said = this.#lastRumour;
@@ -130,15 +116,12 @@ export class Voice {
     return isSameNumber && compareRumours(rumour, said) !== 0;
   }
 
-  #nextUpdate(
-    now: number,
-    state: Pick<RumourContent, "status" | "where" | "typing">,
-  ): RumourContent {
+  #nextUpdate(now: number): RumourContent {
     if (this.#version === rumourCountMax) this.#goBeyond(this.#incarnation, this.#version);
     this.#version++;
     this.#lastUpdateAt = now;
     this.#changed = false;
-    const { status, where, typing } = state;
+    const { status, where, typing } = this.#own;
     const [incarnation, version] = [this.#incarnation, this.#version];
     return { replica: this.#self, incarnation, version, status, where, typing };
   }
