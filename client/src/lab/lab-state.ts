@@ -56,7 +56,6 @@ export interface LineState {
   readonly name: string;
   readonly parties: readonly [number, number];
   readonly isCut: boolean;
-  readonly isConnected: boolean;
   /** Overrides the default network settings, if set. */
   readonly network: Network | undefined;
 }
@@ -173,11 +172,10 @@ export class LabView {
           has,
         };
       }),
-      lines: world.lines.map(({ name, parties, isCut, isConnected, network }) => ({
+      lines: world.lines.map(({ name, parties, isCut, network }) => ({
         name,
         parties: [...parties],
         isCut,
-        isConnected,
         network: network && { ...network },
       })),
       logs,

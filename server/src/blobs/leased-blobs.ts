@@ -42,7 +42,7 @@ export interface BlobTable {
   /** Deletes rows whose lease has ended. Also returns the copies that are no longer referenced. */
   sweep(nowMs: number, countMax: number): Promise<SweptBlobs>;
   /** As `sweep`, within a scope. */
-  reclaim?(scope: ReclaimScope, endedByMs: number, countMax: number): Promise<SweptBlobs>;
+  reclaim(scope: ReclaimScope, endedByMs: number, countMax: number): Promise<SweptBlobs>;
   /** Deletes the rows of blobs whose contents are lost, and returns how many there were. */
   lose(copies: readonly CopyName[]): Promise<number>;
   /** Lists names after `after`, ascending. Returns fewer than `countMax` only at the end. */
@@ -146,7 +146,7 @@ export class LeasedBlobs {
 
   async reclaim(scope: ReclaimScope, endedByMs: number, countMax: number): Promise<number> {
     const { table, bytes } = this.#options;
-    const { count = 0, copies = [] } = (await table.reclaim?.(scope, endedByMs, countMax)) ?? {};
+    const { count, copies } = await table.reclaim(scope, endedByMs, countMax);
     await bytes.delete(copies);
     return count;
   }

@@ -99,7 +99,6 @@ export const newFrameAllowance = (env: Env): Allowance =>
 
 export class PeerLink implements ConnectionHost {
   readonly connection: Connection;
-  readonly peer: ReplicaId;
   readonly #options: PeerLinkOptions;
   readonly #openedAtMs: number;
   #hasHello = false;
@@ -109,7 +108,6 @@ export class PeerLink implements ConnectionHost {
 
   constructor(options: PeerLinkOptions) {
     this.#options = options;
-    this.peer = options.peer;
     const { env, wire, durable } = options;
     this.#openedAtMs = env.clock.now();
     this.connection = new Connection({

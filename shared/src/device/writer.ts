@@ -166,11 +166,6 @@ export class Writer {
     return this.#queue.length;
   }
 
-  /** Undefined until this tab's first entry is committed. */
-  get openedAt(): number | undefined {
-    return this.#openedAt;
-  }
-
   /**
    * Resolves once the operations are committed, however long that takes. Rejects only with the
    * error that `build` threw, or with a `RangeError` if there are no operations, too many, or too

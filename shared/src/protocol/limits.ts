@@ -4,7 +4,7 @@
  */
 import { blobListMax } from "../log/blob.ts";
 import { runEntriesMax } from "../log/entry.ts";
-import { dependenciesMax, operationsMax } from "../log/plain.ts";
+import { operationsMax } from "../log/plain.ts";
 
 export const limits = {
   /** A frame fits in a WebSocket message everywhere, and this bounds a decoder's memory. */
@@ -14,7 +14,6 @@ export const limits = {
   /** Operations in one entry, so that no single entry stalls a frame. */
   operationsMax,
   /** The entries that one entry may depend on. With more writers, some imply the others. */
-  dependenciesMax,
   /** Entries in one run (a batch under one signature). A store never returns more at once. */
   runEntriesMax,
   /** The total size of a run's bodies. It leaves room in the frame for the item headers. */

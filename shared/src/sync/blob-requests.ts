@@ -54,10 +54,6 @@ export class BlobRequestQueue {
     this.#options = options;
   }
 
-  get size(): number {
-    return this.#open.size + this.#waiting.length;
-  }
-
   ask(request: BlobRequest): Promise<BlobAnswer> {
     if (this.#closed) return Promise.resolve(unanswered);
     return new Promise((done) => {

@@ -10,7 +10,6 @@ interface PasskeyButtonProps {
   readonly among: readonly Uint8Array[];
   /** Resolves with the explanation if the passkey was of no use. */
   readonly onGiven: (passkey: UsedPasskey) => Promise<string | undefined>;
-  readonly isPrimary?: boolean;
   readonly startsFocused?: boolean;
   readonly children: string;
 }
@@ -18,7 +17,6 @@ interface PasskeyButtonProps {
 export function PasskeyButton({
   among,
   onGiven,
-  isPrimary = true,
   startsFocused = false,
   children,
 }: PasskeyButtonProps): ReactNode {
@@ -35,13 +33,7 @@ export function PasskeyButton({
   };
   return (
     <>
-      <Button
-        wide
-        {...(isPrimary && { look: "primary" })}
-        startsFocused={startsFocused}
-        isBusy={isBusy}
-        onPress={ask}
-      >
+      <Button wide look="primary" startsFocused={startsFocused} isBusy={isBusy} onPress={ask}>
         {children}
       </Button>
       <FormError>{problem}</FormError>

@@ -1,7 +1,6 @@
 /** Splits the YAML between the leading `---` lines from a Markdown text. */
 import { addedMarker } from "../export/note-head.ts";
 import {
-  entriesIn,
   invalidLineIn,
   type KnownProperties,
   knownProperties,
@@ -13,8 +12,6 @@ export interface FrontMatter extends KnownProperties {
   readonly yaml?: string;
   /** Skein wrote the file, so `tags` is complete. */
   readonly isExported?: boolean;
-  /** The properties that mean nothing to Skein, as typed. */
-  readonly others: readonly string[];
 }
 
 export interface ParsedText {
@@ -42,7 +39,6 @@ export function parseFrontMatter(text: string): ParsedText {
 const exportedHead = /^title: ".*"\ncreated: [\d-]+T[\d:]+\.\d{3}Z(?:\n|$)/u;
 const addedLine =
   /^(?:skein-)?(?:(?:title|icon): ".*"|created: \S+Z|tags: \[(?:".*")?\]|(?:template|archived): (?:true|false))$/u;
-const knownKey = /^(?:title|tags?|alias(?:es)?|created|template|archived|icon):/iu;
 
 export function frontOf(text: string): FrontMatter {
   const lines = text.split("\n");
@@ -54,7 +50,6 @@ export function frontOf(text: string): FrontMatter {
   const added = lines.filter(isAdded).map((line) => line.replace(/^skein-/u, ""));
   const all = [yaml, ...added].join("\n");
   const known = knownProperties(all === "" ? new Map() : valuesIn(all));
-  const others = entriesIn(yaml).filter((entry) => entry !== "" && !knownKey.test(entry));
   const isUntitled = added.includes('title: ""');
-  return { ...known, ...(isUntitled && { title: "" }), yaml, isExported, others };
+  return { ...known, ...(isUntitled && { title: "" }), yaml, isExported };
 }

@@ -73,9 +73,7 @@ export interface CalendarImportOptions {
 }
 
 export interface SpaceEvents {
-  /** The tasks and events of listed notes. Kept current while it has a subscriber. */
-  readonly list: Observable<TaskList>;
-  /** Brings `list` up to date once, without a subscription. */
+  /** The tasks and events of listed notes, brought up to date once. */
   read(): Promise<TaskList>;
   /** Like `read`, for every event, including archived and trashed ones. */
   readAll(): Promise<ReadonlyMap<DocumentId, CalendarEvent>>;

@@ -6,7 +6,6 @@ import type { TaskIndex } from "../tasks/task-index.ts";
 export function spaceEvents(space: Space, index: TaskIndex): SpaceEvents {
   const edits = () => import("./event-edits.ts");
   return {
-    list: index.list,
     read: () => index.read(),
     readAll: () => index.readEvents(),
     watch: (note) => index.watchEvent(note),

@@ -117,9 +117,10 @@ deltaLaws("multi-value register", {
 });
 
 const element = fc.constantFrom("a", "__proto__", "toString", "🧚");
-type SetCommand =
-  | { readonly kind: "add" | "remove"; readonly element: string }
-  | { readonly kind: "clear" };
+interface SetCommand {
+  readonly kind: "add" | "remove";
+  readonly element: string;
+}
 
 const addWins = (changes: readonly Happened<SetCommand>[]): ReadonlySet<string> =>
   new Set(
@@ -127,22 +128,15 @@ const addWins = (changes: readonly Happened<SetCommand>[]): ReadonlySet<string> 
       const { command } = change;
       if (command.kind !== "add") return [];
       const takes = (other: SetCommand) =>
-        other.kind === "clear" || (other.kind === "remove" && other.element === command.element);
+        other.kind === "remove" && other.element === command.element;
       return standing(changes, takes).includes(change) ? [command.element] : [];
     }),
   );
 
 deltaLaws("observed-remove set", {
   type: orSet,
-  commands: fc.oneof(
-    {
-      weight: 9,
-      arbitrary: fc.record({ kind: fc.constantFrom("add" as const, "remove" as const), element }),
-    },
-    { weight: 1, arbitrary: fc.constant({ kind: "clear" as const }) },
-  ),
+  commands: fc.record({ kind: fc.constantFrom("add" as const, "remove" as const), element }),
   mutate: (state, command: SetCommand, { id }) => {
-    if (command.kind === "clear") return orSet.clear(state);
     if (command.kind === "remove") return orSet.remove(state, command.element);
     return orSet.add(state, id.replica, command.element);
   },

@@ -28,7 +28,4 @@ export const orSet = {
 
   remove: ({ store }: OrSetState, element: string): OrSetState =>
     replacing(stores, stores.empty, store.get(element) ?? []),
-
-  /** Removes all elements that its author sees. */
-  clear: ({ store }: OrSetState): OrSetState => replacing(stores, stores.empty, stores.dots(store)),
 } satisfies CausalType<OrSetStore, ReadonlySet<string>> & Record<string, unknown>;
