@@ -4,6 +4,7 @@ import type { OnConflict } from "../model/content/conflicts.ts";
 import {
   type Content,
   Element,
+  isEmptyLine,
   isSame,
   textOfRuns,
   type Piece,
@@ -132,9 +133,6 @@ export function asRead(content: Content, text: Content, { print, roundTrip }: Ma
   // Copy the blocks, because the three versions in a merge must not share objects.
   return mapElements(blocks, ({ attributes }) => attributes);
 }
-
-export const isEmptyLine = (piece: Piece): boolean =>
-  piece instanceof Element && piece.name === "paragraph" && piece.children.length === 0;
 
 export const mapElements = (
   content: Content,

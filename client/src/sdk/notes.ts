@@ -4,7 +4,7 @@ import { markInitialText } from "@skein/shared/note/initial-text.ts";
 import type { Doc } from "yjs";
 import { tagsMax } from "@skein/shared/catalog/note-view.ts";
 import type { Conflict, OnConflict } from "../model/content/conflicts.ts";
-import type { Attributes, Content } from "../model/content/content.ts";
+import { type Attributes, type Content, isEmptyLine } from "../model/content/content.ts";
 import { LiveContent } from "../model/content/live-content.ts";
 import type { Found } from "../model/export/surroundings.ts";
 import { parseFrontMatter } from "../model/import/front-matter.ts";
@@ -33,7 +33,6 @@ import {
 import {
   editedNote,
   elementsIn,
-  isEmptyLine,
   mapElements,
   normalizeText,
   parseNote,

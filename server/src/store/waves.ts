@@ -9,13 +9,7 @@ export function chainsOf<Item>(
   items: readonly Item[],
   keyOf: (item: Item) => string,
 ): readonly (readonly Item[])[] {
-  const byKey = new Map<string, Item[]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    const chain = byKey.get(key);
-    if (chain === undefined) byKey.set(key, [item]);
-    else chain.push(item);
-  }
+  const byKey = Map.groupBy(items, keyOf);
   return [...byKey].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, chain]) => chain);
 }
 

@@ -7,7 +7,7 @@
 import { isMalformed, Malformed } from "../bytes/malformed.ts";
 import { decode, type Reader } from "../bytes/reader.ts";
 import { Writer } from "../bytes/writer.ts";
-import type { RawOperation, Stamp } from "../crdt/crdt.ts";
+import { keyOfId, type RawOperation, type Stamp } from "../crdt/crdt.ts";
 import {
   type ObjectRef,
   objectChunkBytes,
@@ -49,6 +49,10 @@ export interface FileOperation extends AttachedFile {
 export interface PlacedFile extends Stamp {
   readonly file: FileOperation;
 }
+
+/** The `keyOfId` of the message that the file is attached to. */
+export const keyOfMessage = ({ id, file }: PlacedFile): string =>
+  keyOfId({ ...id, index: id.index - file.back });
 
 /** Fits a name to the size limit. It is cut in the middle, to preserve the extension. */
 export function fileNameOf(name: string): string {

@@ -4,10 +4,11 @@
  * `greet` that it is not durable.
  */
 import { beginsAfter, type Branch, ifBranch, ifHeldBranch, ownFirst } from "./branch.ts";
-import { compareBytes, equalBytes } from "../bytes/bytes.ts";
+import { equalBytes } from "../bytes/bytes.ts";
 import type { RegisterName, ReplicaId, SpaceTag } from "../id/id.ts";
 import { bodyBytes, type Entry, lastSeq, type Run, runEntriesMax } from "./entry.ts";
 import { zeroHash } from "./chain.ts";
+import { newerRegister } from "./register.ts";
 import type {
   Appended,
   Begun,
@@ -156,7 +157,7 @@ export class MemoryLogStore implements LogStore {
     const kept = this.#make(space).registers;
     return registers.map((register) => {
       const key = registerKey(register.replica, register.name);
-      if (!isNewer(register, kept.get(key))) return false;
+      if (!newerRegister(register, kept.get(key))) return false;
       kept.set(key, ownRegister(register));
       return true;
     });
@@ -350,13 +351,6 @@ const emptyLog = (
 });
 
 const registerKey = (replica: ReplicaId, name: RegisterName): string => `${replica}/${name}`;
-
-/** Newer: greater number; of equal numbers the greater body hash. */
-function isNewer(register: StoredRegister, than: StoredRegister | undefined): boolean {
-  if (than === undefined) return true;
-  if (register.number !== than.number) return register.number > than.number;
-  return compareBytes(register.bodyHash, than.bodyHash) > 0;
-}
 
 // Store copies, because the inputs are often views of a much larger socket buffer.
 

@@ -4,6 +4,7 @@
  * in a register, a value outside the sender's log. Other members see only that it exists and an
  * upper bound on the number of recipients. Relays see neither.
  */
+import { compareBytes } from "../bytes/bytes.ts";
 import { Writer } from "../bytes/writer.ts";
 import { openWithKey, sealToKey } from "../crypto/sealing-to-key.ts";
 import type { AgreementPair, Suite } from "../crypto/suite.ts";
@@ -86,11 +87,3 @@ export async function openHandover(
 
 const aadOf = ({ space, from }: HandoverPlace): Uint8Array<ArrayBuffer> =>
   new Writer(32).raw(bytesOfId(space)).raw(bytesOfId(from)).finish();
-
-function compareBytes(a: Uint8Array, b: Uint8Array): number {
-  for (const [index, byte] of a.entries()) {
-    const other = b[index] ?? 0;
-    if (byte !== other) return byte - other;
-  }
-  return 0;
-}

@@ -3,14 +3,8 @@
  * the text that it was edited from. "Spelling" is the file's formatting (spelling.ts).
  */
 import type { Conflict } from "../../model/content/conflicts.ts";
-import { type Content, isSame } from "../../model/content/content.ts";
-import {
-  asRead,
-  editedNote,
-  isEmptyLine,
-  type Markdown,
-  withoutEmptyEnd,
-} from "../../sdk/note-text.ts";
+import { type Content, isEmptyLine, isSame } from "../../model/content/content.ts";
+import { asRead, editedNote, type Markdown, withoutEmptyEnd } from "../../sdk/note-text.ts";
 import { union } from "./bases.ts";
 import { type FolderLinks, foundIn } from "./links.ts";
 import { checkNesting } from "./nesting.ts";

@@ -117,6 +117,9 @@ export function normalized(pieces: Iterable<Piece>): Content {
   return content;
 }
 
+export const isEmptyLine = (piece: Piece): boolean =>
+  piece instanceof Element && piece.name === "paragraph" && piece.children.length === 0;
+
 export const textOfRuns = (runs: readonly Run[]): string => runs.map(({ text }) => text).join("");
 
 /** Returns the runs between two offsets, in UTF-16 units. */

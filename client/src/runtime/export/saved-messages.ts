@@ -2,6 +2,7 @@
 import {
   type AttachedFile,
   filesMax,
+  keyOfMessage,
   type PlacedFile,
   authoredText,
 } from "@skein/shared/chat/file.ts";
@@ -83,7 +84,7 @@ async function readChannel(core: SpaceCore, channel: DocumentId): Promise<readon
     const page = await device.queries.messagesBefore(tag, channel, before, pageMessages);
     const [first] = page.messages;
     const [from, to] = [first?.lamport ?? 0, page.messages.at(-1)?.lamport ?? 0];
-    const files = Map.groupBy(await device.queries.files(tag, channel, from, to), messageOf);
+    const files = Map.groupBy(await device.queries.files(tag, channel, from, to), keyOfMessage);
     const amended = await amendedMessages(core, channel, page.messages);
     pages.push(
       amended
@@ -98,6 +99,3 @@ async function readChannel(core: SpaceCore, channel: DocumentId): Promise<readon
   }
   return pages.toReversed().flat();
 }
-
-const messageOf = ({ id, file }: PlacedFile): string =>
-  keyOfId({ ...id, index: id.index - file.back });

@@ -2,6 +2,7 @@
 import { t } from "../../language/t.ts";
 import { untilCurrent } from "./until-current.ts";
 import { type OrderKey, orderKey } from "@skein/shared/crdt/order-key.ts";
+import { keyOfMessage } from "@skein/shared/chat/file.ts";
 import { keyOfId, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { isImported } from "../../model/chat/imported.ts";
@@ -47,7 +48,7 @@ export async function earlierMessages(
     const [first] = messages;
     const files = Map.groupBy(
       await queries.files(core.tag, channel, first?.lamport ?? 0, messages.at(-1)?.lamport ?? 0),
-      ({ id, file }) => keyOfId({ ...id, index: id.index - file.back }),
+      keyOfMessage,
     );
     pages.push(
       messages.map(({ id, lamport, text, timeMs }) => {

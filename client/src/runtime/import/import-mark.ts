@@ -2,7 +2,7 @@
 import type * as Y from "yjs";
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { sha256 } from "@skein/shared/crypto/sha256.ts";
-import { type Content, Element, keyOf, type Piece } from "../../model/content/content.ts";
+import { type Content, isEmptyLine, keyOf } from "../../model/content/content.ts";
 
 const key = "imported";
 
@@ -15,9 +15,6 @@ export interface ImportMark {
 
 export const textDigest = (text: string): string =>
   toHex(sha256(new TextEncoder().encode(text)).subarray(0, 8));
-
-const isEmptyLine = (piece: Piece): boolean =>
-  piece instanceof Element && piece.name === "paragraph" && piece.children.length === 0;
 
 /** It ignores empty lines, which an editor adds by itself. */
 export const contentDigest = (content: Content): string =>

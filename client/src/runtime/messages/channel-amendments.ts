@@ -10,6 +10,7 @@ import {
   type FileOperation,
   fileOf,
   filesMax,
+  keyOfMessage,
   type PlacedFile,
 } from "@skein/shared/chat/file.ts";
 import { orderKey } from "@skein/shared/crdt/order-key.ts";
@@ -470,6 +471,3 @@ interface MessageReplies {
 }
 
 const noFiles: readonly FileOperation[] = [];
-
-const keyOfMessage = ({ id, file }: PlacedFile): string =>
-  keyOfId({ ...id, index: id.index - file.back });

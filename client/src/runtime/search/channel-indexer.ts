@@ -7,6 +7,7 @@ import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { type OrderKey, orderKey, timeKey } from "@skein/shared/crdt/order-key.ts";
 import { splitTrailer } from "@skein/shared/chat/mention-trailer.ts";
 import { withoutPollFooter } from "@skein/shared/chat/poll.ts";
+import { keyOfMessage } from "@skein/shared/chat/file.ts";
 import { keyOfId } from "@skein/shared/crdt/crdt.ts";
 import type { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
 import type { Message } from "@skein/shared/crdt/op/channel.ts";
@@ -219,9 +220,7 @@ export class ChannelIndexer {
     if (first === undefined || last === undefined) return [];
     const { device, tag } = this.#core;
     const placed = await device.queries.files(tag, this.#channel, first.lamport, last.lamport);
-    const filesByMessage = Map.groupBy(placed, ({ id, file }) =>
-      keyOfId({ ...id, index: id.index - file.back }),
-    );
+    const filesByMessage = Map.groupBy(placed, keyOfMessage);
     return amended
       .filter(({ isDeleted }) => !isDeleted)
       .map((each) => {

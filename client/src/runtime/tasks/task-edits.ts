@@ -2,7 +2,7 @@
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { setAttribute } from "@skein/shared/note/elements.ts";
-import { type Content, Element, type Piece } from "../../model/content/content.ts";
+import { type Content, Element, isEmptyLine } from "../../model/content/content.ts";
 import { localDay } from "../../model/tasks/due-date.ts";
 import { removeCopies, updateOccurrences } from "../../model/tasks/occurrences.ts";
 import { findTask, setDueDate, setRepeatRule } from "../../model/tasks/task-elements.ts";
@@ -42,9 +42,6 @@ export async function changeTask(
     await close();
   }
 }
-
-const isEmptyLine = (piece: Piece): boolean =>
-  piece instanceof Element && piece.name === "paragraph" && piece.children.length === 0;
 
 export async function addTask(
   place: NoteToChange,
