@@ -27,16 +27,6 @@ it.each([
   expect((await decodeText(encode(text, encoding)))?.text).toBe(text);
 });
 
-it.each(["Grüße aus Köln, schöne Füße", "Привет, мир", "東京都港区のメモ"])(
-  "reads %j as UTF-8 when one invalid byte follows, and reports the guess",
-  async (text) => {
-    expect(await decodeText(Uint8Array.of(...encode(text, "utf-8"), 0x92))).toEqual({
-      text: `${text}\uFFFD`,
-      guessed: "UTF-8",
-    });
-  },
-);
-
 it("reads Windows-1252 whose first accent comes late", async () => {
   const bytes = encode(`${"plain ".repeat(1_000_000)}café au lait`, "windows-1252");
   expect((await decodeText(bytes))?.text.slice(-12)).toBe("café au lait");

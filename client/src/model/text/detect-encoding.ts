@@ -36,20 +36,7 @@ export function decodeDetected(bytes: Uint8Array, isMarkup: boolean): DecodedTex
   if (encoding === undefined) return undefined;
   const text = decode(bytes, encoding).replaceAll("\0", "");
   const isDeclared = /^utf/iu.test(encoding) || (isMarkup && /charset=|encoding=/iu.test(text));
-  const damaged = /^utf/iu.test(encoding) ? undefined : damagedUtf8(bytes);
-  if (damaged !== undefined) return { text: damaged, guessed: "UTF-8" };
   return { text, guessed: isDeclared && !text.includes("\uFFFD") ? undefined : encoding };
-}
-
-/**
- * The detector rules out UTF-8 at the first invalid byte, which would garble every other letter.
- * Other encodings seldom form valid sequences, so undefined unless nearly all of them are valid.
- */
-function damagedUtf8(bytes: Uint8Array): string | undefined {
-  const text = new TextDecoder().decode(bytes);
-  const letters = text.replaceAll(/\p{ASCII}+/gu, "");
-  const validCount = letters.replaceAll("\uFFFD", "").length;
-  return validCount > 0.8 * letters.length ? text.replaceAll("\0", "") : undefined;
 }
 
 /** For XML too large to hold as one string. Bytes that are invalid in its encoding become U+FFFD. */
