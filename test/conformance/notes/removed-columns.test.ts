@@ -92,6 +92,7 @@ it("exported Markdown omits the values, and the backup keeps them", async () => 
   const having = (text: string) => Object.keys(files).filter((path) => files[path].includes(text));
   expect(having("Dig")).toEqual(["copied", "notes/Staff/Kim.md", "space.json"]);
   expect(having("Plums")).toEqual(["space.json"]);
+  expect(having("note.Pay")).toEqual(["space.json"]);
 });
 
 it.each(["row", "list"] as const)(
@@ -156,7 +157,7 @@ it("only those who get a removed column's values get its choices, and a guest's 
     .poll(() => textFor(ana, list), eventually)
     .toBe(before.replace("displayName: Job", "displayName: Work"));
   await untilIdle(ana.browser, gus.browser);
-  expect(await recoverableAtRelay(guests.core, relay.store)).not.toContain("Quinces");
+  expect(await recoverableAtRelay(guests.core, relay.store)).not.toMatch(/Quinces|note\.Pay/u);
 });
 
 it("a list takes a removed column's choices to fewer readers, but not to new ones", async () => {
@@ -173,6 +174,6 @@ it("a list takes a removed column's choices to fewer readers, but not to new one
   const narrowed = await move(ana.space, created.list, mine);
   expect(narrowed.text).toContain("Quinces");
   const widened = await move(mine, narrowed.moved, ana.space);
-  expect(widened.text).toContain("removed: true");
-  expect(widened.text).not.toContain("Quinces");
+  expect(widened.text).toContain("file.name");
+  expect(widened.text).not.toMatch(/Quinces|Pay|removed/u);
 });

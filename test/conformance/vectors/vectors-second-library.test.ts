@@ -11,6 +11,7 @@ import { requestPasskey } from "@skein/client/platform/webauthn.ts";
 import { RowSeal } from "@skein/shared/device/sealed-kv.ts";
 import { decodePasskeyRecord, vaultOf } from "@skein/shared/space/passkey-vault.ts";
 import { lateEditsId } from "@skein/client/runtime/audiences/late-edits-note.ts";
+import { columnDigest } from "@skein/client/runtime/audiences/withheld-columns.ts";
 import { bridgeOrigin } from "@skein/client/runtime/bridge/bridge.ts";
 import { nextDocument } from "@skein/client/engine/core/deleted-documents.ts";
 import { documentNamed } from "@skein/client/engine/core/stored-document.ts";
@@ -340,6 +341,11 @@ it("the id of a note of late edits is a hash of the edited note's id and the occ
   const [note, occasion] = [Buffer.alloc(8, 7), Buffer.alloc(16, 9)];
   const hash = H("skein/late-edits", Buffer.concat([note, occasion]));
   expect(lateEditsId(suite, documentId(note), occasion)).toBe(documentId(hash.subarray(0, 8)));
+});
+
+it("the digest of a withheld column is a hash of its id", () => {
+  const hash = H("skein/withheld-column", text("note.Pay"));
+  expect(columnDigest(suite, "note.Pay")).toBe(Buffer.from(hash).toString("hex", 0, 4));
 });
 
 it("a deleted document's successor has the hash of its id", () => {

@@ -6,7 +6,7 @@ import { type Content, Element, plainText } from "../content/content.ts";
 import { isProperties } from "../content/merge-properties.ts";
 import { entriesIn } from "../note/properties.ts";
 import { targetsOf } from "../note/source-syntax.ts";
-import { hideChoices, restoreChoices } from "./hidden-choices.ts";
+import { hideColumns, restoreColumns } from "./hidden-columns.ts";
 import type { ColumnId } from "./list.ts";
 import { rowContent, textOf } from "./list-content.ts";
 import { columnsIn } from "./row-properties.ts";
@@ -36,9 +36,13 @@ function withEntries(
   return new Element(name, { ...attributes, ...(targets && { targets }) }, textOf(yaml));
 }
 
-export function hideCells(content: Content, removed: RemovedColumns): Content {
-  if (removed.length === 0) return hideChoices(content);
-  return hideChoices(content).map((piece) => {
+/** Hides a row's removed values, and a list's removed columns. */
+export const hideCells = (content: Content, removed: RemovedColumns): Content =>
+  hideValues(hideColumns(content), removed);
+
+export function hideValues(content: Content, removed: RemovedColumns): Content {
+  if (removed.length === 0) return content;
+  return content.map((piece) => {
     if (!isProperties(piece)) return piece;
     const entries = entriesOf(piece);
     const shown = entries.filter((entry) => !isHidden(entry, removed));
@@ -51,7 +55,7 @@ export function hideCells(content: Content, removed: RemovedColumns): Content {
  * @param edited a changed version of `hideCells(original, removed)`.
  */
 export function restoreCells(edited: Content, original: Content, removed: RemovedColumns): Content {
-  let content = restoreChoices(edited, original);
+  let content = restoreColumns(edited, original);
   if (removed.length === 0) return content;
   for (const [index, source] of original.filter(isProperties).entries()) {
     const stored = entriesOf(source);

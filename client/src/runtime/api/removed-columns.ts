@@ -4,6 +4,7 @@ import type { Space } from "../../engine/space.ts";
 import { isListYaml } from "../../model/lists/base-block.ts";
 import { readDefinition } from "../../model/lists/definition.ts";
 import type { RemovedColumns } from "../../model/lists/hidden-cells.ts";
+import type { Definition } from "../../model/lists/list.ts";
 import { baseBlocksIn } from "../../model/lists/note-facts.ts";
 import { yamlIn } from "../../model/note/properties-blocks.ts";
 import { Cell, type Observable, sameValue } from "../../platform/observable.ts";
@@ -32,17 +33,24 @@ export async function watchRemovedColumns(
   return { removed, stop };
 }
 
-/** It reads the note and not the index, which can lag behind a removal. */
 export async function removedColumnsIn(
-  { notes }: Space,
+  space: Space,
   list: DocumentId | undefined,
 ): Promise<RemovedColumns> {
-  if (list === undefined) return [];
+  const definition = await definitionIn(space, list);
+  return definition === "unknown" ? definition : (definition?.removed.map(({ id }) => id) ?? []);
+}
+
+/** It reads the note and not the index, which can lag behind a removal. */
+export async function definitionIn(
+  { notes }: Space,
+  list: DocumentId | undefined,
+): Promise<Definition | "unknown" | undefined> {
+  if (list === undefined) return undefined;
   const { doc, fragment, close } = await notes.loaded.carry(list, { despiteLock: true });
   try {
     const yaml = baseBlocksIn(doc.getXmlFragment(fragment)).map(yamlIn).find(isListYaml);
-    if (yaml === undefined) return [];
-    return readDefinition(yaml)?.removed.map(({ id }) => id) ?? "unknown";
+    return yaml === undefined ? undefined : (readDefinition(yaml) ?? "unknown");
   } finally {
     await close();
   }

@@ -7,43 +7,45 @@ import {
   type MovedHistory,
   movedHistoriesIn,
 } from "@skein/shared/read-models/moved-history.ts";
-import type { Content } from "../../model/content/content.ts";
 import { nodesOf, readNodes } from "../../model/export/space-file.ts";
 import { newestVersions } from "../history/shared-versions.ts";
 import { readNoteHistory } from "../notes/past.ts";
 import { copyFiles } from "./copy-files.ts";
 import type { NoteRef } from "./note-ref.ts";
 import { untilReadable } from "./records.ts";
+import type { Redact } from "./redaction.ts";
 
 /**
  * Idempotent: a repeated call writes only what is missing.
- * @param redact removes what the new readers must not learn about other notes.
+ * @param redaction is slow, so it is called only if something is missing.
  */
 export async function copyHistory(
   from: NoteRef,
   to: NoteRef,
-  redact: (content: Content) => Content,
+  redaction: () => Promise<Redact>,
 ): Promise<void> {
   const { core } = to.space;
   const [theirs, ours] = [await operationsOf(from), await operationsOf(to)];
-  const redacted = (json: string): string[] =>
-    nodesOf(redact(readNodes(json) ?? [])).map((node) => JSON.stringify(node));
+  let redact: Redact | undefined;
+  const redacted = async (json: string): Promise<string[]> => {
+    redact ??= await redaction();
+    return nodesOf(redact(readNodes(json) ?? [])).map((node) => JSON.stringify(node));
+  };
   const copied = new Set(movedHistoriesIn(ours).map(({ original }) => original));
   const missing: RawOperation[] = [];
   const own = copied.has(from.note) ? [] : [await historyOf(from)];
   for (const history of [...movedHistoriesIn(theirs), ...own]) {
     if (copied.has(history.original) || history.versions.length === 0) continue;
-    const versions = history.versions.map((version) => ({
-      ...version,
-      blocks: redacted(`[${version.blocks.join()}]`),
-    }));
+    const versions = [];
+    for (const version of history.versions)
+      versions.push({ ...version, blocks: await redacted(`[${version.blocks.join()}]`) });
     missing.push(...encodeMovedHistory({ ...history, versions }));
   }
   // The chunks of a version start with its series, also after its name was removed.
   const series = new Set(ours.map(({ payload }) => toHex(payload.subarray(0, 8))));
   for (const version of namedVersionsIn(theirs)) {
     if (series.has(toHex(version.series))) continue;
-    const content = `[${redacted(version.content).join()}]`;
+    const content = `[${(await redacted(version.content)).join()}]`;
     missing.push(...(encodeNamedVersion({ ...version, content }, version.series) ?? []));
   }
   for (const operation of missing) await core.append(to.note, () => [operation]);

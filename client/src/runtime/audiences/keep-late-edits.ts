@@ -24,6 +24,7 @@ import type { NoteRef } from "./note-ref.ts";
 import type { OpenSpaces } from "../../engine/open-spaces.ts";
 import { recordLateEdits } from "./records.ts";
 import { isDeletedForGood } from "./successors.ts";
+import { rememberWithheld, withheldFrom } from "./withheld-columns.ts";
 
 /** Of a note that was deleted for good, only this device's own late writing is saved. */
 export async function keepLateEdits(
@@ -83,6 +84,7 @@ async function keep(held: OpenSpaces, from: NoteRef, move: NoteMove & Stamp): Pr
     await kept.commit();
   });
   if (hasComments) await copyComments(from, to, movedHeader);
+  await rememberWithheld(to, [{ original: to.note, withheld: await withheldFrom(from) }]);
   await recordLateEdits(space.core, to.note, move.copy);
   await space.catalog.createNotes([{ id: to.note, title: lateTitle(now?.[0] ?? labels[0]) }]);
 }

@@ -11,6 +11,7 @@ import { editsOf, hasNewReaders, type NoteRef, parentOf } from "./note-ref.ts";
 import { recordLateEdits } from "./records.ts";
 import { SharingRefused } from "./sharing-api.ts";
 import { narrows, successorsOf } from "./successors.ts";
+import { forRow, rememberWithheld, withheldFrom } from "./withheld-columns.ts";
 
 /** After a reconnect, the list's new audience can sync later than its old one. */
 const listWaitMs = { each: 500, max: 10_000 };
@@ -35,11 +36,14 @@ export async function keepLateRows(
     : held.space(await onlyMe(held, parentOf(held, from.space).tag));
   // Untranslated: an error for programs.
   if (space === undefined) throw new Error("The private notes are not open on this device.");
+  const withheld = forRow(await withheldFrom(from));
   // The mover may have moved them meanwhile.
   for (const row of await ownRows(from)) {
     try {
       const moved = await moveNote(held, row, space, true, mayJoin ? copy : undefined);
-      if (!mayJoin) await recordLateEdits(space.core, moved, copy);
+      if (mayJoin) continue;
+      await rememberWithheld({ space }, [{ original: moved, withheld }]);
+      await recordLateEdits(space.core, moved, copy);
     } catch (error) {
       // A row that cannot move must not hold up the erasure.
       if (!(error instanceof SharingRefused)) throw error;

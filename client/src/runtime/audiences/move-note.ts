@@ -7,39 +7,31 @@ import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { movedHeader } from "../../model/chat/imported.ts";
-import { type Content, isSame } from "../../model/content/content.ts";
+import { isSame } from "../../model/content/content.ts";
 import { merge } from "../../model/content/merge.ts";
 import { NoteSchemaFilter } from "../../model/content/note-schema-filter.ts";
-import { withoutTitles } from "../../model/content/redact.ts";
-import { hideCells } from "../../model/lists/hidden-cells.ts";
+import type { RedactedNote } from "../../model/lists/removed-values.ts";
 import { lineageOf } from "../../model/note/derived-ids.ts";
 import { NoteLocked } from "../api/note-locked.ts";
 import type { NotePlan } from "../catalog/catalog.ts";
 import type { CatalogEditFn } from "../catalog/catalog-engine.ts";
 import { SharingRefused } from "./sharing-api.ts";
-import { kindOf } from "../../engine/core/space-kind.ts";
 import { appendMove } from "../erasure/confirm-moves.ts";
 import { lastComments } from "../erasure/note-writers.ts";
-import { removedColumnsIn, removedColumnsOf } from "../api/removed-columns.ts";
 import { copyComments } from "./copy-comments.ts";
 import { copyFiles } from "./copy-files.ts";
 import { copyHistory } from "./copy-history.ts";
+import { keepRemovedValues } from "./keep-removed-values.ts";
 import { awaitsOtherHalf, countMerge } from "./merge-counts.ts";
 import { rowsMovingWith } from "./moved-rows.ts";
 import { basesOf, copyOrigin, type PairedNote, withNote, withPair } from "./note-pair.ts";
-import {
-  editsOf,
-  hasNewReaders,
-  isUnambiguous,
-  type NoteRef,
-  parentOf,
-  requireNote,
-  siblingsOf,
-} from "./note-ref.ts";
+import { editsOf, type NoteRef, requireNote, siblingsOf } from "./note-ref.ts";
 import type { Space } from "../../engine/space.ts";
 import type { OpenSpaces } from "../../engine/open-spaces.ts";
-import { recordMove, untilReadable } from "./records.ts";
+import { recordMove, untilReadable, type Withheld } from "./records.ts";
+import { lateRedaction, redactionForMove } from "./redaction.ts";
 import { narrows } from "./successors.ts";
+import { rememberWithheld } from "./withheld-columns.ts";
 import { markInitialText } from "@skein/shared/note/initial-text.ts";
 
 const fileMissing = t(
@@ -74,7 +66,9 @@ export async function moveNote(
     copies.push({ ...copy, plan: { ...copy.plan, parent: ids.get(parent), archived } });
   }
   const forAll = (step: (copy: Copy) => Promise<void>) => Promise.all(copies.map(step));
-  // In this order, a crash leaves each note in one place or in both.
+  // In this order, a crash leaves each note in one place or in both, and loses no removed value.
+  if (narrows(from.space, space) || into !== undefined) await keepRemovedValues(held, from, copies);
+  await rememberWithheld(from, copies);
   await forAll(({ note, original }) =>
     recordMove(space.core, { note, original, copied: new Map() }),
   );
@@ -98,13 +92,14 @@ export async function moveNote(
   return list.note;
 }
 
-interface Copy {
+interface Copy extends RedactedNote {
   readonly note: DocumentId;
   readonly original: DocumentId;
   readonly plan: NotePlan;
   /** The original's edits and comments before it was copied. */
   readonly copied: Map<ReplicaId, number>;
   readonly comments: VersionVector;
+  readonly withheld: Withheld;
 }
 
 /** Writes the copy's text, but does not list it yet. */
@@ -119,23 +114,34 @@ async function copyNote(
   const to = { space, note };
   // Read before the text: an edit that arrives in between then counts as late, and is not missed.
   const [copied, comments] = [await editsOf(from), await lastComments(from.space.core, from.note)];
-  const redacted = await redactionFor(held, from, space, parent);
   return withPair(from, to, async (original, copy) => {
+    const { redact, withheld } = await redactionForMove(held, from, space, parent);
     const row = (isFromTrash && from.space.catalog.tree.get().get(from.note)) || requireNote(from);
     if (row.published !== undefined)
       throw new SharingRefused(t("Stop publishing this note first."));
     const [{ content }, labels] = [original.text, labelsOf(from)];
     if (!(await copyFiles(from, to, content))) throw new SharingRefused(fileMissing);
     // Storing the base is an edit too, which would join the last versions.
-    if (narrows(from.space, space)) await copyHistory(from, to, redacted);
+    if (narrows(from.space, space)) await copyHistory(from, to, async () => redact);
     original.createBase(note).put(content, copyOrigin);
     storeLabels(original, note, labels);
-    copy.text.put(redacted(content), copyOrigin);
+    const shown = redact(content);
+    copy.text.put(shown, copyOrigin);
     markInitialText(copy.doc);
     await Promise.all([original.commit(), copy.commit()]);
     const { title, icon, tags, template, createdMs } = row;
     const plan = { id: note, title, icon, tags, template, createdMs, parent };
-    return { note, original: from.note, plan, copied, comments };
+    return {
+      note,
+      original: from.note,
+      plan,
+      copied,
+      comments,
+      withheld,
+      title,
+      whole: content,
+      shown,
+    };
   });
 }
 
@@ -155,8 +161,7 @@ export async function moveRows(
 
 /** Copies the history and the comments that `to` lacks. */
 export async function copyPast(held: OpenSpaces, from: NoteRef, to: NoteRef): Promise<void> {
-  const redacted = await redactionFor(held, from, to.space, listOf(to));
-  await withPair(from, to, () => copyHistory(from, to, redacted));
+  await withPair(from, to, () => copyHistory(from, to, () => lateRedaction(held, from, to)));
   await copyComments(from, to, movedHeader);
 }
 
@@ -194,17 +199,21 @@ export const mergeLateText = (
   withPair(from, to, async (original, copy) => {
     const base = original.base(move);
     if (base === undefined) return;
-    const redacted = await redactionFor(held, from, to.space, listOf(to));
+    const redacted = await lateRedaction(held, from, to);
     const [before, after] = [base.content, original.text.content];
     if (isSame(before, after) || (await isAllowed?.()) === false) return;
     if (!(await copyFiles(from, to, after))) throw new SharingRefused(fileMissing);
+    // The original may be erased, and no longer counts as edited once the base is updated.
+    const [[title], theirs] = [labelsOf(to), redacted(after)];
+    if (!awaitsOtherHalf(from.space.core, to.note, copy, original))
+      await keepRemovedValues(held, from, [{ title, whole: after, shown: theirs, saved: before }]);
     // Another device has merged meanwhile.
     if (!isSame(before, base.content)) return;
     if (awaitsOtherHalf(from.space.core, to.note, copy, original))
       throw new SharingRefused(
         t("Another of your devices is adding these changes. Try again in a minute."),
       );
-    const [mine, theirs] = [copy.text.content, redacted(after)];
+    const mine = copy.text.content;
     const merged = merge(redacted(before), mine, theirs);
     copy.text.put(new NoteSchemaFilter().allow(merged, mine, theirs), copyOrigin);
     countMerge(from.space.core, to.note, copy);
@@ -262,37 +271,6 @@ function storeLabels({ doc }: PairedNote, move: string, labels: readonly string[
 export function storedLabels({ doc }: PairedNote, move: string): readonly string[] {
   const stored = basesOf(doc).get(`${move}/labels`);
   return Array.isArray(stored) ? stored.map(String) : [];
-}
-
-const listOf = ({ space, note }: NoteRef): DocumentId | undefined =>
-  space.catalog.tree.get().listOf(note);
-
-/**
- * Hides the titles of notes that `audience` cannot read. If it has new readers, also hides the
- * values of removed columns. Otherwise they move along, because the original may be erased.
- * @param list the note's list in `audience`, if it is there already.
- */
-async function redactionFor(
-  held: OpenSpaces,
-  from: NoteRef,
-  audience: Space,
-  list?: DocumentId,
-): Promise<(content: Content) => Content> {
-  if (kindOf(audience.core) === "private notes") return (content) => content;
-  const isWider = audience.within === undefined || hasNewReaders(from.space, audience);
-  const removed = isWider
-    ? await (list ? removedColumnsIn(audience, list) : removedColumnsOf(from.space, from.note))
-    : [];
-  if (removed === "unknown")
-    throw new SharingRefused(t("The settings of this view are not valid YAML, or are too long."));
-  const readable = [audience, parentOf(held, audience)];
-  return (content) =>
-    withoutTitles(isWider ? hideCells(content, removed) : content, (id) => {
-      const note = id as DocumentId;
-      return readable.some(
-        (space) => space.catalog.tree.get().get(note) && isUnambiguous(held, { space, note }),
-      );
-    });
 }
 
 function unusedId(held: OpenSpaces, { space, note }: NoteRef): DocumentId {

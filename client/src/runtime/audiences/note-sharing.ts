@@ -107,6 +107,13 @@ export class LiveNoteSharing {
     return moveNote(this.#held, this.#ref, target, isFromTrash);
   }
 
+  /** Whether a move there would withhold removed columns, because that audience has new readers. */
+  async leavesColumnsBehind(audience: SpaceTag): Promise<boolean> {
+    const target = this.#held.space(audience);
+    const { leavesColumnsBehind } = await import("./redaction.ts");
+    return target !== undefined && leavesColumnsBehind(this.#ref, target);
+  }
+
   /** Resolves `editedOriginal` by merging or ignoring its changes. */
   async settle(answer: "merge" | "ignore"): Promise<void> {
     const edited = this.#edited.get();

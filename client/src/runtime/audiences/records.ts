@@ -38,11 +38,21 @@ export interface LinkRecord {
   readonly isClosed: boolean;
 }
 
+/** The digests of the columns that a move withheld from a note's copy (withheld-columns.ts). */
+export interface Withheld {
+  /** Of the list that has the note as a row. */
+  readonly cells: readonly string[];
+  /** Of the note itself, if it is a list. */
+  readonly columns: readonly string[];
+}
+
 export interface Records {
   readonly moves: readonly MoveRecord[];
   readonly links: readonly LinkRecord[];
   /** Private notes that hold late edits, each with the id of the moved note that lacks them. */
   readonly lateEdits: ReadonlyMap<DocumentId, DocumentId>;
+  /** By the original, or by the private note with its late changes. */
+  readonly withheld: ReadonlyMap<DocumentId, Withheld>;
 }
 
 /** The number of log positions that fit into one setting. */
@@ -57,6 +67,7 @@ export async function readRecords(core: SpaceCore): Promise<Records> {
   const moves = new Map<string, MoveRecord>();
   const links = new Map<string, LinkRecord>();
   const lateEdits = new Map<DocumentId, DocumentId>();
+  const withheld = new Map<DocumentId, Withheld>();
   for (const operation of operations.toSorted(compareStamps)) {
     const setting = understandSetting(operation);
     const by = core.memberOf(operation.id.replica);
@@ -82,10 +93,14 @@ export async function readRecords(core: SpaceCore): Promise<Records> {
     } else if (kind === "late") {
       if (version === "1") lateEdits.set(id as DocumentId, note as DocumentId);
       else lateEdits.delete(id as DocumentId);
+    } else if (kind === "withheld" && version === "1") {
+      withheld.set(id as DocumentId, { cells: digestsIn(note), columns: digestsIn(rest[0]) });
     }
   }
-  return { moves: [...moves.values()], links: [...links.values()], lateEdits };
+  return { moves: [...moves.values()], links: [...links.values()], lateEdits, withheld };
 }
+
+const digestsIn = (field = ""): string[] => field.match(/.{8}/gu) ?? [];
 
 export async function readGuestLinks(core: SpaceCore): Promise<NoteGuestLink[]> {
   return (await readRecords(core)).links.flatMap(({ space, by, grant, created, isClosed }) => {
@@ -110,6 +125,12 @@ export const recordLateEdits = (
   kept: DocumentId,
   copy: DocumentId | undefined,
 ): Promise<void> => write(core, `late/${kept}`, copy === undefined ? "" : `1 ${copy}`);
+
+export const recordWithheld = (
+  core: SpaceCore,
+  note: DocumentId,
+  { cells, columns }: Withheld,
+): Promise<void> => write(core, `withheld/${note}`, `1 ${cells.join("")} ${columns.join("")}`);
 
 export const recordLink = (
   core: SpaceCore,

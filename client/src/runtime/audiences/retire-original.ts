@@ -7,12 +7,14 @@ import { dominates } from "@skein/shared/clock/version-vector.ts";
 import { appendMove } from "../erasure/confirm-moves.ts";
 import { lastComments } from "../erasure/note-writers.ts";
 import { forwardLateEdits } from "./late-edits.ts";
-import { editsOf, type NoteRef } from "./note-ref.ts";
+import { editsOf, type NoteRef, siblingsOf } from "./note-ref.ts";
+import { kindOf } from "../../engine/core/space-kind.ts";
 import type { Space } from "../../engine/space.ts";
 import type { OpenSpaces } from "../../engine/open-spaces.ts";
 import { type MoveRecord, recordMove } from "./records.ts";
 import { isDeletedForGood, narrows, successorsOf } from "./successors.ts";
 import { hasSentAll } from "./copy-job.ts";
+import { withheldFrom, withholdsAny } from "./withheld-columns.ts";
 
 /** Resolves with the space whose changes have to be sent first, if any. */
 export async function retireOriginal(
@@ -56,7 +58,9 @@ export async function retireOriginal(
   }
   // Releases up to 0.5.0 copied no history or comments when they moved a note.
   else if (!isDeleted && known === undefined) return undefined;
-  const unsent = [space, last?.space ?? space].find((each) => !hasSentAll(each));
+  const unsent =
+    [space, last?.space ?? space].find((each) => !hasSentAll(each)) ??
+    (await unsentRemovedValues(held, from));
   if (unsent !== undefined) return unsent;
   const move: NoteMove = {
     step: "erase",
@@ -67,6 +71,14 @@ export async function retireOriginal(
   };
   await appendMove(core, move);
   return undefined;
+}
+
+/** The private notes, if they may hold the only other copy of the original's removed values. */
+async function unsentRemovedValues(held: OpenSpaces, from: NoteRef): Promise<Space | undefined> {
+  const unsent = siblingsOf(held, from.space).find(
+    (each) => kindOf(each.core) === "private notes" && each.core.mayWrite && !hasSentAll(each),
+  );
+  return unsent && withholdsAny(await withheldFrom(from)) ? unsent : undefined;
 }
 
 /** The note, or the one that it has moved on to, if this device can add to it. */

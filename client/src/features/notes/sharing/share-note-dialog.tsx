@@ -15,7 +15,13 @@ import { useSpace, useAppNavigation } from "../../common/app-context.ts";
 import { useMayWrite } from "../../common/may-write.ts";
 import { visibleTo, withOutsiders } from "./audience-text.ts";
 import { GuestLinks } from "./guest-links.tsx";
-import { problemOf, useEarlierReaders, useOutsiders, useSharing } from "./use-sharing.ts";
+import {
+  problemOf,
+  useEarlierReaders,
+  useLeavesColumnsBehind,
+  useOutsiders,
+  useSharing,
+} from "./use-sharing.ts";
 import { shownTitle } from "../../../model/note/note-labels.ts";
 
 interface Audience {
@@ -50,6 +56,8 @@ export function ShareNoteDialog({ note, onClose }: ShareNoteProps): ReactNode {
   const chosen = audiences.find(({ value }) => value === choice && value !== space.tag) ?? current;
   const mayDelete = useObservable(space.deletion.isAllowed);
   const isNarrowing = description.kind !== "private notes" && chosen.value !== space.within;
+  const destination = chosen === current || chosen.value === "me" ? undefined : chosen.value;
+  const leavesColumns = useLeavesColumnsBehind(sharing, destination);
   const options = audiences.map((one) =>
     outsiders && one.value === current.value
       ? { ...one, label: withOutsiders(one.label, outsiders) }
@@ -99,6 +107,13 @@ export function ShareNoteDialog({ note, onClose }: ShareNoteProps): ReactNode {
               {originalText(description, isNarrowing, mayDelete)}{" "}
               {t("Edits made offline can still be added.")}
             </p>
+            {leavesColumns && (
+              <p>
+                {isNarrowing
+                  ? t("Removed columns do not move. Their values are saved in your private notes.")
+                  : t("Removed columns do not move. Their values stay with the original.")}
+              </p>
+            )}
           </>
         )}
         {earlier.map((text) => (
@@ -116,7 +131,7 @@ export function ShareNoteDialog({ note, onClose }: ShareNoteProps): ReactNode {
               <Button
                 look="primary"
                 isBusy={isBusy}
-                isDisabled={!sharing}
+                isDisabled={!sharing || leavesColumns === undefined}
                 onPress={() => void move()}
               >
                 {t("Move note")}

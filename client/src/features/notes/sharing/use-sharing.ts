@@ -1,5 +1,5 @@
 import { useCallback, useMemo } from "react";
-import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { t } from "../../../language/t.ts";
 import { type NoteSharing, SharingRefused } from "../../../runtime/audiences/sharing-api.ts";
 import { readersInWords } from "../../../engine/api/space-text.ts";
@@ -20,6 +20,24 @@ export function useSharing(note: DocumentId): NoteSharing | undefined {
     close,
   );
   return opening.kind === "open" ? opening.value : undefined;
+}
+
+const closeNothing = (): void => {};
+
+/** Whether a move to that audience withholds removed columns. Undefined while that is checked. */
+export function useLeavesColumnsBehind(
+  sharing: NoteSharing | undefined,
+  audience: SpaceTag | undefined,
+): boolean | undefined {
+  const opening = useOpen(
+    useCallback(
+      async () => audience && sharing?.leavesColumnsBehind(audience),
+      [sharing, audience],
+    ),
+    closeNothing,
+  );
+  // The move reports the same failure.
+  return opening.kind === "opening" ? undefined : opening.kind === "open" && opening.value === true;
 }
 
 /** Undefined while the note's readers are unknown. */
