@@ -34,7 +34,9 @@ export const eventsFeature: Feature = {
     },
     async trashAndAnnounce(note, trashed) {
       const before = space.catalog.tree.get();
-      await space.catalog.trashNote(note, trashed);
+      const isList = before.childrenOf(note).some(({ id }) => before.listOf(id));
+      if (trashed || !isList) await space.catalog.trashNote(note, trashed);
+      else await (await import("../erasure/restore-rows.ts")).restoreWithRows(space, note);
       const after = space.catalog.tree.get();
       const changed = after.notes
         .map(({ id }) => id)
