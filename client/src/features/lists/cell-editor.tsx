@@ -1,6 +1,5 @@
 /** Edits one cell: in a text field, or in a popover of choices, members or conflicting values. */
 import { type ReactNode, type RefObject, useEffect, useEffectEvent, useRef } from "react";
-import { isMonthFirst } from "../../language/date-order.ts";
 import { t } from "../../language/t.ts";
 import { cellOf, valueFromText } from "../../model/lists/cells.ts";
 import { parseDate } from "../../model/lists/formats.ts";
@@ -9,6 +8,7 @@ import { attention } from "../../ui/attention.ts";
 import { isComposing } from "../../ui/keys.ts";
 import { PanelPopover } from "../../ui/popovers.tsx";
 import { ChoicePicker, ConflictPicker } from "./cell-pickers.tsx";
+import { dateOrderOf } from "./date-order.ts";
 import { columnLabel } from "./labels.ts";
 import { type Cells, useCells } from "./list-context.ts";
 
@@ -47,8 +47,7 @@ export function CellEditor({ row, column, typed, anchor, onEnd }: CellEditorProp
     const isDate = column.type === "date";
     // The browser's date field would spread a typed `2027-03-04` over its own order of parts.
     const isDay = isDate && typed === undefined && (cell.text === "" || cell.date?.length === 10);
-    const dateOf = (text: string): string =>
-      parseDate(text, column.format ?? (isMonthFirst() ? "mdy" : "dmy")) ?? text;
+    const dateOf = (text: string): string => parseDate(text, dateOrderOf(column, [text])) ?? text;
     const valueOf = (text: string): CellValue =>
       isDate && typed !== undefined ? dateOf(text) : valueFromText(text, column, roster);
     return (

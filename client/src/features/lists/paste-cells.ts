@@ -1,13 +1,11 @@
 /** Writes a block of cells from the clipboard into a table, and offers to undo it. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { isMonthFirst } from "../../language/date-order.ts";
 import { t } from "../../language/t.ts";
 import type { Roster } from "../../model/chat/roster.ts";
 import { cellOf, valueFromText } from "../../model/lists/cells.ts";
 import { parseDate } from "../../model/lists/formats.ts";
 import {
   type Column,
-  type DateFormat,
   type DefinitionChange,
   type Row,
   titleColumn,
@@ -15,6 +13,7 @@ import {
 import type { CellEdit, NewRow } from "../../runtime/lists/api.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { showNotice } from "../../ui/notices.tsx";
+import { dateOrderOf } from "./date-order.ts";
 import type { ListActions } from "./list-actions.ts";
 
 type Block = readonly (readonly string[])[];
@@ -31,14 +30,6 @@ interface PastePlan {
   readonly edits: readonly CellEdit[];
   readonly undo: readonly CellEdit[];
   readonly added: readonly NewRow[];
-}
-
-/** The order in which more of the dates can be read, or else the user's own, as for typed dates. */
-function dateOrderOf(texts: readonly string[]): DateFormat {
-  const count = (order: DateFormat): number =>
-    texts.filter((text) => parseDate(text, order)).length;
-  const lead = count("mdy") - count("dmy");
-  return lead > 0 || (lead === 0 && isMonthFirst()) ? "mdy" : "dmy";
 }
 
 /** Undefined if a pasted cell has no place. Lines beyond the last row become new rows. */
@@ -60,14 +51,18 @@ export function planPaste(block: Block, target: PasteTarget): PastePlan | undefi
         ),
     );
   const orders = columns.map((column, at) =>
-    column.type === "date" && column.format === undefined
-      ? dateOrderOf(block.map((texts) => texts[at] ?? ""))
+    column.type === "date"
+      ? dateOrderOf(
+          column,
+          block.map((texts) => texts[at] ?? ""),
+        )
       : undefined,
   );
   const pasted = (column: Column, text: string) => {
     const order = orders[columns.indexOf(column)];
     // A date that fits as it is keeps its spelling.
-    const date = order && parseDate(text) === undefined ? parseDate(text, order) : undefined;
+    const fits = order === undefined || parseDate(text, column.format) !== undefined;
+    const date = fits ? undefined : parseDate(text, order);
     return date ?? valueFromText(text, column, roster);
   };
   const covered = rows.slice(0, block.length).map((row, at) => ({ row, texts: block[at] ?? [] }));
