@@ -1,14 +1,33 @@
 /** Shows and hides a view's columns, and offers their menus where there are no table headings. */
 import type { ReactNode } from "react";
 import { Plus } from "lucide-react";
+import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { titleColumn } from "../../model/lists/list.ts";
+import { hasGuests } from "../../runtime/audiences/api.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
+import { useObservable } from "../../ui/observable.ts";
+import { useSpace } from "../common/app-context.ts";
 import { ColumnHeading } from "./column-heading.tsx";
 import { columnLabel } from "./labels.ts";
 import { useCells, useView } from "./list-context.ts";
 import { TotalMenu } from "./totals.tsx";
+
+function SharedRowsHint({ list }: { readonly list: DocumentId | undefined }): ReactNode {
+  const { catalog, guestLinks } = useSpace();
+  const [tree, links] = [useObservable(catalog.tree), useObservable(guestLinks)];
+  const rows = list === undefined ? [] : tree.childrenOf(list);
+  if (!rows.some(({ id, published }) => published !== undefined || hasGuests(links, id)))
+    return null;
+  return (
+    <p className="field-hint">
+      {t(
+        "Restoring a column also shares its values in the rows that are published or have guest links.",
+      )}
+    </p>
+  );
+}
 
 export function ColumnsDialog({ onClose }: { readonly onClose: () => void }): ReactNode {
   const { shown, setView, showDialog } = useView();
@@ -53,6 +72,7 @@ export function ColumnsDialog({ onClose }: { readonly onClose: () => void }): Re
             </li>
           ))}
         </ul>
+        {shown.definition.removed.length > 0 && <SharedRowsHint list={shown.list} />}
         <div className="dialog-actions">
           <Button icon={<Plus aria-hidden />} onPress={() => showDialog({ kind: "column" })}>
             {t("Add column")}
