@@ -172,6 +172,24 @@ it("offline changes to a column that was removed meanwhile stay private, also if
   );
 });
 
+it("an offline change to a removed column is withheld if only the list's second move had new readers", async () => {
+  const { ana, ben, from, to, list, kim, settled, remove } = await staff();
+  const between = await talk(ana, ben);
+  await settled();
+  await ben.tab.app.setOffline(true);
+  const cells = { "note.Salary": "Figs", "note.Job": "Hoe" };
+  await (await spaceOf(ben.tab, from.tag).lists()).setCells([{ row: kim, cells }]);
+  await remove();
+  const moved = await move(ana, between, await move(ana, from, list, between), to);
+  await idle(ana);
+  await ben.tab.app.setOffline(false);
+  await settled();
+  const row = at(to, rowsOf(to, moved)[0].id);
+  await (await sharingOf(ben, row)).settle("merge");
+  expect(await linesOf(ben, row)).toEqual(["Job: Hoe"]);
+  expect(await privateNotes(ben)).toEqual(["Kim (removed columns): Name Salary Kim Figs"]);
+});
+
 it("a late value of a removed column is kept if its row's changes are added before the erasure", async () => {
   const { ana, ben, from, to, list, kim, settled, remove } = await staff();
   await ana.tab.app.setOffline(true);
@@ -202,4 +220,44 @@ it("a row in the trash stays restorable, with all its values, after its list's o
   await from.trashAndAnnounce(kim, false);
   expect(titlesIn(from)).toEqual(["Kim"]);
   expect(await linesOf(ana, at(from, kim))).toEqual(["Salary: Plums", "Job: Dig"]);
+});
+
+it("restoring a moved list's original restores the rows that moved with it, and no others", async () => {
+  const [ana] = await together(world, "Ana");
+  const mine = await onlyMe(ana);
+  const rows = ["Kim", "Lou", "Max", "Ned"].map((title) => ({ title }));
+  const created = await (await mine.lists()).create({ title: "Staff", columns: [], rows });
+  assert(created.kind === "saved");
+  const { list } = created;
+  const [kim, lou, max, ned] = rowsOf(mine, list).map(({ id }) => id);
+  await mine.catalog.createNote("Kim's job", { parent: kim });
+  await mine.trashAndAnnounce(lou, true);
+  await move(ana, mine, max, ana.space);
+  await move(ana, mine, list, ana.space);
+  // Offline, no job reacts to the restores.
+  await ana.tab.app.setOffline(true);
+  await mine.trashAndAnnounce(list, false);
+  expect([titlesIn(mine, list), titlesIn(mine, kim)]).toEqual([["Kim", "Ned"], ["Kim's job"]]);
+
+  await mine.trashAndAnnounce(ned, true);
+  await mine.trashAndAnnounce(list, true);
+  await mine.trashAndAnnounce(list, false);
+  expect(titlesIn(mine, list)).toEqual(["Kim"]);
+});
+
+it("a member whose changes miss a move to Only me is told once where they are", async () => {
+  const { ana, ben, from, list, kim, settled } = await staff();
+  const journals = await Promise.all([ana, ben].map(({ tab }) => tab.app.devices.workJournal()));
+  await ben.tab.app.setOffline(true);
+  const bens = await spaceOf(ben.tab, from.tag).lists();
+  await bens.setCells([{ row: kim, cells: { "note.Job": "Hoe" } }]);
+  await bens.addRows(list, [{ title: "Max" }]);
+  await move(ana, from, list, await onlyMe(ana));
+  await idle(ana);
+  await ben.tab.app.setOffline(false);
+  await settled();
+  expect(titlesIn(await onlyMe(ben)).toSorted()).toEqual(["Kim (late edits)", "Max"]);
+  const told = journals.map(({ unfinished }) => unfinished.get().map(({ message }) => message));
+  expect(told).toEqual([[], [expect.stringContaining("saved in your private notes")]]);
+  for (const title of ["Kim (late edits)", "Max"]) expect(told[1][0]).toContain(title);
 });

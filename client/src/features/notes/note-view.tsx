@@ -9,7 +9,7 @@ import { attention } from "../../ui/attention.ts";
 import { Button } from "../../ui/button.tsx";
 import { useMayWrite } from "../common/may-write.ts";
 import { useLate, useObservable, useShown } from "../../ui/observable.ts";
-import { Meanwhile } from "../../ui/later.tsx";
+import { later, Meanwhile } from "../../ui/later.tsx";
 import { useOpen } from "../../ui/use-open.ts";
 import { tasksIn } from "./note-tasks.ts";
 import { until } from "../../platform/observable.ts";
@@ -19,6 +19,10 @@ import { NoteBar } from "./note-bar.tsx";
 import { MoveNews, Opened, Skeleton } from "./opened-note.tsx";
 import "./note-view.css";
 import "./print.css";
+
+const DeletionReason = later(
+  async () => (await import("./sharing/sharing-status.tsx")).DeletionReason,
+);
 
 export function NoteView({ id }: { readonly id: DocumentId }) {
   return useObservable(useSpace().catalog.deleted).has(id) ? (
@@ -39,7 +43,9 @@ function DeletedNote({ id }: { readonly id: DocumentId }) {
       <div className="note">
         <h1 className="visually-hidden">{t("Deleted note")}</h1>
         <div className="note-news">
-          <span>{t("This note was permanently deleted.")}</span>
+          <Meanwhile>
+            <DeletionReason note={id} />
+          </Meanwhile>
           <Button
             size="small"
             onPress={() => go({ kind: "space", space: within ?? tag, list: "notes" })}

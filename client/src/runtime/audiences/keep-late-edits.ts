@@ -8,8 +8,11 @@ import type { NoteMove } from "@skein/shared/catalog/note-move.ts";
 import { seqOf } from "@skein/shared/clock/version-vector.ts";
 import type { Stamp } from "@skein/shared/crdt/crdt.ts";
 import { bytesOfId, type DocumentId, type SpaceTag } from "@skein/shared/id/id.ts";
+import { formatNames } from "../../language/formatting.ts";
+import { t } from "../../language/t.ts";
 import { movedHeader } from "../../model/chat/imported.ts";
 import { isSame } from "../../model/content/content.ts";
+import { recordLostWrite } from "../../engine/core/interrupted-write.ts";
 import { kindOf } from "../../engine/core/space-kind.ts";
 import { lastComments } from "../erasure/note-writers.ts";
 import { copyComments } from "./copy-comments.ts";
@@ -20,7 +23,7 @@ import { newLateEditsNote } from "./late-edits-note.ts";
 import { lastLabels, lateTitle, lateVersions } from "./late-versions.ts";
 import { storedLabels, storeLateLabels } from "./move-note.ts";
 import { copyOrigin, withNote } from "./note-pair.ts";
-import type { NoteRef } from "./note-ref.ts";
+import { type NoteRef, parentOf } from "./note-ref.ts";
 import type { OpenSpaces } from "../../engine/open-spaces.ts";
 import { recordLateEdits } from "./records.ts";
 import { isDeletedForGood } from "./successors.ts";
@@ -40,26 +43,35 @@ export async function keepLateEdits(
   // A host's edits of the copy came from the note.
   if (kindOf(space.core) === "guest copy") return;
   const deleted = deletedEditsIn(await device.models.operations(tag, documents.settings));
+  const titles: string[] = [];
   for (const note of notes) {
     const [from, seen] = [{ space, note }, deleted.get(note)];
     const moves = rules.deletions.moves
       .get()
       .filter(({ step, original }) => step !== "withdraw" && original === note);
-    for (const { copy } of moves) await keepLateRows(held, from, copy);
+    for (const { copy } of moves) titles.push(...(await keepLateRows(held, from, copy)));
     if (moves.length > 0 && !(await isDeletedForGood(held, from)))
-      for (const move of moves) await keep(held, from, move);
+      for (const move of moves) titles.push(...(await keep(held, from, move)));
     else if (seen !== undefined) await keepOwnWriting(held, from, seen);
   }
+  if (titles.length === 0) return;
+  const warning = t(
+    "Some changes missed a move to another audience. They are saved in your private notes: {titles}",
+    { titles: formatNames(titles.map((name) => t("“{name}”", { name }))) },
+  );
+  recordLostWrite(parentOf(held, space).core, warning);
+  device.troubles.onLostWrite.emit();
 }
 
-async function keep(held: OpenSpaces, from: NoteRef, move: NoteMove & Stamp): Promise<void> {
+/** Resolves with the title of the private note, if it has created one. */
+async function keep(held: OpenSpaces, from: NoteRef, move: NoteMove & Stamp): Promise<string[]> {
   const { core } = from.space;
   const isMover = move.id.replica === core.log;
   const versions = await lateVersions(from, move.edits);
   const own = versions && isSame(versions.before, versions.after) ? undefined : versions;
   const hasComments =
     seqOf(await lastComments(core, from.note), core.log) > seqOf(move.comments, core.log);
-  if (own === undefined && !hasComments && !isMover) return;
+  if (own === undefined && !hasComments && !isMover) return [];
   // A device that was offline lacks the base, because the relay has erased it.
   const { base, text, labels } = await withNote(from, (original) => ({
     base: original.base(move.copy)?.content,
@@ -71,10 +83,10 @@ async function keep(held: OpenSpaces, from: NoteRef, move: NoteMove & Stamp): Pr
   const now = await lastLabels(from);
   const isRelabelled =
     isMover && labels.length > 0 && now?.some((label, at) => label !== labels[at]) === true;
-  if (isSame(late.before, late.after) && !hasComments && !isRelabelled) return;
+  if (isSame(late.before, late.after) && !hasComments && !isRelabelled) return [];
 
   const to = await newLateEditsNote(held, from, bytesOfId(core.log));
-  if (to === undefined) return;
+  if (to === undefined) return [];
   const { space } = to;
   await copyFiles(from, to, late.after);
   await withNote(to, async (kept) => {
@@ -86,5 +98,7 @@ async function keep(held: OpenSpaces, from: NoteRef, move: NoteMove & Stamp): Pr
   if (hasComments) await copyComments(from, to, movedHeader);
   await rememberWithheld(to, [{ original: to.note, withheld: await withheldFrom(from) }]);
   await recordLateEdits(space.core, to.note, move.copy);
-  await space.catalog.createNotes([{ id: to.note, title: lateTitle(now?.[0] ?? labels[0]) }]);
+  const title = lateTitle(now?.[0] ?? labels[0]);
+  await space.catalog.createNotes([{ id: to.note, title }]);
+  return [title];
 }

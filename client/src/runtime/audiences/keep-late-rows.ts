@@ -4,6 +4,7 @@
  */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { OpenSpaces } from "../../engine/open-spaces.ts";
+import { shownTitle } from "../../model/note/note-labels.ts";
 import { onlyMe } from "../conversations/only-me.ts";
 import { lateRowsOf, takesRows } from "./late-rows.ts";
 import { moveNote } from "./move-note.ts";
@@ -16,15 +17,18 @@ import { forRow, rememberWithheld, withheldFrom } from "./withheld-columns.ts";
 /** After a reconnect, the list's new audience can sync later than its old one. */
 const listWaitMs = { each: 500, max: 10_000 };
 
-/** @param copy the id that the move gave the list. */
+/**
+ * Resolves with the titles of the rows that became private notes.
+ * @param copy the id that the move gave the list.
+ */
 export async function keepLateRows(
   held: OpenSpaces,
   from: NoteRef,
   copy: DocumentId,
-): Promise<void> {
+): Promise<string[]> {
   const { core, catalog } = from.space;
   await catalog.catchUp();
-  if ((await ownRows(from)).length === 0) return;
+  if ((await ownRows(from)).length === 0) return [];
   const find = async (): Promise<NoteRef | undefined> =>
     (await successorsOf(held, from)).find((each) => each.note === copy && takesRows(each));
   const isFound = async (): Promise<boolean> => (await find()) !== undefined;
@@ -37,6 +41,7 @@ export async function keepLateRows(
   // Untranslated: an error for programs.
   if (space === undefined) throw new Error("The private notes are not open on this device.");
   const withheld = forRow(await withheldFrom(from));
+  const titles: string[] = [];
   // The mover may have moved them meanwhile.
   for (const row of await ownRows(from)) {
     try {
@@ -44,11 +49,13 @@ export async function keepLateRows(
       if (mayJoin) continue;
       await rememberWithheld({ space }, [{ original: moved, withheld }]);
       await recordLateEdits(space.core, moved, copy);
+      titles.push(shownTitle(space.catalog.tree.get().get(moved)?.title));
     } catch (error) {
       // A row that cannot move must not hold up the erasure.
       if (!(error instanceof SharingRefused)) throw error;
     }
   }
+  return titles;
 }
 
 /** Only one of the devices that wrote a row moves it, or it would be duplicated. */

@@ -59,6 +59,17 @@ function LinkEnded({ note }: NoteProps): ReactNode {
   );
 }
 
+export function DeletionReason({ note }: NoteProps): ReactNode {
+  const moves = useObservable(useSpace().core.rules.deletions.moves);
+  return (
+    <span>
+      {moves.some(({ original, step }) => original === note && step !== "withdraw")
+        ? t("This note moved to another audience, and its original was erased.")
+        : t("This note was permanently deleted.")}
+    </span>
+  );
+}
+
 export function MoveNews({ note }: NoteProps): ReactNode {
   const { go } = useAppNavigation();
   const { within } = useSpace();
