@@ -88,7 +88,7 @@ const addresses = { atOnce: 64, perSecond: 1 };
 const droppedMax = 16;
 /** A neighbour that has been silent for longer may be unreachable too. */
 const activeWithinMs = 5_000;
-/** How long a misbehaving peer is blocked, whatever it sends. */
+/** How long a peer is blocked, whatever it sends, after a code that forbids a prompt retry. */
 const blockedMs = 60_000;
 
 interface Neighbour {

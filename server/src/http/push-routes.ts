@@ -50,7 +50,7 @@ const methods = ["POST", "PUT", "PATCH", "DELETE"];
 const bodyBytesMax = 65_536;
 /** How long a subscription lasts. A device renews it whenever the app starts. */
 const leaseMs = 90 * 86_400_000;
-/** Pauses between checks for a message's log entry, which may arrive after its push request. */
+/** Pauses between checks for a log entry, which may arrive after its push request: 10 s in all. */
 const entryPausesMs = [20, 40, 80, 160, 300, 600, 1_200, 2_400, 5_200];
 /** Beyond these limits, a sender must delay its pushes or repeat its request itself. */
 const heldPushesMax = 10_000;

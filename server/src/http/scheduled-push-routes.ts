@@ -20,8 +20,11 @@ import type { RelayStore } from "../store/store.ts";
 export type Reply = readonly [status: number, body: string | object, retryAfterMs?: number];
 
 const dayMs = 86_400_000;
+/** Unsent rows per subscription. */
 const rowsMax = 200;
+/** Rows per space, including sent ones. */
 const spaceRowsMax = 50_000;
+/** How far ahead a row can be due. */
 const aheadDays = 62;
 /** The longest TTL that Google's push service takes. */
 const lifeDaysMax = 28;
@@ -34,7 +37,7 @@ interface ScheduledPushRoutesOptions {
   readonly subscriptions: Pick<PushStore, "get">;
   readonly scheduled: ScheduledPushStore;
   readonly sender: Pick<ScheduledSender, "wakeBy">;
-  /** Limits the rows that a space uploads. */
+  /** Limits the rows that a space uploads, to `spacePushesPerMinute`. */
   readonly rate: Rate;
   readonly suite: VerifyingSuite;
   readonly now: () => number;

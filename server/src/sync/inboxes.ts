@@ -27,10 +27,14 @@ import { encodePublication } from "../bus/publication.ts";
 import { QuotaExceeded } from "../base/store-errors.ts";
 import { type RelayStore } from "../store/store.ts";
 
-/** For a register that has reached its member. After a crash, its sender reconnects and resends it. */
+/**
+ * A single relay stores a register that has reached its member after this time, or when a session
+ * ends. After a crash, its sender reconnects and resends it.
+ */
 const saveAfterMs = 30_000;
 const unsavedMax = 1_000;
 const retryAfterMs = 10_000;
+/** A longer answer is partial, and asks the device to list again. */
 const answerBytesMax = 262_144;
 /** A session's lists cause at most one read of the store in this time. */
 const readEveryMs = 500;

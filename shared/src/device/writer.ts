@@ -35,7 +35,10 @@ import type { Dependency, DeviceStore, WriterBase } from "./store.ts";
 const batchEntriesMax = 64;
 const batchBytesMax = 1_048_576;
 
-/** How often an entry includes a `clock` operation (docs/protocol.md section 4.2). */
+/**
+ * An entry starts with a `clock` operation if it opens a writer session or the last one is this
+ * old, unless the entry disappears (docs/protocol.md section 4.2).
+ */
 const clockEveryMs = 30_000;
 
 /** The position of the entry being built. CRDT peer references are relative to it. */

@@ -19,6 +19,7 @@ export const voiceTimes = {
   /** How often "typing" is resent. Receivers show it for `typingMs`. */
   renewTypingMs: 5_000,
   typingMs: 10_000,
+  /** The minimum interval between two refutations. */
   refuteEveryMs: 1_000,
 } as const;
 

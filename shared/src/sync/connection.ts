@@ -464,7 +464,8 @@ export class Connection {
       outdated === "remote" ? `Update Skein where version ${theirs} runs; its data is kept.` : "";
     const detail =
       `This ${this.#options.party} speaks protocol version ${protocolVersion}, not ${theirs}. ${remedy}`.trim();
-    // Version 1 treats 4406 without a delay as final. Its programs then fail with the detail, but
+    // Version 1 reads the greeting's format as our lowest version, and so waits for this `bye`.
+    // It treats 4406 without a delay as final. Its programs then fail with the detail, but
     // its app would tell the user that they have lost access.
     const retryAfterMs = this.#options.wire.isFromProgram === true ? 0 : outdatedRetryMs;
     this.#sayBye({ by: "us", code: codes.noCommonVersion, retryAfterMs, detail, outdated });

@@ -129,6 +129,7 @@ export class CatchUp {
 
   /**
    * A Lamport time that no entry still to be loaded exceeds, since honest times never exceed the number of entries.
+   * A post's time exceeds it, so that the post follows the history.
    * It is 0 once the history is here.
    */
   get historyEnd(): number {

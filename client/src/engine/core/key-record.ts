@@ -69,6 +69,7 @@ export const exceedsHello = (suite: VerifyingSuite, record: SpaceRecord): boolea
 /** This many keys fit into an invite beside the certificates and the longest addresses. */
 const contentKeysMax = 90;
 
+/** A key bundle takes this selection of the content keys, and as many certificates as a hello. */
 export const firstAndNewest = <T>(all: readonly T[], countMax: number): readonly T[] =>
   all.length <= countMax ? all : [...all.slice(0, 1), ...all.slice(1 - countMax)];
 

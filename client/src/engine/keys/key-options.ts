@@ -48,7 +48,7 @@ export interface LeaderKeysOptions extends LackingKeysOptions {
   readonly recoverySuite?: Suite;
 }
 
-/** The time that each owner device gets to act before the next one does. */
+/** The time that each owner device gets to act before the next one, by replica id, does. */
 export const turnMs = 4_000;
 /** The rate limit for automatic rotations, since another member could keep provoking them. */
 export const rotationRateLimit = { atOnce: 8, perSecond: 1 / 60 };

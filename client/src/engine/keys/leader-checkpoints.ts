@@ -1,4 +1,4 @@
-/** Schedules key-checkpoints.ts in the leader tab. It is loaded only for a space with many rotations. */
+/** Schedules key-checkpoints.ts in the leader tab. It is loaded only from certificate 14 on. */
 import type { OpId } from "@skein/shared/crdt/crdt.ts";
 import { isDeletedLocally } from "@skein/shared/space/parting.ts";
 import type { SpaceCore } from "../core/space-core.ts";

@@ -63,7 +63,11 @@ const readAgainMs = 15_000;
  */
 const unknownDevicesMs = 60_000;
 const tryAgainMs = 3_000;
-/** The log normally explains a relay's keys (who made them, and for whom) well within this time. */
+/**
+ * The log normally explains a relay's keys (who made them, and for whom) well within this time.
+ * After that long without progress, an owner rotates again, and holders give them to members
+ * who ask.
+ */
 const explainedWithinMs = 30_000;
 /**
  * A locked-out owner requests keys at least this often, and any holder of the owner keys replies.
@@ -552,6 +556,7 @@ export class LeaderKeys {
     const isLacking = (device: DeviceId) => lacking.some(({ device: each }) => each === device);
     const here = ownersHere();
     if (here.size === 0 || !this.#hasReadAll || !devices.every(isLacking)) return never;
+    // Act at once if all owners are at the relay. An absent one may still ask for the keys.
     return here.size === owners.length ? 0 : askedWithinMs;
   }
 

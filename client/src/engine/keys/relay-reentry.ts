@@ -16,6 +16,7 @@ import { encryptKeyRequest } from "./key-requests.ts";
 import { type LeaderKeysOptions, keyRequestMsMax, never } from "./key-options.ts";
 import { backoffMs } from "../../platform/scheduler.ts";
 
+/** Requests repeat with a growing delay. A removed member keeps asking, except in conversations. */
 const firstKeyRequestMs = 1_000;
 const removedKeyRequestsMax = 3;
 /** A removal can be undone or turn out to be void, and a program may never be restarted. */

@@ -13,7 +13,10 @@ import { hasLeftBy } from "./members.ts";
 import { joinDependencies } from "../core/admission.ts";
 import type { LedReplica } from "../core/leader-service.ts";
 
-/** If catching up takes longer than this, the device introduces itself anyway. */
+/**
+ * If catching up takes longer than this, the device introduces itself anyway. The entry's Lamport
+ * time decides which messages await the member's receipts.
+ */
 const catchUpTimeoutMs = 10_000;
 
 export interface DeviceIntroductionOptions extends LedReplica {

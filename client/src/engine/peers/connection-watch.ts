@@ -17,6 +17,7 @@ const forgottenAfterMs = 10_000;
 const askedMax = 11;
 /** Tabs that watch at the same time share one request. */
 const asksEveryMs = 2_000;
+/** The minimum interval between two replies to one requester. */
 const answersEveryMs = 1_000;
 /**
  * The number of requesters tracked for rate limiting. Exceeding it only yields more replies, which

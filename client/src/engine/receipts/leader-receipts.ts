@@ -65,6 +65,7 @@ export class LeaderReceipts {
     if (!wasCutOff || !this.#registers.isInLargeSpace) return;
     const { routes } = this.#registers;
     if (routes?.isAddressing === true && routes.withoutInbox.size === 0) return;
+    // Other members have receipts for this device only if it has written since it started.
     if (this.#core.head.get() > this.#headBefore) return this.#presence.tellReceipts(undefined, []);
     this.#askOwn();
   }

@@ -196,7 +196,7 @@ export function noticesOf(revision: Revision, reader: Reader): PlannedNotice[] {
       { news, dates, place, invitation, told: { before: told, after: toldText(planOf(now)) } },
     ];
   });
-  // Nobody was asked about these dates yet, but the chat should know.
+  // Nobody was asked about these dates yet, but the latest card's chat should know.
   const others = [...unnamed].map(({ date, ...rest }) => ({
     ...rest,
     dates: [date],

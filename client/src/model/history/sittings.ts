@@ -20,6 +20,7 @@ export interface Sitting {
 }
 
 const minuteMs = 60_000;
+/** A longer pause ends a session, and with it a version. */
 const pauseMs = 5 * minuteMs;
 /** The longest session, so that hours of continuous writing still give several versions. */
 const lengthMsMax = 60 * minuteMs;

@@ -92,6 +92,10 @@ export async function finishStoredRecord(space: Space, channel: DocumentId): Pro
   forgetRecord(space, channel, stored);
 }
 
+/**
+ * The value of `<device>/draft/<space tag>/call/<channel id>` in `localStorage`. Release 0.5.0
+ * stored lines as English text, which a value of version 1 edits.
+ */
 const storedForm = (line: string, report: CallReport): string =>
   `2 ${line} ${toHex(encodeCallReport(report))}`;
 

@@ -1,4 +1,7 @@
-/** Fetches a call's STUN servers and TURN credentials from the space's relay. */
+/**
+ * Fetches a call's STUN servers and TURN credentials from the space's relay: when the device rings
+ * or joins, and again before each ICE restart.
+ */
 import type { TurnOffer } from "@skein/shared/protocol/turn.ts";
 import type { IceSettings } from "../../platform/call-port.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";

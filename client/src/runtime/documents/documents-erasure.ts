@@ -2,6 +2,7 @@
  * Wires the app's erasure of deleted messages, deleted notes and expired messages for
  * `skein/browser`, which loads it once a space has chat, notes or a deleted document. The page's
  * engine parks their operations, and this moves them to the read models that erasing works on.
+ * Unlike the app, it repeats no files or steps, and restores nothing.
  */
 import type { DoneErasure, ErasedDocuments } from "@skein/shared/device/snapshot/erasures.ts";
 import { appStore } from "@skein/shared/read-models/device-store.ts";

@@ -105,7 +105,7 @@ export class HistoryExchange {
 
   /**
    * Renews the published histories' leases, which expire after 30 days. Only the device that
-   * published last does this.
+   * published last does this; the others withdraw their index.
    */
   renew(): Promise<void> {
     return this.#enqueue(async () => {
