@@ -15,6 +15,7 @@ import type { Bench, Figure } from "./figure.ts";
 
 interface Measured {
   readonly openMs: number;
+  readonly ticksMs: number;
   readonly loadedMs: number;
   readonly writtenMs: number;
   readonly listedMs: number;
@@ -40,7 +41,7 @@ export const conversationsBench: Bench = benchOf("conversations", 3, [
 
 export const membersBench: Bench = benchOf("members", 10, [
   { count: 200, goals: { openMs: "<= 1.25 ×" } },
-  { count: 1_000, goals: { openMs: "<= 1.5 ×", loadedMs: "<= 1.5 ×", writtenMs: "<= 1.5 ×" } },
+  { count: 1_000, goals: { openMs: "<= 1.5 ×", ticksMs: "<= 1.5 ×", writtenMs: "<= 1.5 ×" } },
 ]);
 
 /** Results for the larger size include that size in their names. */
@@ -97,7 +98,8 @@ async function compare(
     });
     return [
       figure("navigation to newest messages painted, warm, p50", "openMs", "ms"),
-      figure("until members are loaded and ticks are drawn", "loadedMs", "ms"),
+      figure("until ticks are drawn", "ticksMs", "ms"),
+      figure("until members are listed", "loadedMs", "ms"),
       figure("until a message written at once is saved", "writtenMs", "ms"),
       figure("until the sidebar lists everything", "listedMs", "ms"),
       figure("processor time until it is connected, and a second more", "settleMs", "ms"),
@@ -124,11 +126,16 @@ async function measure(
     while (listed() <= count) await new Promise(requestAnimationFrame);
     return performance.now();
   }, conversations);
-  const loading = page.evaluate(async () => {
-    while (document.querySelector(".tick") === null) await new Promise(requestAnimationFrame);
-    return performance.now();
-  });
-  const [listedMs, loadedMs] = await Promise.all([listing, loading]);
+  const shownMs = (selector: string): Promise<number> =>
+    page.evaluate(async (sought) => {
+      while (document.querySelector(sought) === null) await new Promise(requestAnimationFrame);
+      return performance.now();
+    }, selector);
+  const [listedMs, ticksMs, loadedMs] = await Promise.all([
+    listing,
+    shownMs(".tick"),
+    shownMs('[aria-label="Members"] .row-link'),
+  ]);
   await tab.syncPill.filter({ hasText: /Up to date|nobody else/ }).waitFor();
   // The sync indicator does not wait for idle conversations. The two extra rooms are the space and
   // the personal space.
@@ -151,7 +158,7 @@ async function measure(
   const ownMs = median(own, "ms");
   const heap = await thread.heap();
   const writtenMs = await firstWriteMs(page, address);
-  return { openMs, loadedMs, writtenMs, listedMs, settleMs, ownMs, messageMs, heap };
+  return { openMs, ticksMs, loadedMs, writtenMs, listedMs, settleMs, ownMs, messageMs, heap };
 }
 
 async function firstWriteMs(page: Page, address: string): Promise<number> {
