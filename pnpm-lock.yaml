@@ -211,8 +211,8 @@ importers:
         specifier: 3.3.0
         version: 3.3.0
       lucide-react:
-        specifier: 1.100.0
-        version: 1.100.0(@types/react@19.3.5)(react@19.3.1)
+        specifier: 1.102.0
+        version: 1.102.0(@types/react@19.3.5)(react@19.3.1)
       mammoth:
         specifier: 1.13.1
         version: 1.13.1
@@ -3849,8 +3849,8 @@ packages:
   ltgt@2.2.1:
     resolution: {integrity: sha512-AI2r85+4MquTw9ZYqabu4nMwy9Oftlfa/e/52t9IjtfG+mGBbTNdAoZ3RQKLHR6r0wQnwZnPIEh/Ya6XTWAKNA==}
 
-  lucide-react@1.100.0:
-    resolution: {integrity: sha512-5DvKM9Zcbq+2PDelqEaESGiQssz7GLg/jsaMV+F2E5dvd5vk5h9xZBpxzO8eL6s6TQ23lWiGDzVTr/i8zjKHzA==}
+  lucide-react@1.102.0:
+    resolution: {integrity: sha512-Rp9AvUF8+DCAsWj7MOE+NVvbh8rQcGobm8uuJs8IOL54Zw0zcv8/C54VlX9NRHmNCcSzr+7Fztr4ajv+ClKouA==}
     peerDependencies:
       '@types/react': '*'
       react: ^16.5.1 || ^17.0.0 || ^18.0.0 || ^19.0.0
@@ -8250,7 +8250,7 @@ snapshots:
   ltgt@2.2.1:
     optional: true
 
-  lucide-react@1.100.0(@types/react@19.3.5)(react@19.3.1):
+  lucide-react@1.102.0(@types/react@19.3.5)(react@19.3.1):
     dependencies:
       react: 19.3.1
     optionalDependencies:
