@@ -57,10 +57,9 @@ export class PartLoader {
     for (const [segment, ...parked] of newest) {
       if (!parked.every((stored) => given.has(stored))) given.delete(segment);
     }
-    for (const part of manifest.parts) {
-      const plain = part.kind === "engine" ? given.get(part) : undefined;
-      if (part.kind !== "engine" || plain === undefined) continue;
-      if (!(await this.matchesDigest(part.document, plain, part))) return undefined;
+    for (const part of now) {
+      const plain = part.kind === "engine" && given.get(part);
+      if (plain && !(await this.matchesDigest(part.document, plain, part))) return undefined;
     }
     return given;
   }
