@@ -22,6 +22,8 @@ import { KvFailure } from "./kv.ts";
 export type StallReason =
   /** No suitable peer is connected. */
   | "offline"
+  /** The device was removed from the space. The tab that shows the transfer sets this. */
+  | "no access"
   /** No connected peer has the whole file. */
   | "nowhere"
   /** The space's file quota at the relay is full. */

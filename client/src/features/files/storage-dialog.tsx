@@ -13,6 +13,7 @@ import { formatBytes } from "../../language/formatting.ts";
 import { showNotice } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { plainName } from "../../model/files/file-label.ts";
+import { describeStall } from "../../model/files/transfer-text.ts";
 import { type SpaceFiles, type ListedFile, roomOf } from "../../runtime/files/api.ts";
 import { isKeptOffline, readStorageSettings } from "../../runtime/files/storage-settings-api.ts";
 import { placeOfFile } from "./file-place.ts";
@@ -25,6 +26,8 @@ interface LocalFile extends ListedFile {
   /** The file store of the space that holds the file. */
   readonly files: SpaceFiles;
   readonly place: string;
+  /** The reason why it cannot be removed, if any. */
+  readonly keptBecause: string | undefined;
 }
 
 /** Covers the space and its conversations, which are separate spaces. */
@@ -50,7 +53,7 @@ export function StorageDialog({ onClose }: { readonly onClose: () => void }) {
   }, [lists, refreshCount]);
   useEffect(() => {
     const watching = lists.then(
-      (all) => all.map(({ files }) => files.changes.subscribe(refresh)),
+      (all) => all.flatMap(({ sources }) => sources.map((source) => source.subscribe(refresh))),
       // The effect above already reports this error.
       () => [],
     );
@@ -78,19 +81,20 @@ export function StorageDialog({ onClose }: { readonly onClose: () => void }) {
     }
   };
 
+  const removable = localFiles?.filter(({ keptBecause }) => keptBecause === undefined) ?? [];
   return (
     <Dialog title={t("Files on this device")} size="wide" onClose={onClose}>
       <div className="dialog-content">
         <p>
-          {localFiles === undefined || localFiles.length === 0
+          {localFiles === undefined || removable.length === 0
             ? t("Files you send or view are stored on this device.") +
-              (localFiles ? ` ${t("There are none at the moment.")}` : "")
+              (localFiles?.length === 0 ? ` ${t("There are none at the moment.")}` : "")
             : t(
                 "{count, plural, one {# file} other {# files}} in {space}, using {size}. You can remove files that are on the relay; they download again when you open them. “Storage on the relay” in the sync panel says how long it keeps them.",
                 { count: localFiles.length, space: name, size: formatBytes(roomOf(localFiles)) },
               )}
         </p>
-        {localFiles !== undefined && localFiles.length > 0 && (
+        {removable.length > 0 && (
           <p className="field-hint">
             {t("If the relay loses its data, only copies on members’ devices can restore it.")}
           </p>
@@ -102,18 +106,22 @@ export function StorageDialog({ onClose }: { readonly onClose: () => void }) {
               <span className="row-detail">
                 {formatBytes(listed.file.object.size)}, <bdi>{listed.place}</bdi>
               </span>
-              <IconButton
-                label={t("Remove {file} from this device", { file: plainName(listed.file.name) })}
-                onPress={() => void free([listed])}
-              >
-                <X aria-hidden />
-              </IconButton>
+              {listed.keptBecause === undefined ? (
+                <IconButton
+                  label={t("Remove {file} from this device", { file: plainName(listed.file.name) })}
+                  onPress={() => void free([listed])}
+                >
+                  <X aria-hidden />
+                </IconButton>
+              ) : (
+                <span className="kept-reason text-aside">{listed.keptBecause}</span>
+              )}
             </li>
           ))}
         </ul>
-        {localFiles !== undefined && localFiles.length > 0 && (
+        {removable.length > 0 && (
           <div className="dialog-actions">
-            <Button isBusy={isBusy} onPress={() => void free(localFiles)}>
+            <Button isBusy={isBusy} onPress={() => void free(removable)}>
               {t("Remove all local copies")}
             </Button>
           </div>
@@ -126,8 +134,18 @@ export function StorageDialog({ onClose }: { readonly onClose: () => void }) {
 async function listOf(space: Space) {
   const files = await space.files();
   const read = async (): Promise<readonly LocalFile[]> =>
-    (await files.here()).map((listed) => ({ ...listed, files, place: placeOfFile(space, listed) }));
-  return { files, read };
+    (await files.here()).map((listed) => ({
+      ...listed,
+      files,
+      place: placeOfFile(space, listed),
+      keptBecause: reasonToKeep(space, listed),
+    }));
+  return { read, sources: [files.changes, space.core.outgoing, space.isRemoved] };
+}
+
+function reasonToKeep({ core, isRemoved }: Space, { file }: ListedFile): string | undefined {
+  if (isRemoved.get()) return describeStall("no access", "in");
+  return core.outgoing.get().has(nameOfObject(file.object)) ? t("Not uploaded yet") : undefined;
 }
 
 /** @param freed the names of each space's removed files, or undefined if no relay replied. */

@@ -68,7 +68,8 @@ export function DeviceStorageDialog({ onClose }: { readonly onClose: () => void 
           <p className="field-hint">
             {t(
               "Above the limit, Skein removes the least recently used files that the relay has. They download again when you open them.",
-            )}
+            )}{" "}
+            {t("Files used in the last hour stay.")}
           </p>
         </div>
         <div className="field">
@@ -77,7 +78,7 @@ export function DeviceStorageDialog({ onClose }: { readonly onClose: () => void 
           </Switch>
           <p className="field-hint">
             {t(
-              "Otherwise this device keeps your own files, and those in notes, conversations and spaces that you own. They can restore a relay that loses its data.",
+              "Otherwise this device keeps your own files, all files in notes and conversations, and all files in the spaces that you own. They can restore a relay that loses its data.",
             )}
           </p>
         </div>

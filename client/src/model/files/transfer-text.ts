@@ -19,6 +19,8 @@ export function describeStall(stands: StallReason, way: Transfer["way"]): string
         : t("Will download when connected");
     case "nowhere":
       return t("Will download when someone who has it is online");
+    case "no access":
+      return t("Cannot be downloaded: you no longer have access");
     case "no room there":
       return t("File storage on the relay is full: ask its operator to raise the limit");
     case "refused":

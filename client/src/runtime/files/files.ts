@@ -184,10 +184,16 @@ export class SpaceFiles {
     const isHere = this.#cellOf(name);
     if (isHere.get() === undefined) this.#loadPresence(name, isHere);
     return derived(
-      [isHere, this.#transfers],
-      (here, transfers): FilePlace => {
+      [isHere, this.#transfers, this.#core.record],
+      (here, transfers, { removed }): FilePlace => {
         if (here === undefined) return { kind: "looking" };
-        return here ? { kind: "here" } : { kind: "away", transfer: transfers.get(name) };
+        if (here) return { kind: "here" };
+        const transfer = transfers.get(name);
+        const isRefused = transfer?.stands !== undefined && removed !== undefined;
+        return {
+          kind: "away",
+          transfer: isRefused ? { ...transfer, stands: "no access" } : transfer,
+        };
       },
       sameValue,
     );
