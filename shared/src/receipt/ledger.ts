@@ -13,13 +13,11 @@
 import { mergeVectors, seqOf, type VersionVector } from "../clock/version-vector.ts";
 import type { DocumentId, ReplicaId } from "../id/id.ts";
 import {
-  deriveMessageInfo,
   deriveReceipt,
   type Evidence,
   greaterLevel,
   type Inquiry,
   type Level,
-  type MessageInfo,
   type ProgressCache,
   type Receipt,
   type Roster,
@@ -128,10 +126,6 @@ export class ReceiptLedger implements Evidence {
     const derived = deriveReceipt(this, roster, inquiry, cache);
     this.#remember(inquiry, derived.level);
     return { ...derived, level: greaterLevel(derived.level, this.#shownLevel(inquiry, derived)) };
-  }
-
-  info(roster: Roster, inquiry: Inquiry): MessageInfo {
-    return deriveMessageInfo(this, roster, inquiry);
   }
 
   // Evidence

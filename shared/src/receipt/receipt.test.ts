@@ -2,7 +2,7 @@ import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { DocumentId, MemberId, ReplicaId } from "../id/id.ts";
 import { type LedgerOwner, type LedgerState, ReceiptLedger } from "./ledger.ts";
-import { type Inquiry, type Level, levels, type Roster } from "./receipt.ts";
+import { deriveMessageInfo, type Inquiry, type Level, levels, type Roster } from "./receipt.ts";
 import {
   checkpointsMax,
   extendDayTrail,
@@ -104,7 +104,7 @@ describe("a message's delivery status", () => {
     expect(ledger.receipt(withoutCleo, message(3))).toMatchObject({ level: "read", read: 1 });
     // She turns read receipts on again, and the displayed status stays.
     expect(ledger.receipt(roster, message(3))).toMatchObject({ level: "read", sharing: 2 });
-    const [, hers] = ledger.info(withoutCleo, message(3)).members;
+    const [, hers] = deriveMessageInfo(ledger, withoutCleo, message(3)).members;
     expect(hers).toMatchObject({ reach: "delivered", sharesReads: false });
   });
 
@@ -284,7 +284,7 @@ describe("message info", () => {
     ledger.noteClock(bens, upTo(4), 3_000);
     ledger.noteClock(bensPhone, upTo(4), 2_500);
     ledger.noteMark(general, bensPhone, upTo(3), 4_000);
-    expect(ledger.info(roster, message(3))).toEqual({
+    expect(deriveMessageInfo(ledger, roster, message(3))).toEqual({
       members: [
         {
           member: ben,
@@ -307,16 +307,16 @@ describe("message info", () => {
       myOtherDevices: [{ replica: myPhone, reach: "delivered", byMs: 500 }],
       sentByMs: 500,
     });
-    expect(ledger.info(roster, message(4)).members[0]).toMatchObject({
+    expect(deriveMessageInfo(ledger, roster, message(4)).members[0]).toMatchObject({
       reach: "delivered",
       byMs: 2_500,
     });
   });
 
   it("shows a message that the user sent from their phone as delivered to that phone, when viewed on their other device", () => {
-    expect(ledgerOf().info(roster, message(3, { author: myPhone })).myOtherDevices).toEqual([
-      { replica: myPhone, reach: "delivered", byMs: undefined },
-    ]);
+    expect(
+      deriveMessageInfo(ledgerOf(), roster, message(3, { author: myPhone })).myOtherDevices,
+    ).toEqual([{ replica: myPhone, reach: "delivered", byMs: undefined }]);
   });
 });
 
@@ -436,7 +436,7 @@ describe("with reordered, lost, repeated and retracted receipts", () => {
               shown.set(key, level);
               const { read, delivered, of: known } = receipt;
               if (read > delivered || delivered > known) throw new Error(`${read} ${delivered}`);
-              const info = ledger.info(roster, inquiry);
+              const info = deriveMessageInfo(ledger, roster, inquiry);
               const reached = info.members.filter(({ reach }) => reach !== "waiting");
               expect([reached.length, known]).toEqual([delivered, info.members.length]);
               expect(reached.every(({ byMs }) => byMs !== undefined)).toBe(true);

@@ -9,6 +9,7 @@ import { type OrderKey, orderKey } from "@skein/shared/crdt/order-key.ts";
 import type { OpId } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import {
+  deriveMessageInfo,
   deriveReceipt,
   type DeviceInfo,
   type Inquiry,
@@ -205,7 +206,7 @@ export class ChannelReceipts {
     const stored = message(key);
     if (stored === undefined || core.rules.isRefused(this.#options.channel, stored))
       return { members: [], myOtherDevices: [], sentByMs: undefined };
-    const info = core.ledger.info(core.roster, this.#inquiry(stored));
+    const info = deriveMessageInfo(core.ledger, core.roster, this.#inquiry(stored));
     const seesReads = this.#seesReads;
     /** Omits the time if it would reveal when the member read the message. */
     const shown = ({ reach, byMs }: Pick<DeviceInfo, "reach" | "byMs">) =>
