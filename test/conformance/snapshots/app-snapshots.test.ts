@@ -262,12 +262,14 @@ it("shows a note as pending until it is downloaded, and then opens it", async ()
   await vi.waitFor(() => expect(published(space)).toHaveLength(1), eventually);
   await vi.waitFor(() => expect(space.sync.get().equal).toBe(true), eventually);
 
-  // From now on the relay serves only the parts needed at startup.
+  // From now on the relay serves no note.
+  let withheld = (await manifestOf(space)).parts.flatMap((part) =>
+    part.kind === "engine" && ids.includes(part.document) ? part.object.chunks : [],
+  );
   const { store } = world.relayAt("http://relay.test") ?? {};
   if (store === undefined) throw new Error("no relay");
   const blob = store.blob.bind(store);
-  let left = 6;
-  store.blob = async (tag, id) => (left-- > 0 ? blob(tag, id) : undefined);
+  store.blob = async (tag, id) => (withheld.includes(id) ? undefined : blob(tag, id));
   const ben = await joined("Ben", url);
   await vi.waitFor(() => expect(ben.space.sync.get().coming).toBeGreaterThan(5), eventually);
   await vi.waitFor(() => expect(ben.space.catalog.notes.get()).toHaveLength(12), eventually);
@@ -282,7 +284,7 @@ it("shows a note as pending until it is downloaded, and then opens it", async ()
   expect(isOpen).toBe(false);
   const search = () => ben.space.search(wordsAlone("some"));
   await expect.poll(async () => (await search())?.partial, eventually).toContain(last);
-  left = Number.POSITIVE_INFINITY;
+  withheld = [];
   const note = await opening;
   expect(textOf(note)).toContain("of some words");
   await vi.waitFor(() => expect(ben.space.sync.get().coming).toBe(0), eventually);

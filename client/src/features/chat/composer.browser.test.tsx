@@ -575,6 +575,8 @@ it("removing a file's local copy keeps the focus in the storage list", async () 
   const freed = Promise.withResolvers<undefined>();
   const free = vi.spyOn(await space.files(), "free").mockReturnValue(freed.promise);
   await show(undefined, <StorageDialog onClose={() => {}} />);
+  await expect.element(page.getByText("Not uploaded yet"), eventually).toBeVisible();
+  space.core.outgoing.set(new Set());
   const remove = page.getByRole("button", { name: "Remove letter.txt from this device" });
   await remove.click();
   await userEvent.keyboard("{Enter}");
