@@ -95,6 +95,8 @@ it(
         }
       },
     );
+    // Ben replays the entries. Starting from Ana's unconfirmed snapshot, he could confirm none of hers.
+    world.snapshots = { ...world.snapshots!, worthEntries: Infinity };
     const [ana, ben] = await talking(world, "Ana", "Ben");
     const text = "Welcome!".repeat(500);
     await ana.channel.post(text);
