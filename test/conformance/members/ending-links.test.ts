@@ -3,6 +3,7 @@
  *
  * @module-tag slow
  */
+import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { InviteLink } from "@skein/client/engine/api/invites.ts";
 import { publishJoinRequestKeys } from "@skein/client/engine/invites/invites.ts";
@@ -64,6 +65,35 @@ it("removing a member revokes even offline members' invite links, but not links 
   await untilMembers(ana.space, 4);
   expect(ben.space.invites.rows.get().filter(({ revoked }) => !revoked)).toHaveLength(2);
   await untilNewKeys(ana.space, 2);
+});
+
+it("a returning owner who closes the ended links keeps a reader whose introduction arrives after the entries", async () => {
+  const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
+  await ana.space.setRole(ben.space.core.me, "owner");
+  await idle(ana, ben);
+  ben.browser.online.set(false);
+  const dan = await joined((await arrive(world, "Dan")).tab, await inviteFrom(ana.space, "reader"));
+  await untilMembers(ana.space, 4);
+  // Ana's device is closed before it closes the links.
+  const write = ana.space.core.appendMembership.bind(ana.space.core);
+  vi.spyOn(ana.space.core, "appendMembership").mockImplementation((operation, more) =>
+    operation.kind === "close" ? new Promise(() => {}) : write(operation, more),
+  );
+  await remove(ana, cleo);
+  await ana.space.core.untilSent(ana.space.core.head.get());
+  ana.tab.close();
+
+  const { registers } = ben.space.core;
+  const registered = registers.registered.bind(registers);
+  vi.spyOn(registers, "registered").mockImplementation(async (register) => {
+    if (register.replica === dan.core.replica) await sleep(10_000);
+    return registered(register);
+  });
+  ben.browser.online.set(true);
+  await untilNewKeys(ben.space, 2);
+  await sleep(15_000);
+  await untilClosed(ben);
+  expect(ben.space.members.get().map(({ name }) => name)).toEqual(["Ana", "Ben", "Dan"]);
 });
 
 it("removing a member finishes only after invite links are revoked, although the key rotation forces a reconnect", async () => {

@@ -26,7 +26,7 @@ export interface LeaderKeysOptions extends LackingKeysOptions {
   readonly othersFirst: (but: readonly MemberId[]) => number;
   /** The owners with a device online. */
   readonly ownersHere: () => ReadonlySet<MemberId>;
-  /** Whether there are logs from unknown devices. */
+  /** Whether there may be logs or registers from unknown devices. */
   readonly hasStrangers: () => boolean;
   readonly request: (request: RelayRequest) => Promise<Answer>;
   /** Whether this device is connected to a relay. */

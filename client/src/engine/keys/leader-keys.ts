@@ -561,7 +561,7 @@ export class LeaderKeys {
   }
 
   /**
-   * Closes exposed invite links. This needs all entries, because a joiner whom the closing omits
+   * Closes exposed invite links. This needs all entries and introductions, because a joiner whom the closing omits
    * loses membership.
    */
   async #closeLinks(epochs: Epochs): Promise<void> {

@@ -291,7 +291,7 @@ export class EngineServices extends LeaderServices {
       ownersHere: () => presentOwners(core, this.devices),
       onChanged: () => host.onChanged(),
       isLevel: () => this.progress.isLevel && this.progress.backlog().coming === 0,
-      hasStrangers: () => this.progress.backlog().unknownDevices > 0,
+      hasStrangers: () => this.progress.hasStrangers,
       locked: () => (this.replica.exchange.sessions.size > 0 ? this.replica.unknownEpochs : noLogs),
       othersHere: () => this.devices.present().length,
       hasRelay: () => this.progress.hasRelay,

@@ -254,6 +254,7 @@ export class LedSpace implements ReplicaHost, Sleeper {
   }
 
   onListed(session: Session, listed: Listed): void {
+    this.services.progress.onListed(session, listed);
     this.services.snapshots.keeper.onListed(session, listed);
     for (const feature of this.services.features) feature.onListed?.(session, listed);
   }

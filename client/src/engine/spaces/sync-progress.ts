@@ -1,10 +1,15 @@
 /** Reports how far the leader tab's replica is in sync with its connected relays and peers. */
+import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { Replica } from "@skein/shared/replica.ts";
+import type { Listed } from "@skein/shared/sync/comparison.ts";
+import type { Session } from "@skein/shared/sync/session.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
 export class SyncProgress {
   readonly #core: SpaceCore;
   readonly #replica: Replica;
+  /** The devices of which a relay has listed registers that were not here yet. */
+  readonly #announced = new Set<ReplicaId>();
 
   constructor(core: SpaceCore, replica: Replica) {
     this.#core = core;
@@ -38,6 +43,26 @@ export class SyncProgress {
   /** A new log has no known author until its first entries are verified. */
   get isIdentifyingAuthors(): boolean {
     return !this.#replica.isAtRest && this.backlog().unknownDevices > 0;
+  }
+
+  onListed({ withRelay }: Session, listed: Listed): void {
+    if (!withRelay || listed.kind !== "versions") return;
+    for (const { replica, name } of listed.rows)
+      if (!this.#replica.exchange.holdings.register(replica, name)) this.#announced.add(replica);
+  }
+
+  /**
+   * Whether a device's member may be unknown. Equal logs do not rule that out, because a read-only
+   * member joins in a register.
+   */
+  get hasStrangers(): boolean {
+    return (
+      this.backlog().unknownDevices > 0 ||
+      [...this.#replica.exchange.sessions].some(
+        (session) => session.withRelay && !session.hasComparedRegisters,
+      ) ||
+      [...this.#announced].some((replica) => this.#core.memberOf(replica) === undefined)
+    );
   }
 
   /** Marks own entries as sent once a durable relay or peer has them. False if none is connected. */
