@@ -1,4 +1,5 @@
 /** Everything that somebody with a space's keys can read from a device's or a relay's store, as one text. */
+import { randomFillSync } from "node:crypto";
 import { decodeChange, free, getAllChanges, load } from "@automerge/automerge/slim";
 import type { SpaceCore } from "@skein/client/engine/core/space-core.ts";
 import * as compression from "@skein/client/engine/spaces/object-compression.ts";
@@ -34,13 +35,22 @@ function automergeHistoriesIn(bytes: Uint8Array, text: string): string[] {
     const reader = new Reader(bytes.subarray(index + header.length));
     const length = reader.varint();
     const end = index + header.length + reader.position + length;
-    return histories.get(text.slice(index, end), () => {
-      const doc = load(bytes.subarray(index, end));
-      const changes = getAllChanges(doc).map((change) => decodeChange(change).ops);
-      free(doc);
-      return JSON.stringify(changes);
-    });
+    return histories.get(text.slice(index, end), () => historyOf(bytes.subarray(index, end)));
   });
+}
+
+function historyOf(saved: Uint8Array): string {
+  // Automerge draws random bytes. From the seeded generator, a run would depend on what is cached.
+  const seeded = Object.getOwnPropertyDescriptor(crypto, "getRandomValues");
+  if (seeded) Reflect.set(crypto, "getRandomValues", randomFillSync);
+  try {
+    const doc = load(saved);
+    const changes = getAllChanges(doc).map((change) => decodeChange(change).ops);
+    free(doc);
+    return JSON.stringify(changes);
+  } finally {
+    if (seeded) Object.defineProperty(crypto, "getRandomValues", seeded);
+  }
 }
 
 export function textIn(value: unknown): string {
