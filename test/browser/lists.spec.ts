@@ -116,7 +116,13 @@ test("an imported list is filtered, totalled and shown as a board, and offline c
       ["touchEnd", []],
     ] as const)
       await touch.send("Input.dispatchTouchEvent", { type, touchPoints: [...touchPoints] });
-    await card(lane(mobile, "Active"), "Volunteer 1").tap();
+    const moved = card(lane(mobile, "Active"), "Volunteer 1");
+    await expect(moved).toBeVisible();
+    // A tap can be lost while the board still scrolls to the dropped card.
+    await expect(async () => {
+      if (await moved.isVisible()) await moved.tap({ timeout: 3_000 });
+      await expect(button(mobile, /^Remarks/)).toBeVisible({ timeout: 3_000 });
+    }).toPass({ timeout: 45_000 });
     await button(mobile, /^Remarks/).tap();
     await mobile.getByRole("textbox", { name: "Remarks" }).fill("Prefers mornings");
     await mobile.keyboard.press("Enter");
