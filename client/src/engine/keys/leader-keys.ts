@@ -561,8 +561,8 @@ export class LeaderKeys {
   }
 
   /**
-   * Closes exposed invite links. This needs all entries and introductions, because a joiner whom the closing omits
-   * loses membership.
+   * Closes exposed invite links. This needs all entries and introductions, because a joiner whom
+   * the closing omits loses membership.
    */
   async #closeLinks(epochs: Epochs): Promise<void> {
     const { core, hasStrangers, othersFirst } = this.#options;
