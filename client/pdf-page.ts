@@ -9,7 +9,7 @@ import { build, type Plugin, type Rolldown } from "vite";
 import { inlineScript } from "./renderers.ts";
 
 const library = join(import.meta.dirname, "node_modules/pdfjs-dist");
-const frame = join(import.meta.dirname, "src/features/files/pdf/frame");
+const frame = join(import.meta.dirname, "src/views/files/pdf/frame");
 
 /** The system supplies the other standard fonts. The engine for a PDF's scripts is left out on purpose. */
 const dataFiles = [

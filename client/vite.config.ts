@@ -206,7 +206,7 @@ export default defineConfig({
       strategies: "injectManifest",
       srcDir: "src/worker",
       filename: "service-worker.ts",
-      // The app registers it (src/features/common/updates.ts), through its Trusted Types policy.
+      // The app registers it (src/views/common/updates.ts), through its Trusted Types policy.
       injectRegister: false,
       manifest: webManifest,
       includeManifestIcons: false,

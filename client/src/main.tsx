@@ -7,14 +7,14 @@ import { createRoot } from "react-dom/client";
 import "./ui/theme.css";
 import "./ui/base.css";
 import { AppView } from "./app/app-view.tsx";
-import { openAhead } from "./features/chat/opened-ahead.ts";
-import { CannotOpen, obstacleIn, SavingBeforeLock } from "./app/gate.tsx";
-import { watchInstall } from "./features/common/install.ts";
+import { openAhead } from "./views/chat/opened-ahead.ts";
+import { CannotDecrypt, obstacleIn, SavingBeforeLock } from "./app/gate.tsx";
+import { watchInstall } from "./views/common/install.ts";
 import {
   collectDestination,
   followNotifications,
-} from "./features/common/notification-destination.ts";
-import { watchPersistence } from "./features/common/persistence.ts";
+} from "./views/common/notification-destination.ts";
+import { watchPersistence } from "./views/common/persistence.ts";
 import { direction, language } from "./language/t.ts";
 import type { Engine } from "./engine/engine.ts";
 import { openApp } from "./runtime/open-app.ts";
@@ -28,8 +28,8 @@ import { pageNavigation } from "./ui/page-navigation.ts";
 import { watchPointer } from "./ui/pointer.ts";
 import { watchRareSheets } from "./ui/rare-sheets.ts";
 import { watchSpellCheck } from "./ui/spell-check.ts";
-import { discardUnsaved, guardUnsaved, hasUnsaved } from "./features/common/unsaved.ts";
-import { takeUpdateOnReload, watchUpdates } from "./features/common/updates.ts";
+import { discardUnsaved, guardUnsaved, hasUnsaved } from "./views/common/unsaved.ts";
+import { takeUpdateOnReload, watchUpdates } from "./views/common/updates.ts";
 import type { LockedDoor } from "./engine/api/devices.ts";
 
 // An app that was installed from the install page starts there every time, with the same invite.
@@ -120,7 +120,7 @@ async function start(): Promise<void> {
     if (isRestarting) return;
     flushSync(() => root.render(<AppView app={app} invite={invite} shared={shared} />));
   } catch (error) {
-    root.render(<CannotOpen error={error} />);
+    root.render(<CannotDecrypt error={error} />);
   }
   // Wait until the rendered page is on screen, which takes the browser until the next frame.
   await afterFrames(2);
@@ -167,7 +167,7 @@ function reloadWhenSaved(): void {
 
 /** Shows only the lock screen. The route stays in the URL until the user unlocks. */
 async function askForPassphrase(door: LockedDoor): Promise<void> {
-  const { LockScreen } = await import("./features/lock/lock-screen.tsx");
+  const { LockScreen } = await import("./views/lock/lock-screen.tsx");
   collectDestination();
   return new Promise((onOpen) => {
     root.render(<LockScreen door={door} onOpen={onOpen} />);

@@ -41,7 +41,7 @@ const quickRealTimeTests: readonly string[] = globSync(
     "limits-table",
     "link",
     "real-work-guard",
-    "relay-{abuse,admission,app-origins,limits,metrics,new-spaces,sweeping,whispers}",
+    "relay-{abuse,admission,app-origins,limits,metrics,new-spaces,sweeping,ephemerals}",
     "replica",
     "toy-suite",
     "two-leaders",

@@ -167,7 +167,7 @@ export async function serve(options: ServeOptions): Promise<RunningRelay> {
     bus,
     explain: explained,
     turnToCheck: () => signatureChecks.next(),
-    mayWhisper: ephemeralRateLimit(limits, env, meter),
+    maySendEphemeral: ephemeralRateLimit(limits, env, meter),
     helloSignatures: {
       perSecond: limits.helloSignaturesPerSecond,
       burst: limits.helloSignaturesBurst,
@@ -238,7 +238,7 @@ export async function serve(options: ServeOptions): Promise<RunningRelay> {
   server.on("clientError", brokenRequestHandler(meter));
 
   const balancer = new ClusterBalancer({ bus, sockets, env, limits });
-  const fleetStepMs = limits.fleetRoundMs / stepsPerRound;
+  const clusterStepMs = limits.clusterRoundMs / stepsPerRound;
   const evict = (space: SpaceTag): void => relay.evict(space, blockedMessage);
   const sweeper = new Sweeper({
     jobs: [
@@ -251,8 +251,8 @@ export async function serve(options: ServeOptions): Promise<RunningRelay> {
       {
         name: "entries due for pruning",
         everyMs: limits.sweepEveryMs,
-        countMax: limits.sweepOrdersMax,
-        slice: (countMax) => relay.carryOutOrders(countMax),
+        countMax: limits.sweepCommandsMax,
+        slice: (countMax) => relay.carryOutCommands(countMax),
       },
       {
         name: "expired messages",
@@ -268,9 +268,9 @@ export async function serve(options: ServeOptions): Promise<RunningRelay> {
         slice: async (countMax) => relay.lookAround(countMax),
       },
       {
-        name: "fleet balancing",
-        everyMs: fleetStepMs,
-        firstMs: fleetStepMs,
+        name: "cluster balancing",
+        everyMs: clusterStepMs,
+        firstMs: clusterStepMs,
         countMax: Number.POSITIVE_INFINITY,
         slice: async () => balancer.step(),
       },
@@ -308,7 +308,7 @@ export async function serve(options: ServeOptions): Promise<RunningRelay> {
         relay,
         sockets,
         bus,
-        fleet: balancer,
+        cluster: balancer,
         yjs,
         storeTimes,
         isDraining,
@@ -390,15 +390,15 @@ function ephemeralRateLimit(
   limits: RelayLimits,
   env: Env,
   meter: Meter,
-): NonNullable<RelayOptions["mayWhisper"]> {
-  const rate = { perSecond: limits.whispersPerSecond, burst: limits.whispersBurst };
+): NonNullable<RelayOptions["maySendEphemeral"]> {
+  const rate = { perSecond: limits.ephemeralsPerSecond, burst: limits.ephemeralsBurst };
   const buckets = new RecentMap<SpaceTag, TokenBucket>(ephemeralBucketsMax);
   return (space, copies) => {
     const now = env.clock.now();
     const bucket = buckets.get(space) ?? new TokenBucket(rate, now);
     buckets.set(space, bucket);
     const may = bucket.tryTake(copies, now);
-    if (!may) meter.whispersLost.add("space_too_fast");
+    if (!may) meter.ephemeralsLost.add("space_too_fast");
     return may;
   };
 }

@@ -13,11 +13,11 @@
  *    dependencies are applied (device/store.ts 2 to 4).
  * 2. The published delivery clock never exceeds what has been applied.
  * 3. A deposed leader changes nothing. Until it notices, it may send receipts, which stay true.
- * 4. The entries decrypted ahead of delivery are bounded (device/log-opener.ts 1).
+ * 4. The entries decrypted ahead of delivery are bounded (device/log-decryptor.ts 1).
  * 5. The delivery clock does not advance while snapshot parts are pending.
  * 6. An entry that the host shows before it is stored (`onArriving`, `onApplying`) is signed, from
  *    a member, and depends only on entries already shown. It is not acknowledged.
- * 7. Devices with the same entries and keys see the same members (device/log-opener.ts 2).
+ * 7. Devices with the same entries and keys see the same members (device/log-decryptor.ts 2).
  * 8. While a key rotation is unread, others' entries wait until all that the relay has are examined.
  *    The rotation may come with a removal, and applying a late entry would make it count for all.
  */
@@ -25,13 +25,13 @@ import { Applier, type ApplierHost, type ApplierOptions, type Fill } from "./dev
 import type { ReplicaBase } from "./device/replica-base.ts";
 import { ReceiptWriter } from "./device/receipt-writer.ts";
 import { newerRegister } from "./log/register.ts";
-import type { LogOpener } from "./device/log-opener.ts";
+import type { LogDecryptor } from "./device/log-decryptor.ts";
 import type { OwnRegisterStore } from "./device/own-register-store.ts";
 import type { Installation } from "./device/snapshot/installation.ts";
 import { ambiguousLogs } from "./device/snapshot/ambiguous-logs.ts";
 import type { AppliedState } from "./device/store.ts";
 import type { EpochId, RegisterName, ReplicaId } from "./id/id.ts";
-import type { LogHead, Split, SplitOff, StoredRegister, VerifiedRun } from "./log/store.ts";
+import type { LogHead, Split, SplitOff, StoredRegister, VerifiedBatch } from "./log/store.ts";
 import { codes } from "./protocol/codes.ts";
 import type { BlobShelf } from "./sync/blob-requests.ts";
 import { Effects } from "./sync/effects.ts";
@@ -57,7 +57,7 @@ export interface ReplicaHost extends ApplierHost {
   isReceipt?(register: StoredRegister): boolean;
   /** Called when a register (a value that any device publishes outside its log) was stored. */
   onRegister(register: StoredRegister): void;
-  onWhisper(session: Session, publicKey: Uint8Array, whisper: Uint8Array): void;
+  onEphemeral(session: Session, publicKey: Uint8Array, ephemeral: Uint8Array): void;
   /** Called when the peer has stored the own log up to `seq`. It drops if the peer lost entries. */
   onOwnStored(session: Session, seq: number): void;
   /** See `ExchangeHost`. */
@@ -126,10 +126,10 @@ export class Replica implements ExchangeHost {
       turnToStore: options.turnToStore,
       shelf: options.shelf,
       store: {
-        append: (runs) => this.applier.commits.append(runs),
+        append: (batches) => this.applier.commits.append(batches),
         read: (replica, first, bytesMax) => store.read(tag, replica, first, bytesMax),
         hashes: (replica, first, last) => store.hashes(tag, replica, first, last),
-        repair: (run) => store.repair(tag, run),
+        repair: (batch) => store.repair(tag, batch),
         readSpares: (replica, first, last) => store.readSpares(tag, replica, first, last),
         heads: () => store.heads(tag),
         split: (split) => this.#splitLog(split),
@@ -216,20 +216,20 @@ export class Replica implements ExchangeHost {
     return this.applier.unapplied;
   }
 
-  get #opener(): LogOpener {
-    return this.applier.opener;
+  get #opener(): LogDecryptor {
+    return this.applier.decryptor;
   }
 
   // Calls from the tab
 
   /** Call after any tab has appended. Pass `newest` if this tab wrote the entries. */
-  ownAppended(head: LogHead, newest?: VerifiedRun): void {
+  ownAppended(head: LogHead, newest?: VerifiedBatch): void {
     if (this.#deposed) return;
     // A late notification about a log that was split since.
     if (head.replica !== this.#ownLog) return;
     this.exchange.ownHeld(head, newest);
     this.#opener.know(head);
-    // Cache the run to avoid reading it back.
+    // Cache the batch to avoid reading it back.
     if (newest !== undefined) this.#opener.keep(newest);
     this.#opener.load(head.replica);
     this.applier.commits.onHeld();
@@ -376,18 +376,18 @@ export class Replica implements ExchangeHost {
 
   // ExchangeHost
 
-  onVerified(run: VerifiedRun): void {
-    this.applier.showEarly(run);
+  onVerified(batch: VerifiedBatch): void {
+    this.applier.showEarly(batch);
   }
 
-  onHeld(run: VerifiedRun): void {
-    const { first, branch } = run;
+  onHeld(batch: VerifiedBatch): void {
+    const { first, branch } = batch;
     // A peer has split our log. This is how the copy that kept the log learns of the fork.
     const isNewBranch = branch !== undefined && first <= branch.seq;
     if (isNewBranch && branch.signer === this.#options.self) {
       this.#options.host.onFork(branch.signer, branch.seq);
     }
-    this.applier.onHeld(run);
+    this.applier.onHeld(batch);
     this.#options.host.onChanged();
   }
 
@@ -396,8 +396,8 @@ export class Replica implements ExchangeHost {
     this.#options.host.onChanged();
   }
 
-  onWhisper(session: Session, publicKey: Uint8Array, whisper: Uint8Array): void {
-    this.#options.host.onWhisper(session, publicKey, whisper);
+  onEphemeral(session: Session, publicKey: Uint8Array, ephemeral: Uint8Array): void {
+    this.#options.host.onEphemeral(session, publicKey, ephemeral);
   }
 
   onStored(session: Session, replica: ReplicaId): void {
@@ -463,7 +463,7 @@ export class Replica implements ExchangeHost {
     this.#options.host.onListed(session, listed);
   }
 
-  onTruncate(session: Session): void {
+  onCommand(session: Session): void {
     session.leave(codes.forbidden, 0, "a device decides itself what it keeps");
   }
 

@@ -40,13 +40,13 @@ async function sendFilm(
     crypto.getRandomValues(film.subarray(at, Math.min(size, at + 65_536)));
   }
   const files = await ana.space(tag).files();
-  const sealingMs = await timed(async () => {
+  const encryptionMs = await timed(async () => {
     const object = await files.keep(new Blob([film]), () => {}, new AbortController().signal);
     const file = { name: "film.mp4", object, preview: undefined };
     await files.say([file]);
     await (await general(ana.space(tag))).post("", undefined, [file]);
   });
-  say("it is sealed, and its message is said");
+  say("it is encrypted, and its message is said");
 
   const kill = async () => {
     await relay.down();
@@ -98,7 +98,7 @@ async function sendFilm(
       "%",
       size === whole ? "<= 5" : null,
     ),
-    figure("sealed and kept", rate(sealingMs), "MB/s"),
+    figure("encrypted and kept", rate(encryptionMs), "MB/s"),
     figure("sent, with all that happened", rate(sendingMs), "MB/s"),
     figure("fetched", rate(fetchingMs), "MB/s"),
   ];

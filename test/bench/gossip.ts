@@ -147,10 +147,13 @@ async function atRelay(count: number, seconds: number, say: Say): Promise<Figure
     const reference = (count * (count - 1)) / 15;
     const cpu = (after.cpuMs - before.cpuMs) / seconds / 10;
     return [
-      { ...figure("a relay forwards, whispers", received / seconds, "/s", "<= 1 ×"), reference },
+      {
+        ...figure("a relay forwards, ephemeral messages", received / seconds, "/s", "<= 1 ×"),
+        reference,
+      },
       figure("a relay receives", sentBytes / seconds / 1_000, "KB/s", null),
       figure("a relay sends", receivedBytes / seconds / 1_000, "KB/s", null),
-      figure("undelivered", crowd.traffic.sent - crowd.traffic.received, "whispers", "<= 0"),
+      figure("undelivered", crowd.traffic.sent - crowd.traffic.received, "messages", "<= 0"),
       figure("processor of the relay", cpu, "%", null),
     ];
   } finally {

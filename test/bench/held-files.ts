@@ -7,7 +7,7 @@ import type { Space } from "@skein/client/engine/space.ts";
 import { openFolder } from "@skein/client/node/peer-folder.ts";
 import type { OpenChannel } from "@skein/client/runtime/chat/api.ts";
 import { openSkein } from "@skein/client/sdk/index.ts";
-import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
+import { nameOfObject } from "@skein/shared/crypto/encrypted-object.ts";
 import { DeviceFileStore } from "@skein/shared/device/file-store.ts";
 import { RelayProcess } from "../browser/harness/relay-process.ts";
 import type { Bench } from "./figure.ts";

@@ -15,12 +15,12 @@ import {
   newIdentity,
   publicKeysOf,
 } from "@skein/shared/crypto/identity.ts";
-import { sealEntry } from "@skein/shared/crypto/seal.ts";
+import { encryptEntry } from "@skein/shared/crypto/entry-cipher.ts";
 import type { Suite } from "@skein/shared/crypto/suite.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { zeroHash } from "@skein/shared/log/chain.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
-import type { VerifiedRun } from "@skein/shared/log/store.ts";
+import type { VerifiedBatch } from "@skein/shared/log/store.ts";
 import { signAdmission } from "@skein/shared/space/admission.ts";
 import {
   encodeMembershipOperation,
@@ -80,7 +80,7 @@ async function measure(say: (words: string) => void, changes: number, rounds: nu
   const { publicKey } = await suite.signingPairFromSeed(inviteSeed);
   const terms = { expiresMs: undefined, uses: undefined, codeHash: new Uint8Array(16) };
   await core.appendMembership({ kind: "invite", publicKey, role: "editor", ...terms });
-  const runs: VerifiedRun[] = [];
+  const runs: VerifiedBatch[] = [];
   while (runs.length < membersLeft + changes - 1) {
     runs.push(await joins(suite, space, inviteSeed, runs.length));
   }
@@ -179,7 +179,7 @@ async function joins(
   { tag, core }: Space,
   inviteSeed: Uint8Array,
   number: number,
-): Promise<VerifiedRun> {
+): Promise<VerifiedBatch> {
   const [member, device] = [await newIdentity(suite), await newIdentity(suite)];
   const pair = await suite.newSigningPair();
   const replica = replicaIdOf(suite, pair.publicKey);
@@ -205,7 +205,7 @@ async function joins(
     entry,
     hash,
     signature: head,
-  } = await sealEntry(
+  } = await encryptEntry(
     { keyring: new Keyring(suite, tag, firstKey), space: tag, replica, ...pair },
     {
       ...{ seq: 1, previous: zeroHash, nonce, writer: { kind: "opens", nonce } },

@@ -4,7 +4,7 @@
  * over in-memory channels in virtual time.
  */
 import { seqOf } from "@skein/shared/clock/version-vector.ts";
-import { frameOfRun } from "@skein/shared/protocol/codec.ts";
+import { frameOfBatch } from "@skein/shared/protocol/codec.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { tellReceipts } from "../support/mesh-receipts.ts";
 import { MeshRoom, write } from "../support/mesh-room.ts";
@@ -64,7 +64,7 @@ async function exchange(
       const run = await member.access.exchange.read(head.replica, head.to, 1);
       const epoch = run?.entries[0]?.epoch;
       if (run === undefined || epoch === undefined) throw new Error("an entry that is not there");
-      return frameOfRun(0, epoch, run).length;
+      return frameOfBatch(0, epoch, run).length;
     }),
   );
   await world.settle(20, 500);

@@ -12,7 +12,7 @@ import { noBounds, StoreRefused } from "@skein/server/store/store.ts";
 import { systemEnv } from "@skein/server/base/system-env.ts";
 import { epochId, type ReplicaId, replicaId, spaceTag } from "@skein/shared/id/id.ts";
 import { zeroHash } from "@skein/shared/log/chain.ts";
-import type { VerifiedRun } from "@skein/shared/log/store.ts";
+import type { VerifiedBatch } from "@skein/shared/log/store.ts";
 
 /** Either a fixed rate regardless of responses, or a fixed concurrency at maximum speed. */
 export type Load = { readonly perSecond: number } | { readonly atATime: number };
@@ -46,7 +46,7 @@ const bodyBytes = 150;
 tuneGc();
 const order = JSON.parse(process.argv[2] ?? "") as Order;
 
-async function writeRuns(): Promise<Report> {
+async function writeBatches(): Promise<Report> {
   const bounds = { ...noBounds, bytesMax: 2 ** 30 };
   const store = await PostgresStore.open({ url: order.url, clock: systemEnv.clock, bounds });
   if (store instanceof StoreRefused) throw store;
@@ -91,7 +91,7 @@ class Log {
       this.#next === 1
         ? ({ kind: "opens", nonce: new Uint8Array(16) } as const)
         : ({ kind: "continues", distance: 1 } as const);
-    const run: VerifiedRun = {
+    const batch: VerifiedBatch = {
       replica: this.#replica,
       publicKey: this.#publicKey,
       first: this.#next++,
@@ -99,7 +99,7 @@ class Log {
         {
           epoch,
           writer,
-          body: { kind: "sealed", sealed },
+          body: { kind: "encrypted", encrypted },
         },
       ],
       signature,
@@ -107,12 +107,12 @@ class Log {
       hashes: [hash],
     };
     this.#hash = hash;
-    return store.append(this.#space, [run]);
+    return store.append(this.#space, [batch]);
   }
 }
 
 // Allocated once, as the bytes of bare rows are.
-const sealed = new Uint8Array(bodyBytes);
+const encrypted = new Uint8Array(bodyBytes);
 const signature = new Uint8Array(64);
 const epoch = epochId(new Uint8Array(8));
 
@@ -168,7 +168,7 @@ async function measure(append: () => Promise<boolean>): Promise<Report> {
   const timed = async (dueMs: number): Promise<void> => {
     const isAnswered = await append();
     const nowMs = performance.now();
-    // On an overloaded machine, count a failed append as waiting until the end of the run.
+    // On an overloaded machine, count a failed append as waiting until the end of the batch.
     if (!isAnswered) return void waits.push(endsMs - dueMs);
     withWarmUp++;
     if (dueMs < startedMs) return;
@@ -206,6 +206,6 @@ async function measure(append: () => Promise<boolean>): Promise<Report> {
 
 // This comes last, so that all declarations above are initialised.
 process.send?.(
-  order.bareBatch === undefined ? await writeRuns() : await writeBare(order.bareBatch),
+  order.bareBatch === undefined ? await writeBatches() : await writeBare(order.bareBatch),
 );
 process.disconnect();

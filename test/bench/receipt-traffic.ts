@@ -5,17 +5,17 @@
  * its whole clock and read mark on every change, as in small spaces.
  */
 import { webSuite } from "@skein/client/engine/crypto/web-suite.ts";
-import type { EntrySealer } from "@skein/shared/crypto/seal.ts";
+import type { EntryEncryptor } from "@skein/shared/crypto/entry-cipher.ts";
 import { ReceiptSender } from "@skein/shared/device/receipt-messages.ts";
 import { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
 import { type RegisterPace, registerPace } from "@skein/shared/device/register-pace.ts";
-import { encodeWhisperContent } from "@skein/shared/gossip/whisper-content.ts";
+import { encodeEphemeralContent } from "@skein/shared/gossip/ephemeral-content.ts";
 import { Keyring } from "@skein/shared/crypto/keyring.ts";
 import { documentId, type MemberId, replicaId, type ReplicaId } from "@skein/shared/id/id.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
 import { encodeFrame } from "@skein/shared/protocol/codec.ts";
 import { newSpace } from "@skein/shared/space/new-space.ts";
-import { sealWhisper } from "@skein/shared/sync/sealed-whisper.ts";
+import { encryptEphemeral } from "@skein/shared/sync/encrypted-ephemeral.ts";
 
 const random = {
   bytes: (length: number) => crypto.getRandomValues(new Uint8Array(length)),
@@ -42,51 +42,53 @@ export async function receiptTraffic(
   const space = await newSpace(suite, random);
   const keyring = new Keyring(suite, space.tag, space.contentKey);
   const pair = await suite.newSigningPair();
-  const sealer = {
+  const encryptor = {
     keyring,
     space: space.tag,
     replica: replicaIdOf(suite, pair.publicKey),
     ...pair,
   };
   return {
-    now: await hourOf(sealer, count, registerPace),
-    wholeClocks: await hourOf(sealer, count, smallAlways),
+    now: await hourOf(encryptor, count, registerPace),
+    wholeClocks: await hourOf(encryptor, count, smallAlways),
   };
 }
 
 async function hourOf(
-  sealer: EntrySealer,
+  encryptor: EntryEncryptor,
   count: number,
   pace: RegisterPace,
 ): Promise<ReceiptTraffic> {
   let nowMs = 0;
   const env = { clock: { now: () => nowMs }, random };
-  const desk = new OwnRegisterStore(env, sealer, pace);
-  const post = new ReceiptSender(env, desk);
+  const registerStore = new OwnRegisterStore(env, encryptor, pace);
+  const post = new ReceiptSender(env, registerStore);
   const others = Array.from({ length: count - 1 }, () => replicaId(random.bytes(16)));
   const here = others.map((replica) => ({ replica, incarnation: 1 }));
   const people = {
     here,
-    me: sealer.replica as string as MemberId,
+    me: encryptor.replica as string as MemberId,
     memberOf: (log: ReplicaId) => log as string as MemberId,
   };
-  const clock = new Map([sealer.replica, ...others].map((log) => [log, 1_000]));
+  const clock = new Map([encryptor.replica, ...others].map((log) => [log, 1_000]));
   const writers = others.slice(0, writersMax);
   const mark = new Map(writers.map((log) => [log, 1_000]));
-  const { publicKey } = sealer;
+  const { publicKey } = encryptor;
   const nonce = random.bytes(16);
   let counter = 0;
-  let [published, whispered] = [0, 0];
+  let [published, sentEphemerals] = [0, 0];
 
   const look = async (): Promise<void> => {
-    const due = (await desk.takeDue()).filter((register) => !desk.holdBack(register));
-    for (const { bytes: register } of [...due, ...desk.takeHeldBack(false)]) {
+    const due = (await registerStore.takeDue()).filter(
+      (register) => !registerStore.holdBack(register),
+    );
+    for (const { bytes: register } of [...due, ...registerStore.takeHeldBack(false)]) {
       published += encodeFrame({ type: "register", space: 1, publicKey, register }).length;
     }
     for (const { to, parts } of post.take(() => people)) {
-      const plain = encodeWhisperContent({ kind: "receipts", parts });
-      const whisper = await sealWhisper(sealer, { to, nonce, counter: ++counter, plain });
-      whispered += encodeFrame({ type: "whisper", space: 1, publicKey, whisper }).length;
+      const plain = encodeEphemeralContent({ kind: "receipts", parts });
+      const ephemeral = await encryptEphemeral(encryptor, { to, nonce, counter: ++counter, plain });
+      sentEphemerals += encodeFrame({ type: "ephemeral", space: 1, publicKey, ephemeral }).length;
     }
   };
   const pass = async (seconds: number): Promise<void> => {
@@ -97,23 +99,23 @@ async function hourOf(
   };
 
   // Start with all existing messages delivered and read.
-  desk.clockMoved(clock);
-  desk.markRead({ kind: "read", document: channel }, mark);
+  registerStore.clockMoved(clock);
+  registerStore.markRead({ kind: "read", document: channel }, mark);
   nowMs = 24 * 3_600_000;
   await pass(10);
-  [published, whispered] = [0, 0];
+  [published, sentEphemerals] = [0, 0];
   for (let message = 0; message < messages; message++) {
     const writer = writers[message % writers.length];
     if (writer === undefined) throw new Error("nobody writes");
     const seq = 1_001 + message;
-    desk.clockMoved(new Map([[writer, seq]]));
+    registerStore.clockMoved(new Map([[writer, seq]]));
     await pass(2);
-    desk.markRead({ kind: "read", document: channel }, new Map([[writer, seq]]));
+    registerStore.markRead({ kind: "read", document: channel }, new Map([[writer, seq]]));
     await pass(58);
   }
   // A register goes to every device, and an ephemeral message to only one.
   return {
-    sent: (published + whispered) / messages,
-    forwarded: ((count - 1) * (published * (count - 1) + whispered)) / messages,
+    sent: (published + sentEphemerals) / messages,
+    forwarded: ((count - 1) * (published * (count - 1) + sentEphemerals)) / messages,
   };
 }

@@ -42,7 +42,7 @@ const fanOutPerSecond = 45_000;
 const lightPerSecond = 10_000;
 /** Prepared for a saturated server. A faster one ends its round early. */
 const saturatedPerSecondMax = 300_000;
-const whispersPerSecond = 17_000;
+const ephemeralsPerSecond = 17_000;
 /**
  * A round's duration. Work after the last message counts too, so it must be long enough to make
  * that negligible.
@@ -57,7 +57,7 @@ const parts = {
   most: saturated,
   steps: mostPerSecond,
   room: oneLargeRoom,
-  whispers,
+  ephemerals,
   idle: idleSessions,
   stalled: stalledReader,
 };
@@ -282,19 +282,19 @@ async function oneLargeRoom(bare: Subject, say: Say, isShort: boolean): Promise<
 }
 
 /** Ephemeral messages such as cursors, which are not stored. */
-async function whispers(bare: Subject, say: Say, isShort: boolean): Promise<Figure[]> {
+async function ephemerals(bare: Subject, say: Say, isShort: boolean): Promise<Figure[]> {
   const seconds = isShort ? 1 : measuredSeconds;
-  const size = roomsOfTen(isShort, whispersPerSecond, seconds + warmSeconds);
-  say("preparing what is whispered");
-  const crowd = await SyncCrowd.gather(size, { says: "whispers" });
+  const size = roomsOfTen(isShort, ephemeralsPerSecond, seconds + warmSeconds);
+  say("preparing the ephemeral messages");
+  const crowd = await SyncCrowd.gather(size, { says: "ephemerals" });
   const subjects: Subject[] = [
     bare,
     { name: "/sync", server: "skein", crowd },
     yjsRoomsFor(size, "awareness"),
   ];
-  const load = { ...size, deliveriesPerSecond: whispersPerSecond, seconds };
+  const load = { ...size, deliveriesPerSecond: ephemeralsPerSecond, seconds };
   const taken = await inTurns(subjects, isShort ? 1 : 3, load, say);
-  const title = "whispers or awareness, rooms of 10";
+  const title = "ephemeral messages or awareness, rooms of 10";
   return [
     ...cpuFigures(title, subjects, taken, { "/sync": "<= 1 ×", "/yjs": "<= 1 ×" }),
     ...latencyFigures(title, subjects, taken, null),

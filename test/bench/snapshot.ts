@@ -10,7 +10,7 @@ import { draftPost } from "@skein/shared/chat/post.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
 import { peerSeed, yjsClientId } from "@skein/shared/crdt/engine/peer.ts";
 import { Keyring } from "@skein/shared/crypto/keyring.ts";
-import { type EntrySealer, sealEntry } from "@skein/shared/crypto/seal.ts";
+import { type EntryEncryptor, encryptEntry } from "@skein/shared/crypto/entry-cipher.ts";
 import type { SigningPair, Suite } from "@skein/shared/crypto/suite.ts";
 import { RelayLink } from "@skein/shared/device/link.ts";
 import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";
@@ -23,7 +23,7 @@ import { documentId, type DocumentId } from "@skein/shared/id/id.ts";
 import { zeroHash } from "@skein/shared/log/chain.ts";
 import { knownDocument } from "@skein/shared/log/known-document.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
-import type { VerifiedRun } from "@skein/shared/log/store.ts";
+import type { VerifiedBatch } from "@skein/shared/log/store.ts";
 import { encodeNoteUpdate } from "@skein/shared/crdt/engine/note-operation.ts";
 import { noteContent } from "@skein/shared/note/note-schema.ts";
 import { type NoteOperation, NoteSession } from "@skein/shared/note/note-session.ts";
@@ -79,15 +79,15 @@ export const snapshotBench: Bench = {
       store,
       bus: new MemoryBusHub().connect(),
       explain: (error) => broke(error),
-      mayWhisper: () => true,
+      maySendEphemeral: () => true,
       onEnded: () => {},
       onBug: broke,
     });
     const all = authors * entriesEach;
     say(`${authors} people write ${all} entries`);
     for (let author = 0; author < authors; author++) {
-      for (const runs of batches(await writeLog(suite, space, author), 500)) {
-        await store.append(space.tag, runs);
+      for (const entryBatches of batches(await writeLog(suite, space, author), 500)) {
+        await store.append(space.tag, entryBatches);
       }
     }
 
@@ -102,12 +102,12 @@ export const snapshotBench: Bench = {
 
     say("the one makes a snapshot");
     const madeMs = await first.leadAgain({ publishEntries: 2_000 }, () =>
-      first.until(() => first.tab.desk?.notice.published !== undefined),
+      first.until(() => first.tab.registerStore?.notice.published !== undefined),
     );
     await second.until(() => second.tab.board.notices.size > 0);
     say("the other confirms it");
     const confirmedMs = await second.leadAgain({ witnesses: 2 }, () =>
-      second.until(() => second.tab.desk?.notice.verdicts[0]?.agrees === true),
+      second.until(() => second.tab.registerStore?.notice.verdicts[0]?.agrees === true),
     );
     await first.until(() => first.tab.board.notices.size > 1);
 
@@ -156,18 +156,18 @@ async function timed(task: () => Promise<unknown>): Promise<number> {
 // Writers
 
 /** One person's log: messages in all channels and keystrokes in notes of their own, in turn. */
-async function writeLog(suite: Suite, space: NewSpace, author: number): Promise<VerifiedRun[]> {
+async function writeLog(suite: Suite, space: NewSpace, author: number): Promise<VerifiedBatch[]> {
   const pair = await suite.newSigningPair();
   const replica = replicaIdOf(suite, pair.publicKey);
   const keyring = new Keyring(suite, space.tag, space.contentKey);
-  const sealer: EntrySealer = { keyring, space: space.tag, replica, ...pair };
+  const encryptor: EntryEncryptor = { keyring, space: space.tag, replica, ...pair };
   const noteNonce = random.bytes(16);
   const notes = Array.from({ length: notesEach }, (_, number) => {
     const document = noteOf(author, number);
     const seed = peerSeed(suite, replica, document, noteNonce, 0);
     return new TypedNote(document, yjsClientId(seed));
   });
-  const runs: VerifiedRun[] = [];
+  const entryBatches: VerifiedBatch[] = [];
   let previous: Uint8Array = zeroHash;
   let chat = { nonce: noteNonce, openedAt: 1, messages: 0 };
   for (let seq = 1; seq <= entriesEach; seq++) {
@@ -181,7 +181,7 @@ async function writeLog(suite: Suite, space: NewSpace, author: number): Promise<
     const plain = isMessage
       ? { document: channelOf(author + seq), operations: [message(author, seq)] }
       : { document: typed.document, operations: typed.type(seq - openedAt) };
-    const { entry, hash, signature } = await sealEntry(sealer, {
+    const { entry, hash, signature } = await encryptEntry(encryptor, {
       seq,
       previous,
       writer:
@@ -191,7 +191,7 @@ async function writeLog(suite: Suite, space: NewSpace, author: number): Promise<
       nonce,
       plain: { deps: [], lamport: seq * authors, ...plain },
     });
-    runs.push({
+    entryBatches.push({
       replica,
       publicKey: pair.publicKey,
       first: seq,
@@ -202,7 +202,7 @@ async function writeLog(suite: Suite, space: NewSpace, author: number): Promise<
     });
     previous = hash;
   }
-  return runs;
+  return entryBatches;
 }
 
 function message(author: number, seq: number): RawOperation {

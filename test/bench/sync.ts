@@ -9,7 +9,11 @@ import * as Y from "yjs";
 import { webSuite } from "@skein/client/engine/crypto/web-suite.ts";
 import { concatBytes, fromHex } from "@skein/shared/bytes/bytes.ts";
 import { Keyring } from "@skein/shared/crypto/keyring.ts";
-import { type EntrySealer, openRun, sealEntry } from "@skein/shared/crypto/seal.ts";
+import {
+  type EntryEncryptor,
+  decryptBatch,
+  encryptEntry,
+} from "@skein/shared/crypto/entry-cipher.ts";
 import type { SigningPair, Suite } from "@skein/shared/crypto/suite.ts";
 import { RelayLink } from "@skein/shared/device/link.ts";
 import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";
@@ -18,7 +22,7 @@ import type { Lock } from "@skein/shared/device/writer.ts";
 import type { Env } from "@skein/shared/env.ts";
 import { documentId, type ReplicaId } from "@skein/shared/id/id.ts";
 import { chainHashes, labels, verifyHead, zeroHash } from "@skein/shared/log/chain.ts";
-import { type Entry, headerAad, headMessage, type Run } from "@skein/shared/log/entry.ts";
+import { type Entry, headerAad, headMessage, type Batch } from "@skein/shared/log/entry.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
 import { labelled } from "@skein/shared/log/suite.ts";
 import { encodeNoteUpdate } from "@skein/shared/crdt/engine/note-operation.ts";
@@ -133,7 +137,7 @@ class TypingWorld {
       store: new MemoryRelayStore(),
       bus: new MemoryBusHub().connect(),
       explain: () => ({ code: codes.unavailable, retryAfterMs: 0, detail: "" }),
-      mayWhisper: () => true,
+      maySendEphemeral: () => true,
       onEnded: () => {},
       onBug: broke,
     });
@@ -273,25 +277,25 @@ async function chromiumCatchUp(say: (words: string) => void): Promise<Figure[]> 
 }
 
 const logLength = 10_000;
-/** The run length that a store returns. */
-const runLength = 1_000;
+/** The batch length that a store returns. */
+const batchLength = 1_000;
 
-interface SealedLog {
+interface EncryptedLog {
   readonly suite: Suite;
   readonly keyring: Keyring;
-  readonly sealer: EntrySealer;
+  readonly encryptor: EntryEncryptor;
   readonly nonce: Uint8Array;
-  readonly runs: readonly Run[];
+  readonly batches: readonly Batch[];
 }
 
 /** Measures verifying and decrypting a missed log, excluding disk time. */
 async function catchUp(suite: Suite, say: (words: string) => void): Promise<Figure[]> {
-  say(`sealing ${logLength} entries`);
-  const log = await sealLog(suite);
+  say(`encrypting ${logLength} entries`);
+  const log = await encryptLog(suite);
   say("checking and opening them");
   const rawKey = await rawKeyOf(log);
   const [best = 0, reference = 0] = await fastest(5, [
-    () => checkAndOpen(log),
+    () => checkAndDecrypt(log),
     () => openRaw(log, rawKey),
   ]);
   return [
@@ -312,14 +316,14 @@ async function catchUp(suite: Suite, say: (words: string) => void): Promise<Figu
   ];
 }
 
-async function sealLog(suite: Suite): Promise<SealedLog> {
+async function encryptLog(suite: Suite): Promise<EncryptedLog> {
   const space = await newSpace(suite, random);
   const pair = await suite.newSigningPair();
   const keyring = new Keyring(suite, space.tag, space.contentKey);
   const replica: ReplicaId = replicaIdOf(suite, pair.publicKey);
-  const sealer = { keyring, space: space.tag, replica, ...pair };
+  const encryptor = { keyring, space: space.tag, replica, ...pair };
   const nonce = random.bytes(16);
-  const runs: Run[] = [];
+  const batches: Batch[] = [];
   let previous: Uint8Array = zeroHash;
   let entries: Entry[] = [];
   for (let seq = 1; seq <= logLength; seq++) {
@@ -327,7 +331,7 @@ async function sealLog(suite: Suite): Promise<SealedLog> {
       entry,
       hash: entryHash,
       signature,
-    } = await sealEntry(sealer, {
+    } = await encryptEntry(encryptor, {
       seq,
       previous,
       writer: seq === 1 ? { kind: "opens", nonce } : { kind: "continues", distance: seq - 1 },
@@ -342,55 +346,61 @@ async function sealLog(suite: Suite): Promise<SealedLog> {
     });
     previous = entryHash;
     entries.push(entry);
-    if (entries.length < runLength) continue;
-    runs.push({ replica, first: seq - runLength + 1, entries, signature });
+    if (entries.length < batchLength) continue;
+    batches.push({ replica, first: seq - batchLength + 1, entries, signature });
     entries = [];
   }
-  return { suite, keyring, sealer, nonce, runs };
+  return { suite, keyring, encryptor, nonce, batches };
 }
 
-/** Follows the production path: checks the hash chain and one signature per run, then decrypts. */
-async function checkAndOpen({ suite, keyring, sealer, nonce, runs }: SealedLog): Promise<void> {
-  const { space, publicKey } = sealer;
+/** Follows the production path: checks the hash chain and one signature per batch, then decrypts. */
+async function checkAndDecrypt({
+  suite,
+  keyring,
+  encryptor,
+  nonce,
+  batches,
+}: EncryptedLog): Promise<void> {
+  const { space, publicKey } = encryptor;
   let previous: Uint8Array = zeroHash;
-  for (const run of runs) {
-    const hashes = chainHashes(suite, space, run, previous);
-    if (!(await verifyHead(suite, space, run, hashes, publicKey))) throw new Error("a bad head");
-    const opened = await openRun(keyring, { ...run, previous, hashes }, () => nonce);
+  for (const batch of batches) {
+    const hashes = chainHashes(suite, space, batch, previous);
+    if (!(await verifyHead(suite, space, batch, hashes, publicKey))) throw new Error("a bad head");
+    const opened = await decryptBatch(keyring, { ...batch, previous, hashes }, () => nonce);
     for (const plain of opened) if (typeof plain === "string") throw new Error(`it is ${plain}`);
     previous = hashes[hashes.length - 1] ?? previous;
   }
 }
 
 /** The content key as bytes, derived by hand (docs/protocol.md section 4). */
-async function rawKeyOf({ suite, sealer, nonce }: SealedLog): Promise<Uint8Array> {
-  const [contentKey] = sealer.keyring.keys;
+async function rawKeyOf({ suite, encryptor, nonce }: EncryptedLog): Promise<Uint8Array> {
+  const [contentKey] = encryptor.keyring.keys;
   if (contentKey === undefined) throw new Error("a keyring has a key");
-  const context = concatBytes(fromHex(sealer.replica), nonce);
+  const context = concatBytes(fromHex(encryptor.replica), nonce);
   return suite.deriveBytes(contentKey, "skein/log/1", context);
 }
 
-/** The baseline in plain Node: two hashes and a decryption per entry, and a signature per run. */
-function openRaw({ suite, sealer, runs }: SealedLog, key: Uint8Array): void {
-  const { space, replica, publicKey } = sealer;
+/** The baseline in plain Node: two hashes and a decryption per entry, and a signature per batch. */
+function openRaw({ suite, encryptor, batches }: EncryptedLog, key: Uint8Array): void {
+  const { space, replica, publicKey } = encryptor;
   const spki = concatBytes(fromHex("302a300506032b6570032100"), publicKey);
   const author = createPublicKey({ key: Buffer.from(spki), format: "der", type: "spki" });
   let previous: Uint8Array = zeroHash;
-  for (const { first, entries, signature } of runs) {
+  for (const { first, entries, signature } of batches) {
     let seq = first;
     for (const { epoch, writer, body } of entries) {
-      if (body.kind !== "sealed") throw new Error("all are sealed");
-      const bodyLength = body.sealed.length;
+      if (body.kind !== "encrypted") throw new Error("all are encrypted");
+      const bodyLength = body.encrypted.length;
       const fields = { suite: suite.id, space, replica, seq, previous, epoch, writer, bodyLength };
       const aad = headerAad(fields);
-      const bodyHash = hash("sha256", labelled(labels.body, body.sealed), "buffer");
+      const bodyHash = hash("sha256", labelled(labels.body, body.encrypted), "buffer");
       previous = hash("sha256", labelled(labels.entry, aad, bodyHash), "buffer");
       const iv = Buffer.alloc(12);
       iv.writeUInt32BE(seq, 8);
       const decipher = createDecipheriv("aes-256-gcm", key, iv);
       decipher.setAAD(aad);
-      decipher.setAuthTag(body.sealed.subarray(bodyLength - 16));
-      decipher.update(body.sealed.subarray(0, bodyLength - 16));
+      decipher.setAuthTag(body.encrypted.subarray(bodyLength - 16));
+      decipher.update(body.encrypted.subarray(0, bodyLength - 16));
       decipher.final();
       seq++;
     }

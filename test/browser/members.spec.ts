@@ -38,7 +38,9 @@ test("a read-only member cannot write or forge entries, and reads nothing new af
   const replica = replicaIdOf(relaySuite(), publicKey);
   await sendFrom(ben.tab.page, { type: "alias", log, space, replica, epoch, publicKey });
   const writer = { kind: "opens", nonce: randomBytes(16) } as const;
-  const items = [{ epoch, writer, body: { kind: "sealed", sealed: randomBytes(80) } as const }];
+  const items = [
+    { epoch, writer, body: { kind: "encrypted", encrypted: randomBytes(80) } as const },
+  ];
   const signature = randomBytes(64);
   await sendFrom(ben.tab.page, { type: "entries", log, first: 1, items, signature });
   await expect.poll(() => heard.leaves).toContain(codes.forbidden);

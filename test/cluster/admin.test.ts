@@ -253,7 +253,7 @@ describe.each([
     expect(await tablesWithRows(settings, space.tag)).toEqual(["blocked_spaces"]);
     await admin(settings, "unblock", space.tag);
     const again = await enter(relay.port, space);
-    expect(await again.client.store(space, author, await author.run(1, 2))).toBe(2);
+    expect(await again.client.store(space, author, await author.batch(1, 2))).toBe(2);
     expect(await store.usage(space.tag)).toMatchObject({ entries: 2 });
   });
 

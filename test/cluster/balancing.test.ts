@@ -10,13 +10,13 @@ import { WebSocket } from "ws";
 import { failoverAddress, type RelayOrigin } from "@skein/client/transport/address.ts";
 import { Prng } from "@skein/shared/simulated/prng.ts";
 import { FaultProxy } from "../support/fault-proxy.ts";
-import { Fleet } from "../support/fleet.ts";
+import { Cluster } from "../support/relay-cluster.ts";
 import { freePort } from "../support/free-port.ts";
 import { Haproxy } from "../support/haproxy.ts";
 import { until, YjsEditor } from "../support/yjs-editor.ts";
 import { Crowd } from "./crowd.ts";
 
-let fleet: Fleet;
+let cluster: Cluster;
 let bySpace: Haproxy;
 let bySpacePort: number;
 let spoiltPort: number;
@@ -24,14 +24,14 @@ let spoiltPort: number;
 beforeAll(async () => {
   [bySpacePort, spoiltPort] = [await freePort(), await freePort()];
   const settings = { SKEIN_YJS: "open" };
-  fleet = await Fleet.start({ alsoAt: [bySpacePort, spoiltPort], settings });
-  const { relayPorts: relays } = fleet;
+  cluster = await Cluster.start({ alsoAt: [bySpacePort, spoiltPort], settings });
+  const { relayPorts: relays } = cluster;
   bySpace = await Haproxy.start({ port: bySpacePort, relays, bySpace: true });
 }, 270_000);
 afterAll(async () => {
   YjsEditor.closeAll();
   await bySpace.stop();
-  await fleet.stop();
+  await cluster.stop();
 });
 
 const countsAt = async (haproxy: Haproxy): Promise<readonly number[]> =>
@@ -86,18 +86,18 @@ test("HAProxy retries a failover connection on another relay when one passes hea
 });
 
 test.concurrent("third-party Yjs clients on different relays stay in sync while each relay restarts", async () => {
-  const { port } = fleet;
+  const { port } = cluster;
   const ana = await new YjsEditor({ port, room: "r", version: 3 }).synced();
   const ben = await new YjsEditor({ port, room: "r", version: 1 }).synced();
   ana.provider.awareness.setLocalStateField("name", "Ana");
   ben.provider.awareness.setLocalStateField("name", "Ben");
-  for (const [number, relay] of fleet.relays.entries()) {
-    expect((await countsAt(fleet.haproxy)).toSorted(ascending)).toEqual([0, 1, 1]);
+  for (const [number, relay] of cluster.relays.entries()) {
+    expect((await countsAt(cluster.haproxy)).toSorted(ascending)).toEqual([0, 1, 1]);
     const restarted = relay.stop().then(() => relay.start());
     ana.write(`a${number} `);
     ben.write(`b${number} `, 0);
     await restarted;
-    await fleet.allUp();
+    await cluster.allUp();
     ana.write(`c${number} `);
     await until(() => ana.text === ben.text && ana.text.includes(`b${number}`));
     await until(() => [ana, ben].every(({ present }) => present.join() === "Ana,Ben"));

@@ -11,7 +11,7 @@ import { documentId } from "@skein/shared/id/id.ts";
 import type { Suite } from "@skein/shared/crypto/suite.ts";
 import type { Env } from "@skein/shared/env.ts";
 import type { NewSpace } from "@skein/shared/space/new-space.ts";
-import { pillState, pillText } from "@skein/client/features/sync/pill-state.ts";
+import { pillState, pillText } from "@skein/client/views/sync/pill-state.ts";
 import { relayOrigin } from "@skein/client/transport/address.ts";
 import { Alarm } from "@skein/client/transport/alarm.ts";
 import { RelayTransport } from "@skein/client/transport/relay-transport.ts";

@@ -4,16 +4,16 @@
  * the cluster is unchanged.
  */
 import { RecentMap } from "@skein/shared/bytes/recent-map.ts";
-import type { SealingKey, Suite } from "@skein/shared/crypto/suite.ts";
+import type { EncryptionKey, Suite } from "@skein/shared/crypto/suite.ts";
 
 /** Cache size per operation. Exceeds the calls made while one message reaches all devices. */
 const answersMax = 4_096;
 
 export function crowdSuite(suite: Suite): Suite {
   const verdicts = new Answers<boolean>();
-  const keys = new Answers<SealingKey>();
+  const keys = new Answers<EncryptionKey>();
   const plains = new Answers<Uint8Array<ArrayBuffer> | undefined>();
-  const namesByKey = new WeakMap<SealingKey, string>();
+  const namesByKey = new WeakMap<EncryptionKey, string>();
   return {
     ...suite,
     verify: (...asked) => verdicts.to(nameOf(asked), () => suite.verify(...asked)),
@@ -23,10 +23,12 @@ export function crowdSuite(suite: Suite): Suite {
       namesByKey.set(key, name);
       return key;
     },
-    async open(key, ...asked) {
+    async decrypt(key, ...asked) {
       const keyName = namesByKey.get(key);
       if (keyName === undefined) throw new Error("a key of another suite");
-      const plain = await plains.to(nameOf([keyName, ...asked]), () => suite.open(key, ...asked));
+      const plain = await plains.to(nameOf([keyName, ...asked]), () =>
+        suite.decrypt(key, ...asked),
+      );
       // Return a copy, because the caller owns the bytes.
       return plain?.slice();
     },

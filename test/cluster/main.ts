@@ -6,7 +6,7 @@
  *   pnpm cluster [--port 8787] [--by-space] [--shards 3]
  */
 import { parseArgs } from "node:util";
-import { Fleet } from "../support/fleet.ts";
+import { Cluster } from "../support/relay-cluster.ts";
 import { isFree } from "../support/free-port.ts";
 import { findProgram } from "../support/local-server.ts";
 
@@ -50,40 +50,41 @@ async function main(): Promise<number> {
   if (missing.length > 0) {
     const all = (of: "name" | "apt" | "brew", by: string) =>
       missing.map((each) => each[of]).join(by);
-    complain(`A fleet needs ${all("name", " and ")}, which this machine does not have.`);
+    complain(`A cluster needs ${all("name", " and ")}, which this machine does not have.`);
     complain(`On Debian and Ubuntu:  sudo apt install ${all("apt", " ")}`);
     complain(`On macOS:              brew install ${all("brew", " ")}`);
     return 1;
   }
   const told = signalled();
-  const fleet = await Fleet.start({ port, shards, bySpace: values["by-space"] }).catch(asError);
-  if (fleet instanceof Error) {
+  const cluster = await Cluster.start({ port, shards, bySpace: values["by-space"] }).catch(asError);
+  if (cluster instanceof Error) {
     if (await Promise.race([told, pause(0)])) return 0;
-    complain(`The fleet did not start: ${fleet.message}`);
+    complain(`The cluster did not start: ${cluster.message}`);
     return 1;
   }
   try {
-    say(`Skein's fleet is at ${fleet.address}`);
-    say(`HAProxy tells how it is at ${fleet.haproxy.address}`);
-    const pids = (): string => fleet.relays.map(({ pid }) => pid).join(", ");
+    say(`Skein's cluster is at ${cluster.address}`);
+    say(`HAProxy tells how it is at ${cluster.haproxy.address}`);
+    const pids = (): string => cluster.relays.map(({ pid }) => pid).join(", ");
     say(`Its relays are the processes ${pids()}: kill -9 one of them, and nobody should notice.`);
-    const shardPids = (): string => fleet.shards.map(({ pid }) => pid).join(", ");
-    if (shards > 1) say(`Its Redis shards are the processes ${shardPids()}, at ${fleet.redis.url}`);
+    const shardPids = (): string => cluster.shards.map(({ pid }) => pid).join(", ");
+    if (shards > 1)
+      say(`Its Redis shards are the processes ${shardPids()}, at ${cluster.redis.url}`);
     say("Ctrl+C ends all of it; what was written here is gone then.");
     while (!(await Promise.race([told, pause(500)]))) {
-      for (const relay of fleet.relays) {
+      for (const relay of cluster.relays) {
         if (!relay.hasEnded) continue;
         await relay.start();
         say(`A relay had ended and was started again; they are ${pids()} now.`);
       }
-      for (const shard of fleet.shards) {
+      for (const shard of cluster.shards) {
         if (!shard.hasEnded) continue;
         await shard.start();
         say(`Redis had ended and was started again as process ${shard.pid}.`);
       }
     }
   } finally {
-    await fleet.stop();
+    await cluster.stop();
   }
   return 0;
 }

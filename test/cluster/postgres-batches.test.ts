@@ -27,10 +27,10 @@ test("one SQL statement appends several batches to two logs, and returns the log
   await one.begin(spaceA, [short.base(1)]);
   const before = await one.usage(spaceA);
   const steps = [long, short, long, long, short, long, long, long].map((log) => ({
-    run: log.run(2, { bodyBytes: 100 }),
+    batch: log.batch(2, { bodyBytes: 100 }),
     head: { ...log.head, from: log === short ? 2 : 1 },
   }));
-  const outcomes = await Promise.all(steps.map(({ run }) => one.append(spaceA, [run])));
+  const outcomes = await Promise.all(steps.map(({ batch }) => one.append(spaceA, [batch])));
   expect(outcomes.flat()).toEqual(steps.map(({ head }) => ({ kind: "held", head, news: true })));
   await expectHeld(other, long, 1);
   await expectHeld(other, short, 2);
@@ -43,21 +43,21 @@ test("one SQL statement appends several batches to two logs, and returns the log
 test("a conflicting, out-of-order or duplicate entry does not affect other logs written in the same batch", async () => {
   const [forked, gapped] = [await storedLog(), await storedLog()];
   const [repeated, plain] = [await storedLog(), await storedLog()];
-  const [rival, ahead, again] = [forked.fork(), gapped.fork(), repeated.run(1)];
-  await other.append(spaceA, [forked.run(1), again]);
-  rival.run(1);
-  ahead.run(1);
-  const runs = [rival.run(1), ahead.run(1), again, repeated.run(1), plain.run(1)];
+  const [rival, ahead, again] = [forked.fork(), gapped.fork(), repeated.batch(1)];
+  await other.append(spaceA, [forked.batch(1), again]);
+  rival.batch(1);
+  ahead.batch(1);
+  const batches = [rival.batch(1), ahead.batch(1), again, repeated.batch(1), plain.batch(1)];
   const outcomes = await Promise.all([
-    one.append(spaceA, runs),
-    one.append(spaceB, [plain.fork().run(1)]),
+    one.append(spaceA, batches),
+    one.append(spaceB, [plain.fork().batch(1)]),
   ]);
   expect(outcomes).toMatchObject([
     [{ kind: "fork" }, { kind: "gap", to: 2 }, { news: false }, { news: true }, { news: true }],
     [{ kind: "gap", to: 0 }],
   ]);
   for (const log of [forked, gapped, repeated, plain]) await expectHeld(other, log, 1);
-  expect(await strayRuns()).toBe("0");
+  expect(await strayBatches()).toBe("0");
 });
 
 test("when two relays append conflicting entries to the same logs, exactly one succeeds per log", async () => {
@@ -71,11 +71,11 @@ test("when two relays append conflicting entries to the same logs, exactly one s
     const both = Promise.all([
       one.append(
         spaceA,
-        logs.flatMap((log) => [log.run(1), log.run(2)]),
+        logs.flatMap((log) => [log.batch(1), log.batch(2)]),
       ),
       other.append(
         spaceA,
-        rivals.toReversed().flatMap((log) => [log.run(2), log.run(1)]),
+        rivals.toReversed().flatMap((log) => [log.batch(2), log.batch(1)]),
       ),
     ]);
     const waiting = () => server.sql("SELECT count(*) FROM pg_locks WHERE NOT granted");
@@ -86,17 +86,17 @@ test("when two relays append conflicting entries to the same logs, exactly one s
   const kinds = (await appends).map((all) => [...new Set(all.map(({ kind }) => kind))].join());
   expect(kinds.toSorted()).toEqual(["fork", "held"]);
   for (const log of kinds[0] === "held" ? logs : rivals) await expectHeld(one, log, 1);
-  expect(await strayRuns()).toBe("0");
+  expect(await strayBatches()).toBe("0");
   expect(server.output).not.toContain("deadlock");
 });
 
-const strayRuns = () =>
+const strayBatches = () =>
   server.sql(`SELECT count(*) FROM skein.runs LEFT JOIN skein.logs USING (space, replica)
     WHERE runs.last > coalesce(logs.last, 0)`);
 
 async function storedLog() {
   const log = new TestLog(replicaId(new Uint8Array(16).fill(++logCount)));
-  await one.append(spaceA, [log.run(2)]);
+  await one.append(spaceA, [log.batch(2)]);
   return log;
 }
 

@@ -6,7 +6,7 @@ import { type PostgresOptions, PostgresStore } from "@skein/server/store/postgre
 import { type RelayStore, StoreRefused } from "@skein/server/store/store.ts";
 import { systemEnv } from "@skein/server/base/system-env.ts";
 import { type ReplicaId, replicaId, spaceTag } from "@skein/shared/id/id.ts";
-import type { VerifiedRun } from "@skein/shared/log/store.ts";
+import type { VerifiedBatch } from "@skein/shared/log/store.ts";
 import {
   expectHeads,
   expectHeld,
@@ -36,7 +36,7 @@ describe("relays on one database", () => {
     const url = await newDatabase();
     const relays = await Promise.all([1, 2, 3].map(() => openStore({ url })));
     const log = new TestLog(ana);
-    await relays[0]?.append(spaceA, [log.run(1)]);
+    await relays[0]?.append(spaceA, [log.batch(1)]);
     for (const relay of relays) expectHeads(await relay.heads(spaceA), [log.head]);
   });
 
@@ -44,12 +44,12 @@ describe("relays on one database", () => {
     const url = await newDatabase();
     const [one, other] = [await openStore({ url }), await openStore({ url })];
     const log = new TestLog(ana);
-    const runs = Array.from({ length: 40 }, () => log.run(2));
+    const batches = Array.from({ length: 40 }, () => log.batch(2));
     const outcomes = await Promise.all(
-      runs.flatMap((run) => [one.append(spaceA, [run]), other.append(spaceA, [run])]),
+      batches.flatMap((batch) => [one.append(spaceA, [batch]), other.append(spaceA, [batch])]),
     );
     const news = outcomes.flat().filter((outcome) => outcome.kind === "held" && outcome.news);
-    expect(news).toHaveLength(runs.length);
+    expect(news).toHaveLength(batches.length);
     expect(await one.usage(spaceA)).toMatchObject({ entries: 80 });
     await expectHeld(other, log, 1);
   });
@@ -58,12 +58,12 @@ describe("relays on one database", () => {
     const url = await newDatabase();
     const [one, other] = [await openStore({ url }), await openStore({ url })];
     for (let round = 0; round < 5; round++) {
-      const runs = Array.from({ length: 200 }, (_, index) =>
-        new TestLog(replicaOf(index + 1)).run(1),
+      const batches = Array.from({ length: 200 }, (_, index) =>
+        new TestLog(replicaOf(index + 1)).batch(1),
       );
       const space = spaceTag(new Uint8Array(16).fill(round + 1));
-      await Promise.all([one.append(space, runs), other.append(space, runs.toReversed())]);
-      expect(await one.usage(space)).toMatchObject({ entries: runs.length });
+      await Promise.all([one.append(space, batches), other.append(space, batches.toReversed())]);
+      expect(await one.usage(space)).toMatchObject({ entries: batches.length });
     }
     expect(server.output).not.toContain("deadlock");
   });
@@ -74,12 +74,12 @@ describe("relays on one database", () => {
     for (let round = 0; round < 10; round++) {
       const log = new TestLog(replicaOf(round + 1));
       // Half of them fork from the beginning, half later on.
-      if (round % 2 === 0) await relays[0]?.append(spaceA, [log.run(1)]);
+      if (round % 2 === 0) await relays[0]?.append(spaceA, [log.batch(1)]);
       const branches = relays.map(() => log.fork());
       const outcomes = await Promise.all(
         relays.map(async (relay, index) => {
           await relay.putRegisters(spaceA, [register(log.replica, names[0], index + 1)]);
-          return relay.append(spaceA, [branches[index]?.run(index + 1) ?? fail()]);
+          return relay.append(spaceA, [branches[index]?.batch(index + 1) ?? fail()]);
         }),
       );
       const kinds = outcomes.flat().map(({ kind }) => kind);
@@ -95,13 +95,15 @@ describe("relays on one database", () => {
     const url = await newDatabase();
     const relays = await Promise.all([1, 2, 3].map(() => openStore({ url })));
     const logs = Array.from({ length: 6 }, (_, index) => new TestLog(replicaOf(index + 1)));
-    const runs = logs.map((log) => Array.from({ length: 30 }, () => log.run(3)));
+    const batches = logs.map((log) => Array.from({ length: 30 }, () => log.batch(3)));
     const bases = logs.map((log, index) => log.base(10 + 7 * index));
     await Promise.all(
       relays.map(async (relay, at) => {
         for (let next = 0; next < 30; next++) {
-          // Each relay gets every run in a different order, as when devices resend them.
-          const given = logs.map((_, index) => runs[(index + at) % logs.length]?.[next] ?? fail());
+          // Each relay gets every batch in a different order, as when devices resend them.
+          const given = logs.map(
+            (_, index) => batches[(index + at) % logs.length]?.[next] ?? fail(),
+          );
           await bring(relay, given);
           if (next === 10 + at) await relay.begin(spaceA, bases);
         }
@@ -122,13 +124,13 @@ describe("relays on one database", () => {
       const url = await newDatabase();
       const store = await openStore({ url });
       const log = new TestLog(ana);
-      await store.append(spaceA, [log.run(1)]);
+      await store.append(spaceA, [log.batch(1)]);
       const script = new URL("../support/half-done-relay.ts", import.meta.url);
       const relay = fork(script, [url, spaceA, ana]);
       try {
         expect((await once(relay, "message"))[0]).toBe("half done");
         relay.kill(signal);
-        await bring(store, [log.run(1)]);
+        await bring(store, [log.batch(1)]);
         await expectHeld(store, log, 1);
       } finally {
         relay.kill("SIGKILL");
@@ -160,10 +162,10 @@ describe("a database", () => {
   test("that freezes makes calls time out, and unacknowledged writes can be retried", async () => {
     const store = await openStore({ url: await newDatabase(), deadlineMs: 2_000 });
     const log = new TestLog(ana);
-    await bring(store, [log.run(1)]);
+    await bring(store, [log.batch(1)]);
     server.freeze();
     try {
-      const calls = [store.append(spaceA, [log.run(1)]), store.heads(spaceA), store.ping()];
+      const calls = [store.append(spaceA, [log.batch(1)]), store.heads(spaceA), store.ping()];
       for (const call of await Promise.allSettled(calls)) {
         expect(call).toMatchObject({ reason: { name: "StoreUnavailable", reason: "failed" } });
       }
@@ -178,14 +180,14 @@ describe("a database", () => {
   test("that is restored from a backup accepts the lost entries from devices again", async () => {
     const store = await openStore({ url: await newDatabase() });
     const log = new TestLog(ana);
-    await store.append(spaceA, [log.run(3)]);
+    await store.append(spaceA, [log.batch(3)]);
     const backup = await server.backup();
-    await store.append(spaceA, [log.run(2)]);
-    await store.append(spaceA, [new TestLog(ben).run(1)]);
+    await store.append(spaceA, [log.batch(2)]);
+    await store.append(spaceA, [new TestLog(ben).batch(1)]);
     await server.restore(backup);
     await until(() => answers(store));
     expectHeads(await store.heads(spaceA), [{ ...log.head, to: 3, hash: log.hashAt(3) }]);
-    log.run(2);
+    log.batch(2);
     // The store reports the gap from the database's actual contents, not from cached state.
     expect(await store.append(spaceA, [log.slice(6, 7)])).toEqual([{ kind: "gap", to: 3 }]);
     await store.append(spaceA, [log.slice(4, 7)]);
@@ -197,7 +199,7 @@ describe("a database", () => {
     const store = await openStore({ url });
     const log = new TestLog(ana);
     for (let round = 0; round < 3; round++) {
-      await bring(store, [log.run(1)]);
+      await bring(store, [log.batch(1)]);
       await store.heads(spaceA);
       await server.sql(
         `SELECT pg_terminate_backend(pid) FROM pg_stat_activity
@@ -212,7 +214,7 @@ describe("a database", () => {
     const url = await newDatabase();
     const store = await openStore({ url });
     const log = new TestLog(ana);
-    await store.append(spaceA, [log.run(1)]);
+    await store.append(spaceA, [log.batch(1)]);
     const name = new URL(url).pathname.slice(1);
     const setReadOnly = async (value: "on" | "off") => {
       await server.sql(`ALTER DATABASE ${name} SET default_transaction_read_only = ${value}`);
@@ -231,18 +233,18 @@ describe("a database", () => {
     await expect(store.ping()).rejects.toMatchObject({ name: "StoreUnavailable" });
     await setReadOnly("off");
     await until(() => answers(store));
-    await bring(store, [log.run(1)]);
+    await bring(store, [log.batch(1)]);
   });
 });
 
 describe("a store on PostgreSQL", () => {
   test("rejects an invalid append without failing concurrent ones", async () => {
     const store = await openStore({ url: await newDatabase() });
-    const wrong = { ...new TestLog(ana).run(1), previous: new Uint8Array(32).fill(9) };
+    const wrong = { ...new TestLog(ana).batch(1), previous: new Uint8Array(32).fill(9) };
     const settled = await Promise.allSettled([
-      store.append(spaceA, [new TestLog(ben).run(1)]),
+      store.append(spaceA, [new TestLog(ben).batch(1)]),
       store.append(spaceA, [wrong]),
-      store.append(spaceA, [new TestLog(replicaOf(3)).run(1)]),
+      store.append(spaceA, [new TestLog(replicaOf(3)).batch(1)]),
     ]);
     expect(settled.map(({ status }) => status)).toEqual(["fulfilled", "rejected", "fulfilled"]);
     expect(settled[1]).toMatchObject({ reason: { name: "StoreUnavailable" } });
@@ -252,10 +254,12 @@ describe("a store on PostgreSQL", () => {
   test("rejects calls as busy when too many calls or bytes are queued, and recovers", async () => {
     const url = await newDatabase();
     const log = new TestLog(ana);
-    const runs = Array.from({ length: 6 }, () => log.run(1, { bodyBytes: 1_000 }));
+    const batches = Array.from({ length: 6 }, () => log.batch(1, { bodyBytes: 1_000 }));
     for (const bound of [{ waitingCallsMax: 3 }, { waitingBytesMax: 3_500 }]) {
       const store = await openStore({ url, ...bound });
-      const settled = await Promise.allSettled(runs.map((run) => store.append(spaceA, [run])));
+      const settled = await Promise.allSettled(
+        batches.map((batch) => store.append(spaceA, [batch])),
+      );
       const held = { value: [{ kind: "held" }] };
       const busy = { reason: { name: "StoreUnavailable", reason: "busy" } };
       expect(settled).toMatchObject([held, held, held, busy, busy, busy]);
@@ -265,7 +269,7 @@ describe("a store on PostgreSQL", () => {
 
   test("completes the calls that were made before it was closed", async () => {
     const store = await openStore({ url: await newDatabase() });
-    const append = store.append(spaceA, [new TestLog(ana).run(1)]);
+    const append = store.append(spaceA, [new TestLog(ana).batch(1)]);
     const closed = store.close();
     expect(await append).toMatchObject([{ kind: "held", news: true }]);
     await closed;
@@ -276,10 +280,10 @@ describe("a store on PostgreSQL", () => {
     const url = await newDatabase();
     const store = await openStore({ url });
     const log = new TestLog(ana);
-    const runs = Array.from({ length: 12_000 }, () => log.run(1, { bodyBytes: 0 }));
+    const batches = Array.from({ length: 12_000 }, () => log.batch(1, { bodyBytes: 0 }));
     // One large append can stall a busy machine for a second, which the database treats as a frozen
     // relay.
-    while (runs.length > 0) await store.append(spaceA, runs.splice(0, 500));
+    while (batches.length > 0) await store.append(spaceA, batches.splice(0, 500));
     const [begun] = await store.begin(spaceA, [log.base(11_998)]);
     expect(begun).toMatchObject({ kind: "begun", news: true, head: { from: 11_999, to: 12_000 } });
     expect(await store.usage(spaceA)).toMatchObject({ entries: 2 });
@@ -322,7 +326,7 @@ describe("a store on PostgreSQL", () => {
     const url = await newDatabase();
     const name = new URL(url).pathname.slice(1);
     const log = new TestLog(ana);
-    await (await openStore({ url })).append(spaceA, [log.run(3)]);
+    await (await openStore({ url })).append(spaceA, [log.batch(3)]);
     // What later versions added is not there yet.
     const later = await server.sql(
       `SELECT string_agg(tablename, ', ') FROM pg_tables WHERE schemaname = 'skein' AND tablename !~
@@ -374,10 +378,10 @@ const answers = (store: RelayStore): Promise<boolean> =>
     () => false,
   );
 
-/** Retries until all runs are stored, as a device does. */
-const bring = (store: RelayStore, runs: readonly VerifiedRun[]): Promise<void> =>
+/** Retries until all batches are stored, as a device does. */
+const bring = (store: RelayStore, batches: readonly VerifiedBatch[]): Promise<void> =>
   until(async () => {
-    const outcomes = await store.append(spaceA, runs).catch(() => []);
+    const outcomes = await store.append(spaceA, batches).catch(() => []);
     return outcomes.length > 0 && outcomes.every(({ kind }) => kind === "held");
   });
 
@@ -389,7 +393,7 @@ async function appendUntilFailure(
 ): Promise<number> {
   let caused: Promise<void> | undefined;
   for (let answered = 0; ; answered++) {
-    const outcome = await store.append(spaceA, [log.run(1)]).catch(() => undefined);
+    const outcome = await store.append(spaceA, [log.batch(1)]).catch(() => undefined);
     if (outcome === undefined) {
       await caused;
       return answered;

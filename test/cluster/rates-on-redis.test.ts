@@ -21,7 +21,7 @@ afterEach(async () => {
 });
 
 /** Starts a relay that trusts a proxy's client address header, and returns its port. */
-async function relayOfFleet(): Promise<number> {
+async function relayOfCluster(): Promise<number> {
   const bus = new RedisBus({ url: redis.url, limits: relayLimits, log: openLog("silent") });
   await expect.poll(() => bus.health.state).toBe("up");
   const proxies = new BlockList();
@@ -60,7 +60,7 @@ async function knock(ports: readonly number[], address: string): Promise<number>
 }
 
 test("relays share a connection rate limit through Redis, and use local limits while it is frozen", async () => {
-  const ports = [await relayOfFleet(), await relayOfFleet()];
+  const ports = [await relayOfCluster(), await relayOfCluster()];
   const together = await knock(ports, "192.0.2.1");
   expect(together).toBeGreaterThanOrEqual(upgradesPerMinute);
   // Each relay may allow one extra connection locally.

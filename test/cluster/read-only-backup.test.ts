@@ -26,7 +26,7 @@ test.each(["a backup", "a stopped relay's folder", "a folder with a write-ahead 
     ];
     await fillFolder(live);
     const store = await openRelayStore({ SKEIN_DATA: live });
-    await store.putOrder(team, { number: 2, bytes: Uint8Array.of(2), dueMs: 1 });
+    await store.putCommand(team, { number: 2, bytes: Uint8Array.of(2), dueMs: 1 });
     if (kind.includes("stopped")) await store.close();
     if (kind === "a backup") await admin({ SKEIN_DATA: live }, "backup", source);
     else cpSync(live, source, { recursive: true, filter: (path) => !path.endsWith("-shm") });

@@ -245,9 +245,9 @@ test("every entry reaches another relay in order while slots move and shards fai
   };
   const writeDuring = async (fault: Promise<void>): Promise<void> => {
     const ended = fault.then(() => true);
-    for (let runs = 0; runs < 10; runs++) {
+    for (let batches = 0; batches < 10; batches++) {
       await write();
-      await Promise.race([ended, delay(2 ** runs)]);
+      await Promise.race([ended, delay(2 ** batches)]);
     }
     await ended;
     await write();

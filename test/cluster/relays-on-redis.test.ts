@@ -49,9 +49,9 @@ test("clients of two relays receive each other's entries before, during and afte
   const [ana, ben] = [await member(store, space), await member(store, space)];
   const writes = async ({ client, replica }: { client: RelayClient; replica: TestReplica }) => {
     // Write two entries, because the frame for a single entry has no seq.
-    const run = await replica.write(2);
-    expect(await client.store(space, replica, run)).toBe(run.first + 1);
-    return run.first;
+    const batch = await replica.write(2);
+    expect(await client.store(space, replica, batch)).toBe(batch.first + 1);
+    return batch.first;
   };
   const hears = async ({ client }: { client: RelayClient }, first: number) => {
     expect(await client.next("entries")).toMatchObject({ first });
@@ -128,7 +128,7 @@ test("a receipt reaches only the message's author, who is connected to another r
 });
 
 test("three relays rebalance when one has all connections, and then stop moving clients", async () => {
-  const limits = { fleetRoundMs: 100, upgradesPerMinute: 10_000, closeMs: 100 };
+  const limits = { clusterRoundMs: 100, upgradesPerMinute: 10_000, closeMs: 100 };
   // Freeze the clock, so that unauthenticated connections do not time out.
   const still: Env = { ...clock.env, clock: { now: () => 1 } };
   const relays = await Promise.all(

@@ -1,12 +1,12 @@
 /** The environment for trials: a cluster and many devices, some behind a fault injection proxy. */
 import type { Prng } from "@skein/shared/simulated/prng.ts";
 import { FaultProxy } from "../support/fault-proxy.ts";
-import { Fleet } from "../support/fleet.ts";
+import { Cluster } from "../support/relay-cluster.ts";
 import { freePort } from "../support/free-port.ts";
 import { Crowd, type CrowdOptions } from "./crowd.ts";
 
 export interface Stage {
-  readonly fleet: Fleet;
+  readonly cluster: Cluster;
   readonly crowd: Crowd;
   /** One device in four connects through this proxy. */
   readonly proxy: FaultProxy;
@@ -21,19 +21,23 @@ export async function openStage(
   shards = 1,
 ): Promise<Stage> {
   const proxyPort = await freePort();
-  const fleet = await Fleet.start({ shards, alsoAt: [proxyPort], settings: { SKEIN_YJS: "open" } });
-  const proxy = await FaultProxy.open(fleet.port, proxyPort);
-  const [direct, spoilt] = [fleet.port, proxyPort].map((port) => `http://127.0.0.1:${port}`);
+  const cluster = await Cluster.start({
+    shards,
+    alsoAt: [proxyPort],
+    settings: { SKEIN_YJS: "open" },
+  });
+  const proxy = await FaultProxy.open(cluster.port, proxyPort);
+  const [direct, spoilt] = [cluster.port, proxyPort].map((port) => `http://127.0.0.1:${port}`);
   if (direct === undefined || spoilt === undefined) throw new Error("two ports");
   const crowd = new Crowd({ ...options, addresses: [spoilt, direct, direct, direct] });
   const close = async (): Promise<void> => {
     await crowd.end();
     await proxy.close();
-    await fleet.stop();
+    await cluster.stop();
   };
   try {
     await crowd.gather();
-    return { fleet, crowd, proxy, prng: options.prng, close };
+    return { cluster, crowd, proxy, prng: options.prng, close };
   } catch (error) {
     await close();
     throw error;

@@ -3,7 +3,7 @@
  * devices write, reverts it, and returns when the cluster is healthy. If devices lost service while
  * their sockets stayed open, it returns the time at which that began.
  */
-import type { Fleet } from "../support/fleet.ts";
+import type { Cluster } from "../support/relay-cluster.ts";
 import type { Outage } from "./crowd-device.ts";
 import type { Stage } from "./stage.ts";
 
@@ -11,14 +11,14 @@ type Trial = (stage: Stage) => Promise<number | void>;
 
 const trials = {
   "a relay is killed": async (stage) => {
-    const { fleet } = stage;
+    const { cluster } = stage;
     const relay = await busiest(stage);
     await relay.stop("SIGKILL");
     // The systemd unit's restart delay. Without it, all devices would still appear connected.
     await pause(1_000);
     await everybodyBack(stage);
     await relay.start();
-    await fleet.allUp();
+    await cluster.allUp();
   },
 
   // An idle device notices the freeze later, but misses nothing.
@@ -40,43 +40,43 @@ const trials = {
     return freeze(relay, stage);
   },
 
-  "all relays restart, one after the other": async ({ fleet }) => fleet.restartRelays(),
+  "all relays restart, one after the other": async ({ cluster }) => cluster.restartRelays(),
 
-  "Redis is killed": async ({ fleet, prng }) => {
-    const redis = prng.pick(fleet.shards);
+  "Redis is killed": async ({ cluster, prng }) => {
+    const redis = prng.pick(cluster.shards);
     await redis.kill();
     await pause(prng.between(500, 2_000));
     await redis.start();
   },
 
-  "Redis freezes": async ({ fleet, prng }) => {
-    const redis = prng.pick(fleet.shards);
+  "Redis freezes": async ({ cluster, prng }) => {
+    const redis = prng.pick(cluster.shards);
     redis.freeze();
     await pause(prng.between(500, 3_000));
     redis.thaw();
   },
 
-  "PostgreSQL freezes": async ({ fleet, prng }) => {
-    fleet.postgres.freeze();
+  "PostgreSQL freezes": async ({ cluster, prng }) => {
+    cluster.postgres.freeze();
     await pause(prng.between(500, 3_000));
-    fleet.postgres.thaw();
-    await fleet.allUp();
+    cluster.postgres.thaw();
+    await cluster.allUp();
   },
 
-  "PostgreSQL is killed": async ({ fleet, prng }) => {
-    await fleet.postgres.kill();
+  "PostgreSQL is killed": async ({ cluster, prng }) => {
+    await cluster.postgres.kill();
     await pause(prng.between(500, 2_000));
-    await fleet.postgres.resume();
-    await fleet.allUp();
+    await cluster.postgres.resume();
+    await cluster.allUp();
   },
 
-  "PostgreSQL is restored from an older backup": async ({ fleet, crowd, prng }) => {
+  "PostgreSQL is restored from an older backup": async ({ cluster, crowd, prng }) => {
     const backupAtMs = performance.now();
-    const backup = await fleet.postgres.backup();
+    const backup = await cluster.postgres.backup();
     await pause(prng.between(500, 1_500));
-    await fleet.postgres.restore(backup);
+    await cluster.postgres.restore(backup);
     crowd.forgetBequestsSince(backupAtMs);
-    await fleet.allUp();
+    await cluster.allUp();
     // Relays detect the restore within minutes, or immediately when a device writes.
     await Promise.all(crowd.devices.map((device) => device.write()));
   },
@@ -144,26 +144,26 @@ export async function hold(name: TrialName, stage: Stage): Promise<Held> {
 }
 
 /** Freezes the relay until all devices have left it. Returns the time of the freeze. */
-async function freeze(relay: Fleet["relays"][number], stage: Stage): Promise<number> {
-  const { fleet, crowd } = stage;
+async function freeze(relay: Cluster["relays"][number], stage: Stage): Promise<number> {
+  const { cluster, crowd } = stage;
   const frozenAtMs = performance.now();
   relay.signal("SIGSTOP");
   // HAProxy needs longer than this, and polling it would slow the reconnecting devices' thread.
   await pause(700);
   await crowd.until("HAProxy gives it up", async () => {
-    const states = await fleet.haproxy.relays();
+    const states = await cluster.haproxy.relays();
     return states.some(({ status }) => status.startsWith("DOWN"));
   });
   await everybodyBack(stage);
   relay.signal("SIGCONT");
-  await fleet.allUp();
+  await cluster.allUp();
   return frozenAtMs;
 }
 
 /** Picks the busiest relay, because a recently restarted one has few clients to affect. */
-async function busiest({ fleet }: Stage): Promise<Fleet["relays"][number]> {
-  const counts = (await fleet.haproxy.relays()).map(({ connections }) => connections);
-  const relay = fleet.relays[counts.indexOf(Math.max(...counts))];
+async function busiest({ cluster }: Stage): Promise<Cluster["relays"][number]> {
+  const counts = (await cluster.haproxy.relays()).map(({ connections }) => connections);
+  const relay = cluster.relays[counts.indexOf(Math.max(...counts))];
   if (relay === undefined) throw new Error("HAProxy knows of no relay");
   return relay;
 }

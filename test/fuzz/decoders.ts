@@ -18,14 +18,14 @@ import { readVector, type VersionVector, writeVector } from "@skein/shared/clock
 import type { RawOperation, Understood } from "@skein/shared/crdt/crdt.ts";
 import type { ChannelOperation } from "@skein/shared/crdt/op/channel.ts";
 import { readPeer, writePeer } from "@skein/shared/crdt/engine/peer.ts";
-import { openGrant } from "@skein/shared/crypto/epoch-grant.ts";
+import { decryptGrant } from "@skein/shared/crypto/epoch-grant.ts";
 import {
   parseDeviceCertificate,
   parseReplicaCertificate,
   verifyIntroduction,
 } from "@skein/shared/crypto/identity.ts";
 import { labelledSha256 } from "@skein/shared/crypto/labelled-hash.ts";
-import { readObjectRef, writeObjectRef } from "@skein/shared/crypto/sealed-object.ts";
+import { readObjectRef, writeObjectRef } from "@skein/shared/crypto/encrypted-object.ts";
 import type { AgreementPair, Suite } from "@skein/shared/crypto/suite.ts";
 import {
   decodeHistoryIndex,
@@ -53,11 +53,15 @@ import {
   encodeSessions,
 } from "@skein/shared/device/snapshot/contents.ts";
 import { decodeManifest, encodeManifest } from "@skein/shared/device/snapshot/manifest.ts";
-import { readRumour, type Rumour, writeRumour } from "@skein/shared/gossip/rumour.ts";
 import {
-  decodeWhisperContent,
-  encodeWhisperContent,
-} from "@skein/shared/gossip/whisper-content.ts";
+  readPresenceUpdate,
+  type PresenceUpdate,
+  writePresenceUpdate,
+} from "@skein/shared/gossip/presence-update.ts";
+import {
+  decodeEphemeralContent,
+  encodeEphemeralContent,
+} from "@skein/shared/gossip/ephemeral-content.ts";
 import { blobId, epochId, replicaId, type SpaceTag, spaceTag } from "@skein/shared/id/id.ts";
 import { encodeBlobDrop, parseBlobDrop } from "@skein/shared/log/blob-drop.ts";
 import { encodeBodyDrop, parseBodyDrop } from "@skein/shared/log/body-drop.ts";
@@ -74,13 +78,13 @@ import type { VerifyingSuite } from "@skein/shared/log/suite.ts";
 import { decodeNoteUpdate, encodeNoteUpdate } from "@skein/shared/crdt/engine/note-operation.ts";
 import { parseAccessCertificate } from "@skein/shared/protocol/access-certificate.ts";
 import { encodeAccessCertificate } from "@skein/shared/protocol/access.ts";
-import { encodeBlobPass, parseBlobPass } from "@skein/shared/protocol/blob-pass.ts";
+import { encodeAccessToken, parseAccessToken } from "@skein/shared/protocol/access-token.ts";
 import {
   decodeFrame,
   decodeItems,
   encodeFrame,
   encodeItems,
-  runOfFrame,
+  batchOfFrame,
 } from "@skein/shared/protocol/codec.ts";
 import {
   decodeCallFact,
@@ -91,12 +95,12 @@ import {
 import { decodeCallSignal, encodeCallSignal } from "@skein/shared/protocol/call-signal.ts";
 import { readItems, writeItems } from "@skein/shared/protocol/items.ts";
 import { decodeSignal, encodeSignal } from "@skein/shared/protocol/signal.ts";
-import { encodeWhisper } from "@skein/shared/protocol/whisper.ts";
-import { parseWhisper } from "@skein/shared/protocol/whisper-intake.ts";
+import { encodeEphemeral } from "@skein/shared/protocol/ephemeral.ts";
+import { parseEphemeral } from "@skein/shared/protocol/ephemeral-intake.ts";
 import { decodeAsked, encodeAsked } from "@skein/shared/space/asked.ts";
-import { decodeDesk, encodeDesk } from "@skein/shared/space/asking.ts";
+import { decodeLobbyKeys, encodeLobbyKeys } from "@skein/shared/space/asking.ts";
 import { decodeHandovers, encodeHandovers } from "@skein/shared/space/handover-format.ts";
-import { openKeys, openPreview } from "@skein/shared/space/invite-bundle.ts";
+import { decryptKeys, decryptPreview } from "@skein/shared/space/invite-bundle.ts";
 import {
   formatInviteLink,
   type InviteToken,
@@ -117,8 +121,8 @@ import {
   arbitraryAccess,
   arbitraryFrames,
   arbitraryRegister,
-  arbitraryRun,
-  arbitraryWhisper,
+  arbitraryBatch,
+  arbitraryEphemeral,
 } from "../support/arbitrary-frames.ts";
 import { decodeKeyPage, encodeKeyPage } from "@skein/shared/space/key-pages.ts";
 import { toySuite } from "@skein/shared/simulated/toy-suite.ts";
@@ -174,9 +178,9 @@ const frames = await Promise.all(
     samples(each, 6),
   ),
 );
-const runs = await samples(arbitraryRun);
+const runs = await samples(arbitraryBatch);
 const registers = await samples(arbitraryRegister);
-const whispers = await samples(arbitraryWhisper);
+const ephemerals = await samples(arbitraryEphemeral);
 const certificates = await samples(arbitraryAccess, 5);
 
 const vectorsOf = (file: string, ofKind?: string): Uint8Array[] =>
@@ -199,7 +203,8 @@ const toy = toySuite(new Prng(1));
 const seeThrough: Suite = {
   ...toy,
   agree: () => Promise.resolve(new Uint8Array(32)),
-  open: (_key, _nonce, sealed) => Promise.resolve(Uint8Array.from(sealed.subarray(0, -16))),
+  decrypt: (_key, _nonce, encrypted) =>
+    Promise.resolve(Uint8Array.from(encrypted.subarray(0, -16))),
 };
 const credulous: VerifyingSuite = {
   id: 1,
@@ -211,7 +216,7 @@ const vectorSpace = spaceTag(fromHex("b37c8b7dcd79c6310aec93003c90ba2b"));
 const token: InviteToken = { code: new Uint8Array(8), secret: new Uint8Array(16) };
 const recipient = { publicKey: new Uint8Array(32) } as unknown as AgreementPair;
 const tag = new Uint8Array(16);
-const sealedInvite = (plain: Uint8Array) => concatBytes(new Uint8Array(12), plain, tag);
+const encryptedInvite = (plain: Uint8Array) => concatBytes(new Uint8Array(12), plain, tag);
 
 const hashing: VerifyingSuite = { ...credulous, hash: labelledSha256 };
 
@@ -256,11 +261,11 @@ const clock: VersionVector = new Map(
   ),
 );
 
-const rumours = (): Rumour[] =>
-  vectorsOf("rumours.json").map((bytes) => {
-    const rumour = decode(bytes, readRumour);
-    if (isMalformed(rumour)) throw rumour;
-    return rumour;
+const presenceUpdates = (): PresenceUpdate[] =>
+  vectorsOf("presence-updates.json").map((bytes) => {
+    const presenceUpdate = decode(bytes, readPresenceUpdate);
+    if (isMalformed(presenceUpdate)) throw presenceUpdate;
+    return presenceUpdate;
   });
 
 /** Client, clock and state. */
@@ -301,7 +306,7 @@ export const decoders: readonly TargetEntry[] = [
     decode(bytes) {
       const frame = decodeFrame(bytes);
       if (!isMalformed(frame) && (frame.type === "entry" || frame.type === "entries")) {
-        runOfFrame(replicaId(new Uint8Array(16)), epochId(new Uint8Array(8)), frame);
+        batchOfFrame(replicaId(new Uint8Array(16)), epochId(new Uint8Array(8)), frame);
       }
       return frame;
     },
@@ -369,10 +374,10 @@ export const decoders: readonly TargetEntry[] = [
             .raw(encodeRegister({ ...parts, space })),
         ),
       ),
-      ...whispers
+      ...ephemerals
         .slice(0, 4)
-        .map((whisper) =>
-          written((to) => to.u8(1).u8(3).zeros(16).raw(zeroHash).raw(encodeWhisper(whisper))),
+        .map((ephemeral) =>
+          written((to) => to.u8(1).u8(3).zeros(16).raw(zeroHash).raw(encodeEphemeral(ephemeral))),
         ),
     ],
     decode: (bytes) => decodePublication(space, bytes),
@@ -405,7 +410,7 @@ export const decoders: readonly TargetEntry[] = [
   }),
   target({
     name: "register",
-    about: "sealed registers",
+    about: "encrypted registers",
     seeds: () => [...vectorsOf("registers.json"), ...registers.map(encodeRegister)],
     decode: parseRegister,
     encode: encodeRegister,
@@ -467,11 +472,11 @@ export const decoders: readonly TargetEntry[] = [
     encode: encodeHistoryIndex,
   }),
   target({
-    name: "desk",
+    name: "lobby-keys",
     about: "where members of a space find who asks to come in",
-    seeds: () => asking().map(({ desk }) => bytesOf(desk)),
-    decode: decodeDesk,
-    encode: encodeDesk,
+    seeds: () => asking().map(({ requestKey }) => bytesOf(requestKey)),
+    decode: decodeLobbyKeys,
+    encode: encodeLobbyKeys,
   }),
   target({
     name: "asked",
@@ -481,28 +486,28 @@ export const decoders: readonly TargetEntry[] = [
     encode: encodeAsked,
   }),
   target({
-    name: "whisper",
-    about: "sealed whispers",
-    seeds: () => [...vectorsOf("whispers.json"), ...whispers.map(encodeWhisper)],
-    decode: parseWhisper,
-    encode: encodeWhisper,
+    name: "ephemeral",
+    about: "encrypted ephemeral messages",
+    seeds: () => [...vectorsOf("ephemeral-messages.json"), ...ephemerals.map(encodeEphemeral)],
+    decode: parseEphemeral,
+    encode: encodeEphemeral,
   }),
   target({
-    name: "whisper-content",
-    about: "what a whisper says: rumours, cursors, gossip, receipts",
+    name: "ephemeral-content",
+    about: "what an ephemeral message says: presence updates, cursors, gossip, receipts",
     seeds: () => [
       ...vectorsOf("gossip.json"),
       ...vectorsOf("connections.json"),
       ...vectorsOf("shown-states.json"),
       ...vectorsOf("receipts.json"),
-      encodeWhisperContent({ kind: "presence", rumours: rumours() }),
-      encodeWhisperContent({ kind: "presence", rumours: [] }),
+      encodeEphemeralContent({ kind: "presence", presenceUpdates: presenceUpdates() }),
+      encodeEphemeralContent({ kind: "presence", presenceUpdates: [] }),
       concatBytes(Uint8Array.of(2), new Uint8Array(8), utf8.encode("cursors")),
     ],
-    decode: decodeWhisperContent,
+    decode: decodeEphemeralContent,
     encode: (content) =>
       // Content from a later version cannot be encoded.
-      content.kind === "unknown" ? undefined : encodeWhisperContent(content),
+      content.kind === "unknown" ? undefined : encodeEphemeralContent(content),
   }),
   target({
     name: "cursors",
@@ -537,11 +542,11 @@ export const decoders: readonly TargetEntry[] = [
     },
   }),
   target({
-    name: "rumour",
+    name: "presence-update",
     about: "presence that replicas pass on",
-    seeds: () => vectorsOf("rumours.json"),
-    decode: (bytes) => decode(bytes, readRumour),
-    encode: (rumour) => written((to) => writeRumour(to, rumour)),
+    seeds: () => vectorsOf("presence-updates.json"),
+    decode: (bytes) => decode(bytes, readPresenceUpdate),
+    encode: (presenceUpdate) => written((to) => writePresenceUpdate(to, presenceUpdate)),
   }),
   target({
     name: "signal",
@@ -631,8 +636,10 @@ export const decoders: readonly TargetEntry[] = [
     seeds: () =>
       loadVectors<{ plain: readonly Field[] }>("grants.json").map((each) => bytesOf(each.plain)),
     async decode(bytes) {
-      const sealed = { ephemeral: zeroHash, sealed: concatBytes(bytes, tag) };
-      return (await openGrant(seeThrough, space, recipient, sealed)) ?? new Malformed("no grant");
+      const encrypted = { ephemeral: zeroHash, encrypted: concatBytes(bytes, tag) };
+      return (
+        (await decryptGrant(seeThrough, space, recipient, encrypted)) ?? new Malformed("no grant")
+      );
     },
   }),
   target({
@@ -657,7 +664,7 @@ export const decoders: readonly TargetEntry[] = [
       loadVectors<{ preview: { plain: readonly Field[] } }>("invites.json").map((each) =>
         bytesOf(each.preview.plain),
       ),
-    decode: (bytes) => openPreview(seeThrough, token, sealedInvite(bytes)).then(orMalformed),
+    decode: (bytes) => decryptPreview(seeThrough, token, encryptedInvite(bytes)).then(orMalformed),
   }),
   target({
     name: "invite-keys",
@@ -666,7 +673,7 @@ export const decoders: readonly TargetEntry[] = [
       loadVectors<{ keys: { plain: readonly Field[] } }>("invites.json").map((each) =>
         bytesOf(each.keys.plain),
       ),
-    decode: (bytes) => openKeys(seeThrough, token, sealedInvite(bytes)).then(orMalformed),
+    decode: (bytes) => decryptKeys(seeThrough, token, encryptedInvite(bytes)).then(orMalformed),
   }),
   target<Meaning<MembershipOperation>>({
     name: "membership",
@@ -680,7 +687,7 @@ export const decoders: readonly TargetEntry[] = [
     ],
     decode: understood(understandMembership),
     encode(meaning) {
-      if (meaning.kind === "parked") return undefined;
+      if (meaning.kind === "deferred") return undefined;
       const { op } = meaning;
       // Whitespace-only names are accepted from others, but never encoded.
       const names = ["name" in op ? op.name : "a", "spaceName" in op ? op.spaceName : "a"];
@@ -694,7 +701,7 @@ export const decoders: readonly TargetEntry[] = [
     seeds: () => operations(0x30, 0x3f),
     decode: understood(understandChannel),
     encode(meaning) {
-      if (meaning.kind === "parked") return undefined;
+      if (meaning.kind === "deferred") return undefined;
       const { op } = meaning;
       if (op.kind !== "post") return bytesOfRaw(encodeAmendment(op));
       return written((to) => to.u8(0x30).varint(op.timeMs).text(op.text));
@@ -723,7 +730,7 @@ export const decoders: readonly TargetEntry[] = [
     seeds: () => operations(0x50, 0x5f),
     decode: understood(understandSetting),
     encode: (meaning) =>
-      meaning.kind === "parked" ? undefined : bytesOfRaw(encodeSetting(meaning.op)),
+      meaning.kind === "deferred" ? undefined : bytesOfRaw(encodeSetting(meaning.op)),
   }),
   target({
     name: "item-fields",
@@ -764,7 +771,7 @@ export const decoders: readonly TargetEntry[] = [
   }),
   target({
     name: "object-reference",
-    about: "where a sealed object is and what opens it",
+    about: "where an encrypted object is and what opens it",
     seeds: () => vectorsOf("objects.json"),
     decode: (bytes) => decode(bytes, readObjectRef),
     encode: (ref) => written((to) => writeObjectRef(to, ref)),
@@ -824,11 +831,11 @@ export const decoders: readonly TargetEntry[] = [
     name: "blob-pass",
     about: "what opens a space's blobs over HTTP",
     seeds: () =>
-      loadVectors<{ header: string }>("passes.json").map(({ header }) =>
+      loadVectors<{ header: string }>("access-tokens.json").map(({ header }) =>
         utf8.encode(header.replace("Skein ", "")),
       ),
-    decode: (bytes) => parseBlobPass(text.decode(bytes)),
-    encode: (pass) => utf8.encode(encodeBlobPass(pass)),
+    decode: (bytes) => parseAccessToken(text.decode(bytes)),
+    encode: (pass) => utf8.encode(encodeAccessToken(pass)),
   }),
   target({
     name: "manifest",
@@ -891,7 +898,9 @@ function thrown<Value>(
 }
 
 const asking = () =>
-  loadVectors<{ readonly desk: readonly Field[]; readonly asked: readonly Field[] }>("asking.json");
+  loadVectors<{ readonly requestKey: readonly Field[]; readonly asked: readonly Field[] }>(
+    "asking.json",
+  );
 
 /** Decodes a padded value, and checks that re-encoding gives the bytes before the padding. */
 function sameAgain<Value>(

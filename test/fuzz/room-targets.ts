@@ -8,7 +8,7 @@ import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { relayLimits } from "@skein/server/limits/limits.ts";
 import { CacheBudget } from "@skein/server/yjs/cache-budget.ts";
 import { compact } from "@skein/server/yjs/compaction.ts";
-import { runFrom } from "@skein/server/yjs/edited-runs.ts";
+import { batchFrom } from "@skein/server/yjs/edited-runs.ts";
 import { encodeAsOne, encodeParts } from "@skein/server/yjs/merged-updates.ts";
 import { readMessage } from "@skein/server/yjs/protocol.ts";
 import { plainDocument, randomUpdates } from "@skein/server/yjs/random-documents.contract.ts";
@@ -66,7 +66,7 @@ function guardUpdate(bytes: Uint8Array = none): Outcome {
   if (!equalBytes(encodeParts(read(again)), again)) throw new Broken(`two forms: ${toHex(again)}`);
   for (const run of update.structs) {
     const clock = run.start + Math.floor((run.end - run.start) / 2);
-    const [rest] = read(encodeParts({ structs: [runFrom(run, clock)], deletions: [] })).structs;
+    const [rest] = read(encodeParts({ structs: [batchFrom(run, clock)], deletions: [] })).structs;
     const isWhole = rest?.start === clock && rest.end === run.end;
     if (!isWhole) throw new Broken(`cut: ${run.client} at ${clock}`);
   }

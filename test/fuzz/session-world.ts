@@ -25,7 +25,7 @@ import { Broken } from "./target.ts";
 export const origin = "http://relay.example";
 export const channel: DocumentId = documentId(new Uint8Array(8).fill(1));
 
-/** The fixtures that all runs share. */
+/** The fixtures that all batches share. */
 export interface Grounds {
   readonly space: NewSpace;
   readonly writeKey: SigningKey;
@@ -166,10 +166,10 @@ export class World {
   }
 
   /** Delivers in a microtask, so that handlers are never re-entered. */
-  later(run: () => void): void {
+  later(batch: () => void): void {
     queueMicrotask(() => {
       try {
-        run();
+        batch();
       } catch (error) {
         this.bug(error);
       }
@@ -196,7 +196,7 @@ export function checkBacklog(connection: Connection): void {
   for (const session of connection.sessions) {
     const { sentBytes, receivedBytes, wants, logs } = session.backlog;
     const isBounded =
-      sentBytes <= limits.windowBytes + limits.runBytesMax + 64 * limits.runEntriesMax &&
+      sentBytes <= limits.windowBytes + limits.batchBytesMax + 64 * limits.batchEntriesMax &&
       receivedBytes <= 3 * limits.windowBytes &&
       wants <= limits.wantsMax &&
       logs <= limits.logsEverMax + limits.logsMax + limits.rowsMax;

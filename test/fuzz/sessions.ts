@@ -14,7 +14,7 @@ import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { epochId, registerName, replicaId, type ReplicaId } from "@skein/shared/id/id.ts";
 import { branchIdOf } from "@skein/shared/log/branch.ts";
 import { chainHashes, labels, zeroHash } from "@skein/shared/log/chain.ts";
-import { type Entry, headMessage, lastSeq, type Run } from "@skein/shared/log/entry.ts";
+import { type Entry, headMessage, lastSeq, type Batch } from "@skein/shared/log/entry.ts";
 import { encodeRegister } from "@skein/shared/log/register.ts";
 import {
   registerBodyHash,
@@ -22,9 +22,9 @@ import {
   registerLabels,
 } from "@skein/shared/log/register-signature.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
-import { decodeFrame, encodeFrame, frameOfRun } from "@skein/shared/protocol/codec.ts";
+import { decodeFrame, encodeFrame, frameOfBatch } from "@skein/shared/protocol/codec.ts";
 import type { Frame } from "@skein/shared/protocol/messages.ts";
-import { encodeWhisper, whisperBodyHash } from "@skein/shared/protocol/whisper.ts";
+import { encodeEphemeral, ephemeralBodyHash } from "@skein/shared/protocol/ephemeral.ts";
 import type { Connection, Ending } from "@skein/shared/sync/connection.ts";
 import { Prng } from "@skein/shared/simulated/prng.ts";
 import { arbitraryFrames } from "../support/arbitrary-frames.ts";
@@ -126,14 +126,14 @@ async function record(grounds: Grounds, way: "up" | "down"): Promise<Input> {
   for (let turn = 0; turn < 4; turn++) {
     await write(busy, 2);
     const vector = new Map([[ben.replicaId, turn + 1]]);
-    ana.desk?.markRead({ kind: "read", document: channel }, vector);
-    ana.desk?.setProfile(`Ana ${turn}`);
-    ben.desk?.setProfile(`Ben ${turn}`);
+    ana.registerStore?.markRead({ kind: "read", document: channel }, vector);
+    ana.registerStore?.setProfile(`Ana ${turn}`);
+    ben.registerStore?.setProfile(`Ben ${turn}`);
     for (const session of ana.replica?.exchange.sessions ?? []) {
-      session.sendWhisper(grounds.ana.publicKey, whisper(world, ana.replicaId, turn + 1));
+      session.sendEphemeral(grounds.ana.publicKey, sendEphemeral(world, ana.replicaId, turn + 1));
     }
     for (const session of ben.replica?.exchange.sessions ?? []) {
-      session.sendWhisper(grounds.ben.publicKey, whisper(world, ben.replicaId, turn + 1));
+      session.sendEphemeral(grounds.ben.publicKey, sendEphemeral(world, ben.replicaId, turn + 1));
     }
     if (turn === 2) ana.replica?.exchange.compare();
     const codeHash = new Uint8Array(16).fill(turn);
@@ -159,9 +159,9 @@ const step = (control: number, frame: Uint8Array): Uint8Array =>
   concatBytes(Uint8Array.of(control), frame);
 
 /** Nobody can decrypt this message. Neither side tries until it has to. */
-function whisper(world: World, from: ReplicaId, counter: number, to?: ReplicaId): Uint8Array {
+function sendEphemeral(world: World, from: ReplicaId, counter: number, to?: ReplicaId): Uint8Array {
   const body = new Uint8Array(40).fill(counter);
-  return encodeWhisper({
+  return encodeEphemeral({
     suite: world.suite.id,
     space: world.grounds.space.tag,
     from,
@@ -169,7 +169,7 @@ function whisper(world: World, from: ReplicaId, counter: number, to?: ReplicaId)
     epoch: epochId(new Uint8Array(8).fill(5)),
     nonce: new Uint8Array(16).fill(6),
     counter,
-    bodyHash: whisperBodyHash(world.suite, body),
+    bodyHash: ephemeralBodyHash(world.suite, body),
     signature: new Uint8Array(64),
     body,
   });
@@ -350,18 +350,18 @@ async function spiceOf(grounds: Grounds, recorded: Input): Promise<readonly Uint
     add({ type: "branch", space: 0, publicKey, seq, hash, from: seq, base });
     add({ type: "alias", log: 1, space: 0, replica, epoch, publicKey });
   };
-  // Signed runs of Ana's log: single, batched, erased, empty, repeated and forked.
+  // Signed batches of Ana's log: single, batched, erased, empty, repeated and forked.
   for (let branch = 0; branch < 2; branch++) {
     let previous: Uint8Array = zeroHash;
     for (let first = 1; first < 60;) {
       const entries = someEntries(first, dice, epoch);
-      const run: Run = { replica: ana, first, entries, signature: new Uint8Array(64) };
+      const batch: Batch = { replica: ana, first, entries, signature: new Uint8Array(64) };
       const before = previous;
-      const hashes = chainHashes(world.suite, grounds.space.tag, run, previous);
+      const hashes = chainHashes(world.suite, grounds.space.tag, batch, previous);
       previous = hashes.at(-1) ?? previous;
-      const message = headMessage(grounds.space.tag, ana, lastSeq(run), previous);
+      const message = headMessage(grounds.space.tag, ana, lastSeq(batch), previous);
       const signature = await world.suite.sign(grounds.ana.secret, labels.head, message);
-      frames.push(frameOfRun(branch, epoch, { ...run, signature }));
+      frames.push(frameOfBatch(branch, epoch, { ...batch, signature }));
       // Also send the second version as a branch, whether or not it is a valid one.
       if (branch === 1) addBranch(first, hashes, before);
       first += entries.length;
@@ -394,8 +394,8 @@ async function spiceOf(grounds: Grounds, recorded: Input): Promise<readonly Uint
     add({ type: "register", space: 0, publicKey: grounds.ana.publicKey, register });
   }
   for (const to of [undefined, ana, ben, replicaId(new Uint8Array(16).fill(9))]) {
-    const words = whisper(world, ana, dice.between(1, 9), to);
-    add({ type: "whisper", space: 0, publicKey: grounds.ana.publicKey, whisper: words });
+    const words = sendEphemeral(world, ana, dice.between(1, 9), to);
+    add({ type: "ephemeral", space: 0, publicKey: grounds.ana.publicKey, ephemeral: words });
   }
   return frames;
 }
@@ -418,8 +418,8 @@ function someEntries(first: number, dice: Prng, epoch: Entry["epoch"]): Entry[] 
         ? { kind: "opens", nonce: dice.bytes(16) }
         : { kind: "continues", distance: dice.between(1, first + index - 1) },
     body: dice.chance(0.2)
-      ? { kind: "hollow", hash: dice.bytes(32), length: dice.pick([0, 16, 65_536]) }
-      : { kind: "sealed", sealed: dice.bytes(dice.pick([0, 1, 16, 50, 4_000])) },
+      ? { kind: "erased", hash: dice.bytes(32), length: dice.pick([0, 16, 65_536]) }
+      : { kind: "encrypted", encrypted: dice.bytes(dice.pick([0, 1, 16, 50, 4_000])) },
   }));
 }
 

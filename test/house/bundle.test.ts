@@ -25,7 +25,7 @@ beforeAll(() => {
 }, 120_000);
 
 const page = "index.html";
-const editor = "src/features/notes/editor/editor-view.tsx";
+const editor = "src/views/notes/editor/editor-view.tsx";
 
 /** The manifest lists a chunk of a group in vite.config.ts by its file name. */
 const groupNamed = (name: string): string =>
@@ -98,7 +98,7 @@ describe("before the first paint", () => {
     expect(lab).toBeDefined();
     expect([...shell]).not.toContain(lab);
     const traces = [
-      ["shared/src/simulated/toy-suite.ts", "two different things were sealed under nonce"],
+      ["shared/src/simulated/toy-suite.ts", "two different things were encrypted under nonce"],
       ["client/src/lab/presets.ts", "train enters a tunnel"],
     ] as const;
     for (const [source, trace] of traces) {

@@ -71,7 +71,7 @@ describe("an import is refused", () => {
     ["unknown folder", "shared/src/utils/a.ts", "export const a = 1;"],
     ["core → test suite", "shared/src/log/a.ts", 'import { x } from "./store.contract.ts";'],
     ["server → client", "server/src/main.ts", 'import "@skein/client/main.tsx";'],
-    ["server → crypto", "server/src/main.ts", 'import "@skein/shared/crypto/seal.ts";'],
+    ["server → crypto", "server/src/main.ts", 'import "@skein/shared/crypto/entry-cipher.ts";'],
     ["server → crdt", "server/src/main.ts", 'import type { X } from "@skein/shared/crdt/crdt.ts";'],
     ["client → server", "client/src/main.tsx", 'import { a } from "@skein/server/room.ts";'],
     ["client → test", "client/src/main.tsx", 'import { a } from "@skein/test/a.ts";'],
@@ -91,10 +91,12 @@ describe("an import is refused", () => {
   });
 
   it("when the server reaches encryption code through another module", () => {
-    const between = { "shared/src/sync/a.ts": 'import { open } from "../crypto/seal.ts";' };
+    const between = {
+      "shared/src/sync/a.ts": 'import { decrypt } from "../crypto/entry-cipher.ts";',
+    };
     const found = planted("server/src/main.ts", 'import "@skein/shared/sync/a.ts";', between);
     expect(found).toHaveLength(1);
-    expect(found[0]).toContain("shared/src/sync/a.ts imports shared/src/crypto/seal.ts");
+    expect(found[0]).toContain("shared/src/sync/a.ts imports shared/src/crypto/entry-cipher.ts");
   });
 });
 
@@ -123,7 +125,9 @@ describe("an import is allowed", () => {
   });
 
   it("when the server reaches only the types of encryption code through another module", () => {
-    const between = { "shared/src/sync/a.ts": 'import type { Seal } from "../crypto/seal.ts";' };
+    const between = {
+      "shared/src/sync/a.ts": 'import type { Cipher } from "../crypto/entry-cipher.ts";',
+    };
     expect(planted("server/src/main.ts", 'import "@skein/shared/sync/a.ts";', between)).toEqual([]);
   });
 });

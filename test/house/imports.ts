@@ -49,7 +49,7 @@ export const sharedApp =
   /^(shared\/src\/((catalog|note|chat|read-models|simulated)\/|crdt\/(engine\/automerge-|op\/(amendment|channel|erasure|expiry)\.))|@automerge\/)/;
 
 /** Code for plaintext, which the relay must not import even indirectly. */
-const sealed = ["shared/src/crypto/", "shared/src/crdt/"];
+const encrypted = ["shared/src/crypto/", "shared/src/crdt/"];
 
 /** The app's runtime in Node. */
 const headless = /^client\/src\/(node|sdk|headless)\//;
@@ -130,7 +130,7 @@ function wrongWith(
   const isSimulated = path.startsWith(lab) || path.startsWith(simulated);
   if (target.startsWith(simulated) && !isSimulated) return "its ciphers keep nothing secret";
   if (from === "shared") return orderWrong(path, target);
-  if (from === "server" && to === "shared") return seesSealed(target, typeOnly, sources);
+  if (from === "server" && to === "shared") return seesEncrypted(target, typeOnly, sources);
   return undefined;
 }
 
@@ -163,15 +163,15 @@ function orderWrong(path: string, target: string): string | undefined {
 }
 
 /** Follows runtime imports transitively. Type imports give the relay no access. */
-function seesSealed(target: string, typeOnly: boolean, sources: Sources): string | undefined {
-  if (sealed.some((folder) => target.startsWith(folder))) return "the relay is blind";
+function seesEncrypted(target: string, typeOnly: boolean, sources: Sources): string | undefined {
+  if (encrypted.some((folder) => target.startsWith(folder))) return "the relay is blind";
   if (typeOnly) return undefined;
   const seen = new Set([target]);
   for (const module of seen) {
     for (const next of importsOf(sources.get(module) ?? "")) {
       const path = next.typeOnly ? undefined : resolve(module, next.specifier);
       if (path === undefined) continue;
-      if (sealed.some((folder) => path.startsWith(folder))) {
+      if (encrypted.some((folder) => path.startsWith(folder))) {
         return `the relay is blind, and ${module} imports ${path}`;
       }
       seen.add(path);

@@ -25,7 +25,7 @@ const order: readonly string[] = [
   "client/src/runtime",
   ...within("client/src", "node sdk ui"),
   ...within(
-    "client/src/features",
+    "client/src/views",
     `common calls reminders unread channels files safety events lists chat invites notes comments history mentions tasks agenda devices
      presence lock import export sync settings spaces find`,
   ),
@@ -46,7 +46,7 @@ const boundaries: readonly (readonly [from: RegExp, to: RegExp, reason: string])
     "ui knows no spaces",
   ],
   [
-    /^client\/src\/features\//,
+    /^client\/src\/views\//,
     /^client\/src\/((engine|runtime)\/(?!api\/|.*api\.ts$|(engine|space)\.ts$)|storage\/|transport\/)/,
     "views reach the engine and its features through their APIs",
   ],

@@ -4,7 +4,7 @@
  * app's own comparison and on every tab's screen. It prints a timeline and a result, and exits with
  * 1 on failure.
  *
- *   pnpm lab [--tabs 6] [--devices 3] [--minutes 5] [--seed 1] [--fleet]
+ *   pnpm lab [--tabs 6] [--devices 3] [--minutes 5] [--seed 1] [--cluster]
  *            [--plant tampering | catching-up]
  *
  * The seed determines the actions. Their results also depend on the machine's speed.
@@ -29,7 +29,7 @@ const { values } = parseArgs({
     devices: { type: "string", default: "3" },
     minutes: { type: "string", default: "5" },
     seed: { type: "string", default: "1" },
-    fleet: { type: "boolean", default: false },
+    cluster: { type: "boolean", default: false },
     plant: { type: "string" },
   },
 });
@@ -63,7 +63,7 @@ async function main(): Promise<number> {
   let relays: Relays | undefined;
   let browser: Browser | undefined;
   try {
-    relays = await startRelays(values.fleet, app?.folder);
+    relays = await startRelays(values.cluster, app?.folder);
     browser = await chromium.launch({ ...headlessLaunchOptions(), headless: true });
     const complaints = await run(settings, relays, browser);
     for (const complaint of complaints) say(complaint);

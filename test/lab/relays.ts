@@ -1,6 +1,6 @@
 /** The relays for `pnpm lab`: a single one or a cluster of three. One of them can be killed. */
 import { RelayProcess } from "../browser/harness/relay-process.ts";
-import { Fleet } from "../support/fleet.ts";
+import { Cluster } from "../support/relay-cluster.ts";
 
 export interface Relays {
   readonly origin: string;
@@ -10,9 +10,9 @@ export interface Relays {
 }
 
 /** @param appFolder Overrides the default build of the app. */
-export async function startRelays(isFleet: boolean, appFolder?: string): Promise<Relays> {
+export async function startRelays(isCluster: boolean, appFolder?: string): Promise<Relays> {
   const settings = appFolder === undefined ? {} : { SKEIN_APP: appFolder };
-  return isFleet ? threeRelays(await Fleet.start({ settings })) : oneRelay(settings);
+  return isCluster ? threeRelays(await Cluster.start({ settings })) : oneRelay(settings);
 }
 
 async function oneRelay(settings: Readonly<Record<string, string>>): Promise<Relays> {
@@ -27,15 +27,15 @@ async function oneRelay(settings: Readonly<Record<string, string>>): Promise<Rel
   };
 }
 
-function threeRelays(fleet: Fleet): Relays {
+function threeRelays(cluster: Cluster): Relays {
   let turn = 0;
   return {
-    origin: fleet.address,
+    origin: cluster.address,
     kill: async () => {
-      const relay = fleet.relays[turn++ % fleet.relays.length];
+      const relay = cluster.relays[turn++ % cluster.relays.length];
       await relay?.stop("SIGKILL");
       return async () => relay?.start();
     },
-    remove: () => fleet.stop(),
+    remove: () => cluster.stop(),
   };
 }

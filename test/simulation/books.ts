@@ -20,7 +20,7 @@ import { stores } from "@skein/shared/device/stores.ts";
 import type { TailUpdate } from "@skein/shared/device/tail-rows.ts";
 import type { WriterPosition } from "@skein/shared/device/writer.ts";
 import { documentId, type DocumentId, type ReplicaId } from "@skein/shared/id/id.ts";
-import { runEntriesMax } from "@skein/shared/log/entry.ts";
+import { batchEntriesMax } from "@skein/shared/log/entry.ts";
 import { decodeNoteUpdate, encodeNoteUpdate } from "@skein/shared/crdt/engine/note-operation.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
@@ -39,7 +39,7 @@ export const note: DocumentId = documentId(new Uint8Array(8).fill(0xd0));
 export const catalog: DocumentId = documentId(new Uint8Array(8).fill(0xca));
 
 /** The older app version does not understand note updates. */
-export const olderModelOf: ModelOf = (kind) => (kind === updateKind ? "parked" : modelOf(kind));
+export const olderModelOf: ModelOf = (kind) => (kind === updateKind ? "deferred" : modelOf(kind));
 
 const clockKind = 0x02;
 const changeKind = 0x20;
@@ -87,7 +87,7 @@ interface Shown extends Rows {
   readonly pending: Set<string>;
   beforeSnapshot: VersionVector;
   /** The keys of operations that wait for an app version that understands them. */
-  readonly parked: Set<string>;
+  readonly deferred: Set<string>;
   /** Set when all entries are reapplied. A frozen leader may still report earlier ones. */
   tellsAgain: boolean;
   /** Set once a snapshot is installed, after which updates are not numbered from the start. */
@@ -105,7 +105,7 @@ const attemptsAMinuteMax = 60;
 /** Per tab. A timer that fires every 10 ms for a second is a busy loop. */
 const alarmsASecondMax = 100;
 /** The most entries of one log that are read ahead of delivery: the threshold plus one full run. */
-const aheadMax = 2 * limits.runEntriesMax;
+const aheadMax = 2 * limits.batchEntriesMax;
 
 export class Books {
   /** The writes that are committed on their author's device, and so shown as waiting. */
@@ -126,7 +126,7 @@ export class Books {
   >();
   readonly #peers = new WeakMap<Connection, SimDevice>();
   readonly #attempts = new Map<string, Attempts>();
-  readonly #whispers = new Set<string>();
+  readonly #ephemerals = new Set<string>();
   #hasForked = false;
   /** The replica that forks deliberately. Its logs are checked only for final agreement. */
   #mistrusted: ReplicaId | undefined;
@@ -187,7 +187,7 @@ export class Books {
       appliedEver: new Map(),
       pending: new Set(),
       beforeSnapshot: new Map(),
-      parked: new Set(),
+      deferred: new Set(),
       tellsAgain: false,
       isInstalled: false,
       messages: 0,
@@ -370,14 +370,14 @@ export class Books {
         shown.updates = (value as { last: number }).last;
       } else if (store === stores.documents && document === catalog) {
         shown.changes = (value as { last: number }).last;
-      } else if (store === stores.parked) {
+      } else if (store === stores.deferred) {
         const name = (key as readonly string[]).join(" ");
         if (value === undefined) {
-          shown.parked.delete(name);
-          this.#ground.fire("parked operation replayed");
+          shown.deferred.delete(name);
+          this.#ground.fire("deferred operation replayed");
         } else {
-          shown.parked.add(name);
-          this.#ground.fire("operation parked");
+          shown.deferred.add(name);
+          this.#ground.fire("operation deferred");
         }
       } else if (store === stores.pending) {
         const name = (key as readonly string[]).slice(1).join(" ");
@@ -450,7 +450,7 @@ export class Books {
   async #readBack(device: SimDevice): Promise<void> {
     const shown = this.#shownBy(device);
     const { tag } = this.#ground.space;
-    const scope = [stores.applied, stores.channels, stores.documents, stores.parked];
+    const scope = [stores.applied, stores.channels, stores.documents, stores.deferred];
     await device.disk.inspect().read(scope, async (tx) => {
       const state = (await tx.get(stores.applied, tag)) as AppliedState | undefined;
       const counts = (await tx.get(stores.channels, [tag, channel])) as
@@ -466,9 +466,9 @@ export class Books {
       shown.messages = counts?.count ?? 0;
       shown.updates = await lastOf(note);
       shown.changes = await lastOf(catalog);
-      shown.parked.clear();
-      for (const { key } of await tx.range(stores.parked, beginningWith(tag))) {
-        shown.parked.add((key as readonly string[]).join(" "));
+      shown.deferred.clear();
+      for (const { key } of await tx.range(stores.deferred, beginningWith(tag))) {
+        shown.deferred.add((key as readonly string[]).join(" "));
       }
     });
     for (const [replica, toldOf] of shown.told) {
@@ -649,19 +649,19 @@ export class Books {
     return this.#devices.get(replica)?.isRestored === true;
   }
 
-  whisper(from: ReplicaId, text: string): void {
-    this.#whispers.add(`${from} ${text}`);
+  sendEphemeral(from: ReplicaId, text: string): void {
+    this.#ephemerals.add(`${from} ${text}`);
   }
 
   heard(tab: SimTab, from: ReplicaId, text: string): void {
     const name = `${from} ${text}`;
-    if (!this.#whispers.has(name)) this.#ground.violated(`nobody whispered ${text}`);
+    if (!this.#ephemerals.has(name)) this.#ground.violated(`nobody sent ${text}`);
     // Two copies of one replica may send the same message.
     if (tab.heard.has(name) && !this.#hasForked) {
       this.#ground.violated(`device ${tab.device.index} heard ${text} twice`);
     }
     tab.heard.add(name);
-    this.#ground.fire("whisper heard");
+    this.#ground.fire("ephemeral message heard");
   }
 
   // Other checks
@@ -743,7 +743,8 @@ export class Books {
     const isExact =
       isCounted &&
       (shown.isInstalled ||
-        (shown.updates + shown.parked.size === should.updates && shown.changes === should.changes));
+        (shown.updates + shown.deferred.size === should.updates &&
+          shown.changes === should.changes));
     if (isExact) return;
     this.#ground.violated(
       `device ${device.index} shows ${inWords(shown)}, applied are ${inWords(should)}`,
@@ -878,4 +879,4 @@ function partOf(kind: number, payload: Uint8Array, nonceAt: NonceAt): string | u
 }
 
 /** A run may start while the window has any room. It adds its bodies and 64 bytes per entry. */
-const sentBytesMax = limits.windowBytes + limits.runBytesMax + 64 * runEntriesMax;
+const sentBytesMax = limits.windowBytes + limits.batchBytesMax + 64 * batchEntriesMax;

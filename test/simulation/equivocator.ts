@@ -8,18 +8,18 @@ import { Keyring } from "@skein/shared/crypto/keyring.ts";
 import type { SigningPair } from "@skein/shared/crypto/suite.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { chainHashes, labels, zeroHash } from "@skein/shared/log/chain.ts";
-import { type Entry, headMessage, type Run } from "@skein/shared/log/entry.ts";
+import { type Entry, headMessage, type Batch } from "@skein/shared/log/entry.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
-import { frameOfRun } from "@skein/shared/protocol/codec.ts";
+import { frameOfBatch } from "@skein/shared/protocol/codec.ts";
 import type { Frame } from "@skein/shared/protocol/messages.ts";
 import type { Ground } from "./ground.ts";
 import { Prng } from "@skein/shared/simulated/prng.ts";
 import type { SimRelay } from "./sim-relay.ts";
 import { Stranger } from "./stranger.ts";
 
-/** A signed run of one entry, which no device can decrypt. */
+/** A signed batch of one entry, which no device can decrypt. */
 interface Signed {
-  readonly run: Run;
+  readonly batch: Batch;
   readonly hash: Uint8Array;
 }
 
@@ -66,20 +66,20 @@ export class Equivocator {
       seq === 1
         ? { kind: "opens", nonce: dice.bytes(16) }
         : { kind: "continues", distance: seq - 1 };
-    const body: Entry["body"] = { kind: "sealed", sealed: dice.bytes(80) };
+    const body: Entry["body"] = { kind: "encrypted", encrypted: dice.bytes(80) };
     const epoch = new Keyring(suite, space.tag, space.contentKey).current;
     const entry: Entry = { epoch, writer, body };
-    const run: Run = {
+    const batch: Batch = {
       replica: this.replica,
       first: seq,
       entries: [entry],
       signature: new Uint8Array(64),
     };
     const before = story[seq - 2]?.hash ?? zeroHash;
-    const [hash = zeroHash] = chainHashes(suite, space.tag, run, before);
+    const [hash = zeroHash] = chainHashes(suite, space.tag, batch, before);
     const message = headMessage(space.tag, this.replica, seq, hash);
     const signature = await suite.sign(this.#pair.secret, labels.head, message);
-    story.push({ run: { ...run, signature }, hash });
+    story.push({ batch: { ...batch, signature }, hash });
   }
 }
 
@@ -158,9 +158,9 @@ class Liar extends Stranger {
 
   #tell(first: number, last: number): void {
     const end = Math.min(last, first + answeredMax - 1);
-    for (const { run } of this.#story.slice(first - 1, end)) {
-      if (this.#spoils.chance(0.2)) this.#tellSpoilt(run);
-      else this.send(frameOfRun(0, this.epoch, run));
+    for (const { batch } of this.#story.slice(first - 1, end)) {
+      if (this.#spoils.chance(0.2)) this.#tellSpoilt(batch);
+      else this.send(frameOfBatch(0, this.epoch, batch));
     }
   }
 
@@ -168,11 +168,11 @@ class Liar extends Stranger {
    * Sends its entries with a wrong signature. Sometimes it then resends them, or sends a later
    * entry that covers them.
    */
-  #tellSpoilt(run: Run): void {
-    const signature = run.signature.slice();
+  #tellSpoilt(batch: Batch): void {
+    const signature = batch.signature.slice();
     signature[this.#spoils.between(0, 63)] = this.#spoils.between(0, 255);
-    this.send(frameOfRun(0, this.epoch, { ...run, signature }));
+    this.send(frameOfBatch(0, this.epoch, { ...batch, signature }));
     this.ground.struck("wrong signature of a proven key");
-    if (this.#spoils.chance(0.5)) this.send(frameOfRun(0, this.epoch, run));
+    if (this.#spoils.chance(0.5)) this.send(frameOfBatch(0, this.epoch, batch));
   }
 }

@@ -7,7 +7,7 @@ import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
 import { seedBytes } from "@skein/shared/crypto/access-keys.ts";
 import type { Suite } from "@skein/shared/crypto/suite.ts";
-import { encodeWhisperContent } from "@skein/shared/gossip/whisper-content.ts";
+import { encodeEphemeralContent } from "@skein/shared/gossip/ephemeral-content.ts";
 import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import { lamportLimitAfter, lamportMax } from "@skein/shared/log/plain.ts";
 import { parseAccessCertificate } from "@skein/shared/protocol/access-certificate.ts";
@@ -31,10 +31,10 @@ import {
   newKeys,
   type NewKeys,
   saltOf,
-  sealGrants,
-  sealRotation,
+  encryptGrants,
+  encryptRotation,
 } from "@skein/shared/space/rotation.ts";
-import { encodeUnheardWord } from "@skein/shared/space/unheard-word.ts";
+import { encodeUnheardRuling } from "@skein/shared/space/unheard-ruling.ts";
 import type { HeldKeys } from "./sim-keys.ts";
 import { firstAndNewest } from "@skein/client/engine/core/key-record.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
@@ -62,7 +62,7 @@ export class Forger {
    * A membership operation that ignores its author's role. It names any member, or claims another's
    * link.
    */
-  word(members: readonly MemberId[], { invites }: Membership): RawOperation {
+  writeRuling(members: readonly MemberId[], { invites }: Membership): RawOperation {
     const { dice } = this;
     const whom = dice.pick(members);
     const operations: MembershipOperation[] = [
@@ -81,7 +81,7 @@ export class Forger {
     const { certificates, keys } = await this.#change(held);
     const share = this.dice.pick([0, 0.5, 1]);
     const recipients = staying(membership).filter(() => this.dice.chance(share));
-    const grants = await sealGrants(this.#suite, this.#space, keys, recipients);
+    const grants = await encryptGrants(this.#suite, this.#space, keys, recipients);
     const certificate = certificates.at(-1) ?? new Uint8Array();
     const operation = { kind: membershipKinds.epoch, payload: encodeEpoch(certificate, grants) };
     return { operation, certificate, contentKey: keys.contentKey };
@@ -97,43 +97,43 @@ export class Forger {
     const keys = await newKeys(this.#suite, dice, before, false);
     const previous = dice.bytes(32);
     const certificate = encodeAccessCertificate({ ...parsed(keys.certificates[0]), previous });
-    const grants = await sealGrants(this.#suite, this.#space, keys, staying(membership));
+    const grants = await encryptGrants(this.#suite, this.#space, keys, staying(membership));
     const operation = { kind: membershipKinds.epoch, payload: encodeEpoch(certificate, grants) };
     return { operation, contentKey: keys.contentKey };
   }
 
   /** A rotation command for a relay. */
-  async order(held: HeldKeys, membership: Membership): Promise<readonly Uint8Array[]> {
+  async command(held: HeldKeys, membership: Membership): Promise<readonly Uint8Array[]> {
     const { certificates, keys } = await this.#change(held);
     const [before = new Uint8Array()] = held.contentKeys;
-    const grants = await sealGrants(this.#suite, this.#space, keys, staying(membership));
+    const grants = await encryptGrants(this.#suite, this.#space, keys, staying(membership));
     const gone = this.dice.chance(0.5) ? [] : [...membership.members.keys()];
     const by = { certificates, admin: this.#adminOf(held) };
     const handed = { grants, gone, older: [] };
-    return sealRotation(this.#suite, this.dice, this.#space, before, by, handed);
+    return encryptRotation(this.#suite, this.dice, this.#space, before, by, handed);
   }
 
   /** A key request with the attacker's introduction, and rulings that are in no log. */
-  plea(
+  keyRequest(
     { certificates, contentKeys }: HeldKeys,
     admission: readonly RawOperation[],
     members: readonly MemberId[],
   ): Uint8Array {
     const { dice } = this;
     const held = certificates.filter((each) => contentKeyOf(this.#suite, each, contentKeys));
-    const words = members.map((member) =>
-      encodeUnheardWord({
+    const rulings = members.map((member) =>
+      encodeUnheardRuling({
         seq: dice.pick([1, 2, 1_000]),
         lamport: dice.pick([1, 1_000, lamportMax]),
         operations: [{ kind: "remove", member, cut: [] } as const].map(encodeMembershipOperation),
       }),
     );
-    return encodeWhisperContent({
-      kind: "plea",
+    return encodeEphemeralContent({
+      kind: "keyRequest",
       certificates: firstAndNewest(held, limits.certificatesMax)
         .toReversed()
         .map((each) => certificateHash(this.#suite, parsed(each))),
-      operations: [...admission, ...words],
+      operations: [...admission, ...rulings],
     });
   }
 

@@ -11,8 +11,8 @@ import {
 } from "@skein/client/engine/members/retirement-delivery.ts";
 import type { RelayStore } from "@skein/server/store/store.ts";
 import { Keyring } from "@skein/shared/crypto/keyring.ts";
-import { sealEntry } from "@skein/shared/crypto/seal.ts";
-import { sealRegister } from "@skein/shared/crypto/seal-register.ts";
+import { encryptEntry } from "@skein/shared/crypto/entry-cipher.ts";
+import { encryptRegister } from "@skein/shared/crypto/encrypt-register.ts";
 import { DeviceLog } from "@skein/shared/device/device-log.ts";
 import { WithholdingView } from "@skein/shared/device/withholding-view.ts";
 import { idBytes, registerName, type ReplicaId } from "@skein/shared/id/id.ts";
@@ -20,7 +20,7 @@ import { zeroHash } from "@skein/shared/log/chain.ts";
 import { clockKind } from "@skein/shared/log/plain.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
 import { RetiredReplicas } from "@skein/shared/protocol/retirement.ts";
-import type { LogStore, StoredRegister, VerifiedRun } from "@skein/shared/log/store.ts";
+import type { LogStore, StoredRegister, VerifiedBatch } from "@skein/shared/log/store.ts";
 import type { Replica } from "@skein/shared/replica.ts";
 import { newKeys } from "@skein/shared/space/rotation.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
@@ -37,7 +37,7 @@ const retiredName = registerName(new Uint8Array(idBytes.register).fill(2));
 
 export class FormerMembers {
   readonly #ground: Ground;
-  readonly #runs: VerifiedRun[] = [];
+  readonly #batches: VerifiedBatch[] = [];
   readonly #registers: StoredRegister[] = [];
   #retired = new RetiredReplicas([]);
 
@@ -50,14 +50,14 @@ export class FormerMembers {
   }
 
   hashOf(replica: ReplicaId, seq: number): Uint8Array | undefined {
-    return this.#runs.find((run) => run.replica === replica)?.hashes[seq - 1];
+    return this.#batches.find((batch) => batch.replica === replica)?.hashes[seq - 1];
   }
 
   /** Writes their data, and rotates the access keys, as their removal would have. */
   async create(count: number): Promise<void> {
     const { suite, dice, space } = this.#ground;
     for (let made = 0; made < count; made++) await this.#addMember();
-    const replicas = this.#runs.map(({ replica }) => replica);
+    const replicas = this.#batches.map(({ replica }) => replica);
     this.#retired = new RetiredReplicas([{ scope: "all other", names: [keptName], replicas }]);
     const before = { certificate: space.certificate, admin: space.seeds.admin };
     const { certificates, seeds } = await newKeys(suite, dice, before, false);
@@ -69,21 +69,21 @@ export class FormerMembers {
     const { publicKey, secret } = await suite.newSigningPair();
     const replica = replicaIdOf(suite, publicKey);
     const keyring = new Keyring(suite, space.tag, space.contentKey);
-    const sealer = { keyring, space: space.tag, replica, publicKey, secret };
+    const encryptor = { keyring, space: space.tag, replica, publicKey, secret };
     const nonce = dice.bytes(16);
     const operations = [{ kind: clockKind, payload: Uint8Array.of(1) }];
-    const { entry, hash, signature } = await sealEntry(sealer, {
+    const { entry, hash, signature } = await encryptEntry(encryptor, {
       seq: 1,
       previous: zeroHash,
       writer: { kind: "opens", nonce },
       nonce,
       plain: { deps: [], lamport: 1, document: channel, operations },
     });
-    const run = { replica, first: 1, entries: [entry], signature };
-    this.#runs.push({ ...run, publicKey, previous: zeroHash, hashes: [hash] });
+    const batch = { replica, first: 1, entries: [entry], signature };
+    this.#batches.push({ ...batch, publicKey, previous: zeroHash, hashes: [hash] });
     for (const name of [keptName, retiredName]) {
       const draft = { name, number: 1, nonce: dice.bytes(12), plain: dice.bytes(8) };
-      this.#registers.push(await sealRegister(sealer, draft));
+      this.#registers.push(await encryptRegister(encryptor, draft));
     }
   }
 
@@ -103,7 +103,7 @@ export class FormerMembers {
   }
 
   async #copyTo(store: Pick<LogStore, "append" | "putRegisters">): Promise<void> {
-    await store.append(this.#ground.space.tag, this.#runs);
+    await store.append(this.#ground.space.tag, this.#batches);
     await store.putRegisters(this.#ground.space.tag, this.#registers);
   }
 
@@ -159,10 +159,10 @@ export class FormerMembers {
 
 function schedulerOn(actor: SimTab["actor"]): Scheduler {
   return new Scheduler({
-    after(delayMs, run) {
+    after(delayMs, batch) {
       let isCancelled = false;
       actor.after(delayMs, () => {
-        if (!isCancelled) run();
+        if (!isCancelled) batch();
       });
       return () => (isCancelled = true);
     },

@@ -117,13 +117,13 @@ describe("a relay that stalls for eight seconds", () => {
     "causes no traffic surge, and almost no device appears offline, seed %i",
     (seed) => {
       const count = 100;
-      const { goneMost, whispersAfter, whispersMost } = stall(
+      const { goneMost, ephemeralsAfter, ephemeralsMost } = stall(
         { seed, count, loss: 0, perSecond: 4 * count },
         8,
       );
       expect(goneMost).toBeLessThan(0.01);
-      expect(whispersMost).toBeLessThan(8);
-      expect(whispersAfter).toBeLessThan(2.5);
+      expect(ephemeralsMost).toBeLessThan(8);
+      expect(ephemeralsAfter).toBeLessThan(2.5);
     },
   );
 });

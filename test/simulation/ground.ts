@@ -74,8 +74,8 @@ export class Ground {
       ...suite,
       verify: (...args) => late(suite.verify(...args)),
       sign: (...args) => late(suite.sign(...args)),
-      seal: (...args) => late(suite.seal(...args)),
-      open: (...args) => late(suite.open(...args)),
+      encrypt: (...args) => late(suite.encrypt(...args)),
+      decrypt: (...args) => late(suite.decrypt(...args)),
     };
   }
 

@@ -4,11 +4,11 @@
  * is stored. Half of the attacks need no key, and half use a member's keys.
  */
 import type { SigningPair } from "@skein/shared/crypto/suite.ts";
-import { frameOfRun } from "@skein/shared/protocol/codec.ts";
+import { frameOfBatch } from "@skein/shared/protocol/codec.ts";
 import { type Code, codes } from "@skein/shared/protocol/codes.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import type { Frame, HeadRow, Mode } from "@skein/shared/protocol/messages.ts";
-import { encodeWhisper, whisperBodyHash } from "@skein/shared/protocol/whisper.ts";
+import { encodeEphemeral, ephemeralBodyHash } from "@skein/shared/protocol/ephemeral.ts";
 import type { Ending } from "@skein/shared/sync/connection.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { Ground } from "./ground.ts";
@@ -30,7 +30,7 @@ export const attackNames = [
   "unannounced log",
   "truncated entry",
   "forged register of another",
-  "whisper in another's name",
+  "ephemeral message in another's name",
   "false acknowledgement",
   "reader that writes",
 ] as const;
@@ -91,7 +91,7 @@ const attacks: Readonly<Record<AttackName, Attack>> = {
     codes: [codes.entryRefused],
     begin: (party) => {
       party.announce(0, party.replica, party.pair.publicKey);
-      party.send(frameOfRun(0, party.epoch, party.run(party.replica, 1)));
+      party.send(frameOfBatch(0, party.epoch, party.batch(party.replica, 1)));
     },
   },
   "forged entry of another": {
@@ -103,7 +103,7 @@ const attacks: Readonly<Record<AttackName, Attack>> = {
       if (head === undefined) return party.begin("forged entry");
       party.say({ type: "heads", space: 0, since: new Uint8Array(16), heads: party.heads });
       party.announce(0, head.replica, party.keyOf(head.replica));
-      party.send(frameOfRun(0, party.epoch, party.run(head.replica, head.to + 1)));
+      party.send(frameOfBatch(0, party.epoch, party.batch(head.replica, head.to + 1)));
     },
   },
   "another's log under its own key": {
@@ -114,14 +114,14 @@ const attacks: Readonly<Record<AttackName, Attack>> = {
   "unannounced log": {
     key: "write",
     codes: [codes.outOfTurn],
-    begin: (party) => party.send(frameOfRun(7, party.epoch, party.run(party.replica, 1))),
+    begin: (party) => party.send(frameOfBatch(7, party.epoch, party.batch(party.replica, 1))),
   },
   "truncated entry": {
     key: "write",
     codes: [codes.malformed],
     begin: (party) => {
       party.announce(0, party.replica, party.pair.publicKey);
-      const frame = frameOfRun(0, party.epoch, party.run(party.replica, 1));
+      const frame = frameOfBatch(0, party.epoch, party.batch(party.replica, 1));
       party.send(frame.subarray(0, party.dice.between(2, frame.length - 1)));
     },
   },
@@ -138,12 +138,12 @@ const attacks: Readonly<Record<AttackName, Attack>> = {
       party.say({ type: "register", space: 0, publicKey: register.publicKey, register: forged });
     },
   },
-  "whisper in another's name": {
+  "ephemeral message in another's name": {
     key: "write",
     codes: [codes.forbidden],
     begin: (party) => {
-      const whisper = party.whisper(party.victim.replica);
-      party.say({ type: "whisper", space: 0, publicKey: party.victim.pair.publicKey, whisper });
+      const ephemeral = party.sendEphemeral(party.victim.replica);
+      party.say({ type: "ephemeral", space: 0, publicKey: party.victim.pair.publicKey, ephemeral });
     },
   },
   "false acknowledgement": {
@@ -156,7 +156,7 @@ const attacks: Readonly<Record<AttackName, Attack>> = {
     codes: [codes.forbidden],
     begin: (party) => {
       party.announce(0, party.replica, party.pair.publicKey);
-      party.send(frameOfRun(0, party.epoch, party.run(party.replica, 1)));
+      party.send(frameOfBatch(0, party.epoch, party.batch(party.replica, 1)));
     },
   },
 };
@@ -194,8 +194,8 @@ class HostileParty extends Stranger {
     void attacks[name].begin(this);
   }
 
-  /** A run of one entry without a valid signature. */
-  run(replica: ReplicaId, first: number): Parameters<typeof frameOfRun>[2] {
+  /** A batch of one entry without a valid signature. */
+  batch(replica: ReplicaId, first: number): Parameters<typeof frameOfBatch>[2] {
     return {
       replica,
       first,
@@ -203,17 +203,17 @@ class HostileParty extends Stranger {
         {
           epoch: this.epoch,
           writer: { kind: "opens", nonce: this.bytes(16) },
-          body: { kind: "sealed", sealed: this.bytes(80) },
+          body: { kind: "encrypted", encrypted: this.bytes(80) },
         },
       ],
       signature: this.bytes(64),
     };
   }
 
-  whisper(from: ReplicaId): Uint8Array {
+  sendEphemeral(from: ReplicaId): Uint8Array {
     const { suite } = this.ground;
     const body = this.bytes(40);
-    return encodeWhisper({
+    return encodeEphemeral({
       suite: suite.id,
       space: this.space.tag,
       from,
@@ -221,7 +221,7 @@ class HostileParty extends Stranger {
       epoch: this.epoch,
       nonce: this.bytes(16),
       counter: 1,
-      bodyHash: whisperBodyHash(suite, body),
+      bodyHash: ephemeralBodyHash(suite, body),
       signature: this.bytes(64),
       body,
     });

@@ -8,7 +8,11 @@ import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
 import type { Role } from "@skein/shared/crypto/access-keys.ts";
 import { deviceIdOf, type Identity, publicKeysOf } from "@skein/shared/crypto/identity.ts";
 import type { SigningPair } from "@skein/shared/crypto/suite.ts";
-import { type DeliveredEntry, Delivery, type OpenedEntry } from "@skein/shared/device/delivery.ts";
+import {
+  type DeliveredEntry,
+  Delivery,
+  type DecryptedEntry,
+} from "@skein/shared/device/delivery.ts";
 import {
   type DeviceId,
   type DocumentId,
@@ -139,7 +143,7 @@ export class Device {
       admission: () => (world.logs.get(replica)?.[0]?.plain?.operations ?? []).slice(0, 2),
       supposing: this.gate.supposing.bind(this.gate),
       sentTo: () => world.atRelay.get(replica) ?? 0,
-      forgedPlea: (keys: HeldKeys) => this.#forgedPlea(keys),
+      forgedKeyRequest: (keys: HeldKeys) => this.#forgedKeyRequest(keys),
       reconsider: () => void this.#takeIn(),
       isLevel: () => this.#isLevel,
       hasStrangers: () => this.#hasStrangers,
@@ -164,7 +168,7 @@ export class Device {
   get lacking(): ReadonlyMap<ReplicaId, string> {
     const lacking = [...this.#held].flatMap(([log, held]) => {
       const next = this.#opened(log, held) + 1;
-      const key = this.#world.sealedUnder.get(nameOf({ replica: log, seq: next }));
+      const key = this.#world.encryptedUnder.get(nameOf({ replica: log, seq: next }));
       if (next > held || key === undefined) return [];
       return [[log, key] as const];
     });
@@ -190,7 +194,7 @@ export class Device {
     return this.#me?.hasLeft === false;
   }
 
-  get hasLeftByWord(): boolean {
+  get hasLeftByRuling(): boolean {
     return this.#me?.hasLeft === true && this.#me.removedBy === undefined;
   }
 
@@ -306,7 +310,7 @@ export class Device {
     if (this.#me?.role === "owner" && this.isHere)
       await passBound(
         () => this.gate.membership,
-        (filler) => this.word(filler),
+        (filler) => this.writeRuling(filler),
       );
     const { membership } = this.gate;
     const { member } = this.person;
@@ -408,7 +412,7 @@ export class Device {
     if (what < 0.2) await this.#write({ lamport });
     else if (what < 0.5 || !hasKeys) {
       const past = forger.dice.chance(0.5) ? { lamport } : {};
-      await this.#append(document, [forger.word(members, membership)], past);
+      await this.#append(document, [forger.writeRuling(members, membership)], past);
     } else if (what < 0.8) {
       const { operation, certificate, contentKey } = await forger.epoch(held, membership);
       this.#world.forged(certificate, this.person.member);
@@ -416,7 +420,8 @@ export class Device {
       await this.#append(document, [operation]);
     } else if (!(await relay.isNewest(held))) {
       // A holder of the newest owner keys can lock everyone out (docs/security.md).
-      for (const order of await forger.order(held, membership)) await this.keys.order(order);
+      for (const command of await forger.command(held, membership))
+        await this.keys.command(command);
     }
   }
 
@@ -434,19 +439,19 @@ export class Device {
       const { operation, contentKey } = await forger.rootless(this.keys.held, membership);
       await this.#append(document, [operation]);
       // Without a relay, devices trust an owner's announcement (signed-epochs.ts).
-      this.#world.onOwnersWord.set(toHex(contentKey), this.person.member);
+      this.#world.onOwnersRuling.set(toHex(contentKey), this.person.member);
     } else {
       const { replica } = forger.dice.pick(devices);
       await this.#write({ deps: [{ replica: prefixOf(replica), seq: 1_000_000 }] });
     }
   }
 
-  #forgedPlea(held: HeldKeys): Uint8Array | undefined {
+  #forgedKeyRequest(held: HeldKeys): Uint8Array | undefined {
     const { forger, people, fault, logs } = this.#world;
     if (fault.forges !== true || !this.person.cheats || forger.dice.chance(0.3)) return undefined;
     const admission = logs.get(this.replica)?.[0]?.plain?.operations.slice(0, 2) ?? [];
     const others = people.map(({ member }) => member).filter((each) => each !== this.person.member);
-    return forger.plea(held, admission, others);
+    return forger.keyRequest(held, admission, others);
   }
 
   /** Writes any due `seen` or `close` operation. Returns whether it wrote one. */
@@ -454,16 +459,16 @@ export class Device {
     if (!this.mayWrite) return false;
     const unsaid = this.#world.fault.unsaidSight ?? unsaidSight;
     const logs = unsaid(this.gate.membership, this.#applied);
-    if (logs.length > 0) await this.word({ kind: "seen", logs });
+    if (logs.length > 0) await this.writeRuling({ kind: "seen", logs });
     // With keys, the production code closes links.
     const isOwner = this.#me?.role === "owner" && this.#world.fault.withoutKeys === true;
     const close = this.#world.fault.closingFor ?? closingBy;
     const closing = isOwner ? close(this.gate.membership, this.person.member, 0) : undefined;
-    if (closing !== undefined) await this.word(closing);
+    if (closing !== undefined) await this.writeRuling(closing);
     return logs.length > 0 || closing !== undefined;
   }
 
-  word(operation: MembershipOperation): Promise<void> {
+  writeRuling(operation: MembershipOperation): Promise<void> {
     return this.#append(this.#world.membership, this.#withSight(operation));
   }
 
@@ -525,7 +530,7 @@ export class Device {
       nonces,
       openedAt: 1,
     });
-    this.#world.sealed({ replica: this.replica, seq }, this, key);
+    this.#world.encrypted({ replica: this.replica, seq }, this, key);
     this.#held.set(this.replica, seq);
     await this.#takeIn();
     this.#note();
@@ -581,7 +586,7 @@ export class Device {
     if (log === this.replica) return to;
     let opened = this.#openedTo.get(log) ?? 0;
     while (opened < to) {
-      const key = this.#world.sealedUnder.get(nameOf({ replica: log, seq: opened + 1 })) ?? "";
+      const key = this.#world.encryptedUnder.get(nameOf({ replica: log, seq: opened + 1 })) ?? "";
       if (!this.keys.opens(key)) break;
       opened++;
     }
@@ -642,7 +647,7 @@ export class Device {
     return true;
   }
 
-  #examine(entries: readonly OpenedEntry[]): Promise<void> {
+  #examine(entries: readonly DecryptedEntry[]): Promise<void> {
     this.keys.examine(entries);
     return this.gate.examine(entries);
   }
@@ -688,5 +693,5 @@ type Forged = Partial<Past> & { readonly key?: string };
 
 export interface Past {
   readonly lamport: number;
-  readonly deps: NonNullable<OpenedEntry["plain"]>["deps"];
+  readonly deps: NonNullable<DecryptedEntry["plain"]>["deps"];
 }

@@ -39,7 +39,7 @@ export const keyMutants: readonly MembershipMutant[] = [
   {
     name: "devices keep writing with the first key",
     plant: () =>
-      patched(SimKeys.prototype, "sealsUnder", () => {
+      patched(SimKeys.prototype, "encryptsUnder", () => {
         return function (this: SimKeys) {
           return this.held.contentKeys[0];
         };
@@ -113,8 +113,8 @@ export const membershipMutants: readonly MembershipMutant[] = [
       let turn = 0;
       return patched(Judgement.prototype, "bySeniority", (bySeniority) => {
         return function (this: Judgement, rank) {
-          const order = bySeniority.call(this, rank);
-          return turn++ % 2 === 0 ? order : order.toReversed();
+          const command = bySeniority.call(this, rank);
+          return turn++ % 2 === 0 ? command : command.toReversed();
         };
       });
     },

@@ -80,7 +80,7 @@ export class Trust {
         manager.gate.membership,
         manager.read,
       ))
-        await manager.word(operation);
+        await manager.writeRuling(operation);
     }
     if (round === stolenInRound + 2) {
       const again = await world.newDevice(phone.person, phone.keys.held, phone.identity);
@@ -123,7 +123,7 @@ export class Trust {
     const { membership } = device.gate;
     if (!currentOwners(membership).includes(device.person.member)) return;
     if (this.#world.dice.chance(0.5)) await this.handOver(device);
-    else await device.word(policyFor(membership, membership.onlyOwnersInvite !== true));
+    else await device.writeRuling(policyFor(membership, membership.onlyOwnersInvite !== true));
   }
 
   /** False if the device's member is the primary owner and stays so. */
@@ -134,7 +134,7 @@ export class Trust {
     if (others.length === 0 || device === this.#theft?.phone) return false;
     const successor = this.#world.dice.pick(others);
     const closing = closingOfOwnerLinks(gate.membership);
-    if (closing !== undefined) await device.word(closing);
+    if (closing !== undefined) await device.writeRuling(closing);
     this.#primaries.add(successor);
     await this.#sign(device, charterFor(gate.membership, successor, device.read));
     return true;
@@ -151,7 +151,7 @@ export class Trust {
       const entries = (logs.get(device.replica) ?? []).map(({ hash }) =>
         Buffer.from(hash).toString("hex", 0, 16),
       );
-      return device.word({ kind: "revokeDevice", proof: this.#proof, cut, entries });
+      return device.writeRuling({ kind: "revokeDevice", proof: this.#proof, cut, entries });
     }
     if (dice.chance(0.5)) return device.invite(dice.pick(["editor", "owner"]));
     const entries = membership.actEntries.filter(() => dice.chance(0.8)).map(({ entry }) => entry);
@@ -165,7 +165,7 @@ export class Trust {
 
   async #sign(device: Device, charter: Charter): Promise<void> {
     const { suite, space } = this.#world;
-    await device.word(await signCharter(suite, device.person.identity, space.tag, charter));
+    await device.writeRuling(await signCharter(suite, device.person.identity, space.tag, charter));
   }
 
   check({ ranks, members, events, invites }: Membership): void {

@@ -21,13 +21,13 @@ import {
   publicKeysOf,
 } from "@skein/shared/crypto/identity.ts";
 import type { Suite } from "@skein/shared/crypto/suite.ts";
-import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
+import type { DecryptedEntry } from "@skein/shared/device/delivery.ts";
 import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import { knownDocument } from "@skein/shared/log/known-document.ts";
 import { parseAccessCertificate } from "@skein/shared/protocol/access-certificate.ts";
 import { signAdmission } from "@skein/shared/space/admission.ts";
 import type { closingBy } from "@skein/shared/space/membership-closing.ts";
-import { openKeys } from "@skein/shared/space/invite-bundle.ts";
+import { decryptKeys } from "@skein/shared/space/invite-bundle.ts";
 import type { MembershipContext } from "@skein/shared/space/membership-fact.ts";
 import { MembershipGate } from "@skein/shared/space/membership-gate.ts";
 import {
@@ -124,11 +124,11 @@ export class World {
   /** How much of each log the relay has. */
   readonly atRelay = new Map<ReplicaId, number>();
   /** The content key that encrypts each entry. */
-  readonly sealedUnder = new Map<string, string>();
+  readonly encryptedUnder = new Map<string, string>();
   /** Content keys that no owner has made. */
   readonly madeUp = new Set<string>();
   /** Keys that were announced without a valid chain, with the member who announced them. */
-  readonly onOwnersWord = new Map<string, MemberId>();
+  readonly onOwnersRuling = new Map<string, MemberId>();
   /** The removals, by entry. */
   readonly removals = new Map<string, SeenLog & { readonly member: MemberId }>();
   /** Removals whose target was treated as a member by a device that had read them. */
@@ -143,7 +143,7 @@ export class World {
   /** By removed member, the content keys that honest devices used with knowledge of the removal. */
   readonly secrets = new Map<MemberId, Map<string, Stamp>>();
   /** Every entry ever written. */
-  readonly logs = new Map<ReplicaId, OpenedEntry[]>();
+  readonly logs = new Map<ReplicaId, DecryptedEntry[]>();
   /** By log, the first entry written after all honest devices knew that its author may not write. */
   readonly tooLate = new Map<ReplicaId, number>();
   /** The authors of entries written while no honest device saw them as an owner. */
@@ -222,7 +222,7 @@ export class World {
       {
         onGiving: (from, to) => this.#noteGiving(from, to),
         onGivenAway: (from) => this.#lookAtGiving(from),
-        onRenewed: (codeHash, sealed) => this.#noteRenewal(codeHash, sealed),
+        onRenewed: (codeHash, encrypted) => this.#noteRenewal(codeHash, encrypted),
       },
       fault.ages === true ? agedRotationBytes : undefined,
     );
@@ -475,9 +475,9 @@ export class World {
   }
 
   /** A relay may collude with a removed member, and serve links that were withdrawn. */
-  async #noteRenewal(codeHash: Uint8Array, sealed: Uint8Array): Promise<void> {
+  async #noteRenewal(codeHash: Uint8Array, encrypted: Uint8Array): Promise<void> {
     const link = this.links.find((each) => equalBytes(each.codeHash, codeHash));
-    const keys = link?.token && (await openKeys(this.suite, link.token, sealed));
+    const keys = link?.token && (await decryptKeys(this.suite, link.token, encrypted));
     if (link === undefined || typeof keys !== "object") throw new Error("a link that nobody made");
     const { certificates, contentKeys, seeds } = keys;
     link.keys = { certificates, contentKeys, seeds };
@@ -510,11 +510,11 @@ export class World {
     const isOwner = ({ keys, isHere }: Device) =>
       keys.isInside && isHere && keys.held.seeds.role === "owner";
     if (this.#judged !== undefined && !this.honest.some(isOwner)) return [];
-    return this.honest.filter(({ keys, person, isHere, hasLeftByWord }) => {
+    return this.honest.filter(({ keys, person, isHere, hasLeftByRuling }) => {
       const member = membership?.members.get(person.member);
       const isMember = witness === undefined ? isHere : member?.hasLeft === false;
       // A device whose user has left deletes its keys, so it cannot return by itself.
-      return !keys.isInside && isMember && !hasLeftByWord;
+      return !keys.isInside && isMember && !hasLeftByRuling;
     });
   }
 
@@ -581,9 +581,9 @@ export class World {
   }
 
   /** Records an entry's key, and the removed members who must not have it. */
-  sealed(entry: SeenLog, author: Device, key = author.keys.current): void {
-    this.sealedUnder.set(nameOf(entry), key);
-    const sayer = this.onOwnersWord.get(key);
+  encrypted(entry: SeenLog, author: Device, key = author.keys.current): void {
+    this.encryptedUnder.set(nameOf(entry), key);
+    const sayer = this.onOwnersRuling.get(key);
     const isMadeUp = this.madeUp.has(key) || (sayer !== undefined && !this.#wasOwner(sayer));
     if (!author.person.cheats && isMadeUp) {
       this.#wrong ??= "somebody writes under a key that no owner has made";

@@ -38,7 +38,7 @@ import { joined, newSegment, type Segment } from "@skein/shared/device/log-segme
 import { project, projectedStores } from "@skein/shared/read-models/projection.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import { Writer } from "@skein/shared/device/writer.ts";
-import type { Appended, VerifiedRun } from "@skein/shared/log/store.ts";
+import type { Appended, VerifiedBatch } from "@skein/shared/log/store.ts";
 import type { Retry } from "@skein/shared/sync/retry.ts";
 import type { Bus } from "../../server/src/bus/bus.ts";
 import { StorePoller } from "../../server/src/bus/store-poller.ts";
@@ -63,7 +63,7 @@ export interface Mutant {
   readonly relayBus?: (bus: Bus) => Bus;
   readonly kv?: (kv: Kv, dice: Prng) => Kv;
   readonly tab?: (tab: Tab, kv: Kv) => void;
-  readonly desk?: (desk: OwnRegisterStore) => void;
+  readonly registerStore?: (registerStore: OwnRegisterStore) => void;
   readonly documents?: (documents: SimDocuments) => void;
   /** Patches code that cannot be injected. Returns a function that undoes the patch. */
   readonly plant?: () => () => void;
@@ -78,9 +78,9 @@ export const mutants: readonly Mutant[] = [
     breaks: "a relay acknowledges only entries that are on its disk",
     relayStore: (store) => ({
       ...store,
-      append: async (space, runs) => {
-        store.append(space, runs).catch(() => {});
-        return runs.map(asHeld);
+      append: async (space, batches) => {
+        store.append(space, batches).catch(() => {});
+        return batches.map(asHeld);
       },
     }),
   },
@@ -104,12 +104,12 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: "acknowledge what was dropped",
-    breaks: "a store keeps all runs of a batch",
+    breaks: "a store keeps all batches of a batch",
     relayStore: (store) => ({
       ...store,
-      append: async (space, runs) => {
-        const kept = await store.append(space, runs.slice(0, 1));
-        return [...kept, ...runs.slice(1).map(asHeld)];
+      append: async (space, batches) => {
+        const kept = await store.append(space, batches.slice(0, 1));
+        return [...kept, ...batches.slice(1).map(asHeld)];
       },
     }),
   },
@@ -190,9 +190,9 @@ export const mutants: readonly Mutant[] = [
   {
     name: "clock ahead of the disk",
     breaks: "a delivery clock names what is applied",
-    desk: (desk) => {
-      const clockMoved = desk.clockMoved.bind(desk);
-      desk.clockMoved = (vector) =>
+    registerStore: (registerStore) => {
+      const clockMoved = registerStore.clockMoved.bind(registerStore);
+      registerStore.clockMoved = (vector) =>
         clockMoved(new Map([...vector].map(([replica, seq]) => [replica, seq + 1] as const)));
     },
   },
@@ -200,8 +200,8 @@ export const mutants: readonly Mutant[] = [
     name: "clocks held back for ever",
     breaks: "in a large space everybody's clock goes out in the end",
     mix: { largeSpace: 1 },
-    desk: (desk) => {
-      desk.holdBack = () => true;
+    registerStore: (registerStore) => {
+      registerStore.holdBack = () => true;
     },
   },
   {
@@ -248,9 +248,9 @@ export const mutants: readonly Mutant[] = [
     breaks: "a device acknowledges only entries that are on its disk",
     tab: ({ store }) => {
       const append = store.append.bind(store);
-      store.append = async (space, runs) => {
-        append(space, runs).catch(() => {});
-        return runs.map(asHeld);
+      store.append = async (space, batches) => {
+        append(space, batches).catch(() => {});
+        return batches.map(asHeld);
       };
     },
   },
@@ -298,9 +298,9 @@ export const mutants: readonly Mutant[] = [
   {
     name: "mark beyond what was read",
     breaks: "a read mark names what was read",
-    desk: (desk) => {
-      const markRead = desk.markRead.bind(desk);
-      desk.markRead = (topic, vector) =>
+    registerStore: (registerStore) => {
+      const markRead = registerStore.markRead.bind(registerStore);
+      registerStore.markRead = (topic, vector) =>
         markRead(topic, new Map([...vector].map(([replica, seq]) => [replica, seq + 1] as const)));
     },
   },
@@ -452,7 +452,7 @@ export const mutants: readonly Mutant[] = [
     plant: () =>
       replaced(
         Session.prototype,
-        "runRefused",
+        "batchRefused",
         () =>
           function (this: Session, _replica, _heldTo, detail) {
             this.connection.end(codes.entryRefused, detail);
@@ -460,11 +460,11 @@ export const mutants: readonly Mutant[] = [
       ),
   },
   {
-    name: "parked operations not replayed",
+    name: "deferred operations not replayed",
     breaks: "what an older version could not read a newer one shows",
     mix: { twoVersions: 1 },
     tab: ({ store }) => {
-      store.replayParked = async () => "applied";
+      store.replayDeferred = async () => "applied";
     },
   },
   {
@@ -473,13 +473,13 @@ export const mutants: readonly Mutant[] = [
     mix: { often: ["profile restored"] },
     tab: ({ store, replicaId }) => {
       const append = store.append.bind(store);
-      store.append = async (space, runs) => {
-        const others = runs.filter(({ replica }) => replica !== replicaId);
+      store.append = async (space, batches) => {
+        const others = batches.filter(({ replica }) => replica !== replicaId);
         const kept = await append(space, others);
-        return runs.map((run) => kept[others.indexOf(run)] ?? asHeld(run));
+        return batches.map((batch) => kept[others.indexOf(batch)] ?? asHeld(batch));
       };
-      store.appendAndApply = async (space, runs) => ({
-        outcomes: await store.append(space, runs),
+      store.appendAndApply = async (space, batches) => ({
+        outcomes: await store.append(space, batches),
         application: undefined,
       });
     },
@@ -799,21 +799,21 @@ export async function hunt(
 ): Promise<{ readonly seeds: number; readonly outcome: Outcome } | undefined> {
   for (let seeds = 1; seeds <= countMax; seeds++) {
     const mix = { ...huntMix, ...mutant.mix };
-    const outcome = await run(optionsOf(first + seeds - 1, mix), mutant);
+    const outcome = await batch(optionsOf(first + seeds - 1, mix), mutant);
     if (outcome.violations.length > 0) return { seeds, outcome };
   }
   return undefined;
 }
 
-const asHeld = (run: VerifiedRun): Appended => ({
+const asHeld = (batch: VerifiedBatch): Appended => ({
   kind: "held",
   news: true,
   head: {
-    replica: run.replica,
-    publicKey: run.publicKey,
+    replica: batch.replica,
+    publicKey: batch.publicKey,
     from: 1,
-    to: run.first + run.entries.length - 1,
-    hash: run.hashes[run.hashes.length - 1] ?? run.previous,
+    to: batch.first + batch.entries.length - 1,
+    hash: batch.hashes[batch.hashes.length - 1] ?? batch.previous,
   },
 });
 

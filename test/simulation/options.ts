@@ -30,7 +30,7 @@ export interface Options {
   /** The maximum size of a write. Encryption costs real time, so few seeds use large ones. */
   readonly textBytesMax: number;
   readonly readsPerSecond: number;
-  readonly whispersPerSecond: number;
+  readonly ephemeralsPerSecond: number;
   /** Note and catalog are real documents of Yjs and Automerge; otherwise updates are opaque. */
   readonly documents: boolean;
   /** Corruption also hits unsynced own entries, which cannot be recovered. */
@@ -437,7 +437,7 @@ function shortOptions(seed: number, dice: Prng, pace: number): Options {
     burst: dice.pick([1, 1, 1, 2]),
     textBytesMax: 16,
     readsPerSecond: dice.pick([0, 0.5, 1]),
-    whispersPerSecond: dice.pick([0, 0, 2]),
+    ephemeralsPerSecond: dice.pick([0, 0, 2]),
     documents: false,
     quietSeconds: dice.chance(0.02) ? 130 : 0,
     faults: someFaults(dice, haste / pace),
@@ -467,7 +467,7 @@ function longOptions(seed: number, dice: Prng, bulkyShare: number): Options {
     burst: bulky ? 1 : dice.pick([1, 1, 3]),
     textBytesMax: bulky ? 16_000 : 16,
     readsPerSecond: dice.pick([0, 0.3, 1]),
-    whispersPerSecond: dice.pick([0, 1, 2]),
+    ephemeralsPerSecond: dice.pick([0, 1, 2]),
     documents: false,
     quietSeconds: dice.chance(0.2) ? 130 : 0,
     faults,

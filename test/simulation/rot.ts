@@ -11,7 +11,7 @@ import { stores } from "@skein/shared/device/stores.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { verifyHead } from "@skein/shared/log/chain.ts";
 import { DamagedEntries } from "@skein/shared/log/damage.ts";
-import { lastSeq, type Run } from "@skein/shared/log/entry.ts";
+import { lastSeq, type Batch } from "@skein/shared/log/entry.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import type { Hole } from "@skein/shared/sync/log-repair.ts";
 import type { Prng } from "@skein/shared/simulated/prng.ts";
@@ -149,8 +149,8 @@ export async function damageOf(
   const holes: Hole[] = [];
   for (let seq = await beginningOf({ ground }, device, replica); seq <= last;) {
     try {
-      const run = await log.read(ground.space.tag, replica, seq, limits.runBytesMax);
-      seq = run === undefined ? last + 1 : lastSeq(run) + 1;
+      const batch = await log.read(ground.space.tag, replica, seq, limits.batchBytesMax);
+      seq = batch === undefined ? last + 1 : lastSeq(batch) + 1;
     } catch (error) {
       if (!(error instanceof DamagedEntries)) throw error;
       holes.push({ first: Math.max(seq, error.first), last: error.last });
@@ -179,13 +179,13 @@ export async function strangeness(
     }
   }
   for (let seq = from; seq <= last && head !== undefined;) {
-    const run: Run | undefined = await log.read(space.tag, replica, seq, limits.runBytesMax);
-    if (run === undefined) return `gives no entry ${seq}`;
-    const ownHashes = hashes.slice(seq - from, lastSeq(run) + 1 - from);
-    if (!(await verifyHead(suite, space.tag, run, ownHashes, head.publicKey))) {
-      return `has a wrong signature at ${lastSeq(run)}`;
+    const batch: Batch | undefined = await log.read(space.tag, replica, seq, limits.batchBytesMax);
+    if (batch === undefined) return `gives no entry ${seq}`;
+    const ownHashes = hashes.slice(seq - from, lastSeq(batch) + 1 - from);
+    if (!(await verifyHead(suite, space.tag, batch, ownHashes, head.publicKey))) {
+      return `has a wrong signature at ${lastSeq(batch)}`;
     }
-    seq = lastSeq(run) + 1;
+    seq = lastSeq(batch) + 1;
   }
   return undefined;
 }

@@ -140,7 +140,7 @@ async function activity(world: World, forMs: number, faulty: boolean): Promise<v
         for (let count = 0; count < options.burst; count++) dice.pick(awake).write();
       }
       if (perStep(options.readsPerSecond)) device.leader?.read();
-      if (perStep(options.whispersPerSecond)) device.leader?.whisper();
+      if (perStep(options.ephemeralsPerSecond)) device.leader?.sendEphemeral();
     }
     for (const kind of faulty ? faultKinds : []) {
       if (!perStep(options.faults[kind])) continue;
@@ -252,7 +252,7 @@ async function forkedDisagreement(world: World): Promise<string | undefined> {
     if (tab.sentTo < head) return `${who} is told that ${tab.sentTo} is stored, not ${head}`;
     for (const other of world.devices) {
       // A device addresses no receipts to itself.
-      if (tab.desk?.routes !== undefined && other.replica === device.replica) continue;
+      if (tab.registerStore?.routes !== undefined && other.replica === device.replica) continue;
       const clock = seqOf(tab.board.clock(other.replica), replica.ownLog);
       if (clock < head) return `${who} sees ${other.index}'s clock at ${clock}, not ${head}`;
     }
@@ -303,7 +303,7 @@ function behind(
       published !== undefined &&
       !dominates(
         tab.board.readMark(channel, other.replica),
-        rowsFor(tab.desk?.routes, other.replica, published),
+        rowsFor(tab.registerStore?.routes, other.replica, published),
       )
     ) {
       return `has not seen what ${other.index} read`;

@@ -66,7 +66,7 @@ const reductions: readonly Reduction[] = [
   ),
   to("quietSeconds", () => 0),
   to("documents", () => false),
-  to("whispersPerSecond", () => 0),
+  to("ephemeralsPerSecond", () => 0),
   to("readsPerSecond", () => 0),
   to("textBytesMax", () => 16),
   to("relays", () => 1),

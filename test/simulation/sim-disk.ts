@@ -34,7 +34,7 @@ const watched: ReadonlySet<string> = new Set([
   stores.channels,
   stores.documents,
   stores.pending,
-  stores.parked,
+  stores.deferred,
 ]);
 
 export class SimDisk {
@@ -162,7 +162,7 @@ function watching(tx: Writing, commit: Commit[number][]): Writing {
       tx.put(store, key, value);
     },
     delete: (store, key) => {
-      if (store === stores.pending || store === stores.parked) {
+      if (store === stores.pending || store === stores.deferred) {
         commit.push({ store, key, value: undefined });
       }
       tx.delete(store, key);

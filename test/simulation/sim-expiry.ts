@@ -75,8 +75,8 @@ export async function checkGone(
         return undefined;
       });
       if (body === undefined) continue;
-      if (write.disappears && body !== "hollow") ground.violated(`${who} keeps what is gone`);
-      if (!write.disappears && body === "hollow") ground.violated(`${who} let go of what stays`);
+      if (write.disappears && body !== "erased") ground.violated(`${who} keeps what is gone`);
+      if (!write.disappears && body === "erased") ground.violated(`${who} let go of what stays`);
     }
   }
   // A relay erases by its own clock, and an author's may have jumped ten years ahead.
@@ -85,7 +85,7 @@ export async function checkGone(
       // A relay gets no erasure command from an author who does not connect to it.
       if (!write.device.relays.includes(relay)) continue;
       const body = await bodyIn(relay.store.disk, write);
-      if (body === undefined || (body === "hollow") === write.disappears) continue;
+      if (body === undefined || (body === "erased") === write.disappears) continue;
       ground.violated(`${relay.name} ${write.disappears ? "keeps what is gone" : "let go"}`);
     }
   }
@@ -98,11 +98,11 @@ async function letGo(ground: World["ground"], device: SimDevice, inMs: number): 
   if (leader === undefined) return 0;
   const { kv, tab, env } = leader;
   const { store, keyring } = tab;
-  const mayOrder = (log: ReplicaId) => log === device.replica;
+  const mayCommand = (log: ReplicaId) => log === device.replica;
   let count = 0;
   const all = async () => {
     for (let isMore = true; isMore;) {
-      const options = { kv, store, keyring, mayOrder };
+      const options = { kv, store, keyring, mayCommand };
       const expired = await expire(options, env.clock.now() + inMs);
       count += expired.entries.length;
       ({ isMore } = expired);
@@ -116,7 +116,7 @@ async function letGo(ground: World["ground"], device: SimDevice, inMs: number): 
 async function tellRelays(world: World, leader: SimTab | undefined): Promise<void> {
   const isOverdue = healingDeadline(world);
   while (!isOverdue()) {
-    if (leader === undefined || (await leader.orderDrops())) return;
+    if (leader === undefined || (await leader.commandDrops())) return;
     await leader.actor.delay(5_000);
   }
 }

@@ -27,11 +27,11 @@ import { deviceIdOf, type Identity, publicKeysOf } from "@skein/shared/crypto/id
 import type { SigningPair, Suite } from "@skein/shared/crypto/suite.ts";
 import { Prng } from "@skein/shared/simulated/prng.ts";
 import { toySuite } from "@skein/shared/simulated/toy-suite.ts";
-import type { DeliveredEntry, OpenedEntry } from "@skein/shared/device/delivery.ts";
+import type { DeliveredEntry, DecryptedEntry } from "@skein/shared/device/delivery.ts";
 import type { Answer, RelayRequest } from "@skein/shared/device/link.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { Env } from "@skein/shared/env.ts";
-import { decodeWhisperContent, type KeyContent } from "@skein/shared/gossip/whisper-content.ts";
+import { decodeEphemeralContent, type KeyContent } from "@skein/shared/gossip/ephemeral-content.ts";
 import type { DocumentId, EpochId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import { isRefusal } from "@skein/shared/log/refusal.ts";
 import { parseAccessCertificate } from "@skein/shared/protocol/access-certificate.ts";
@@ -57,7 +57,7 @@ import {
 } from "@skein/shared/space/membership-operation.ts";
 import { naming } from "@skein/shared/space/replacement.ts";
 import type { Membership } from "@skein/shared/space/membership.ts";
-import { contentKeyOf, openGrants } from "@skein/shared/space/rotation.ts";
+import { contentKeyOf, decryptGrants } from "@skein/shared/space/rotation.ts";
 import { allJoinedKeys, joinedKeys } from "@skein/shared/space/writing-key.ts";
 import { logMissingCertificates } from "@skein/client/engine/core/whole-chain.ts";
 import { maintainKeyCheckpoints } from "@skein/client/engine/keys/key-checkpoints.ts";
@@ -80,7 +80,7 @@ export class KeyStage {
   readonly space: SpaceTag;
   readonly env: Env;
   nowMs = 1_000_000;
-  /** False in runs without keys. */
+  /** False in batches without keys. */
   hasKeys = false;
   readonly milestones = new Set<Milestone>();
   /** Whether a log's key announcements may be forged. */
@@ -102,8 +102,8 @@ export class KeyStage {
     this.env = { clock: { now: () => this.nowMs }, random };
   }
 
-  soon(run: () => void): void {
-    this.#soon.push(run);
+  soon(batch: () => void): void {
+    this.#soon.push(batch);
   }
 
   /** Runs queued tasks until none is left, without advancing time. */
@@ -115,7 +115,7 @@ export class KeyStage {
         for (const tell of this.inPeace) tell();
         return;
       }
-      for (const run of due) run();
+      for (const batch of due) batch();
     }
   }
 }
@@ -132,7 +132,7 @@ export interface KeyHolder {
   append(operations: readonly RawOperation[]): Promise<void>;
   withSight(operation: MembershipOperation): readonly RawOperation[];
   /** Returns a forged key request to send instead of the real one. */
-  forgedPlea?(held: HeldKeys): Uint8Array | undefined;
+  forgedKeyRequest?(held: HeldKeys): Uint8Array | undefined;
   /** The device's introduction and join. */
   admission(): readonly RawOperation[];
   /** Retries entries that could not be decrypted. */
@@ -151,7 +151,7 @@ export interface KeyHolder {
 export type DeviceKeys = Pick<
   SimKeys,
   | ("allWithin" | "change" | "current" | "hasOthers" | "held" | "isInside")
-  | ("examine" | "know" | "leave" | "opens" | "order" | "restart" | "tick" | "visit")
+  | ("examine" | "know" | "leave" | "opens" | "command" | "restart" | "tick" | "visit")
   | ("hasUnloggedKeys" | "keepToRead" | "keepUp" | "maintain" | "rotate" | "wakeAtMs")
 >;
 
@@ -233,7 +233,7 @@ export class SimKeys {
    * All content keys that it could derive from the plaintext of these entries, in hexadecimal. A
    * key does not count if it has it only because an attacker passed it on.
    */
-  async allWithin(entries: readonly OpenedEntry[]): Promise<ReadonlySet<string>> {
+  async allWithin(entries: readonly DecryptedEntry[]): Promise<ReadonlySet<string>> {
     const { suite, space } = this.#stage;
     const { device } = this.holder;
     const { contentKeys } = this.record.get();
@@ -251,7 +251,7 @@ export class SimKeys {
     const opened = async ({ all }: Epochs): Promise<Uint8Array[]> => {
       const keys: Uint8Array[] = [];
       for (const { certificate, grants } of all) {
-        const given = await openGrants(suite, space, { ...own, firstKey }, certificate, grants);
+        const given = await decryptGrants(suite, space, { ...own, firstKey }, certificate, grants);
         if (typeof given !== "string") keys.push(given.contentKey);
       }
       return keys;
@@ -274,10 +274,10 @@ export class SimKeys {
 
   /** The content key under which this device writes, in hexadecimal. */
   get current(): string {
-    return toHex(this.sealsUnder() ?? new Uint8Array());
+    return toHex(this.encryptsUnder() ?? new Uint8Array());
   }
 
-  sealsUnder(): Uint8Array | undefined {
+  encryptsUnder(): Uint8Array | undefined {
     return this.record.get().contentKeys.at(-1);
   }
 
@@ -335,8 +335,8 @@ export class SimKeys {
   }
 
   /** Sends the relay a forged command. */
-  async order(order: Uint8Array): Promise<void> {
-    await this.#relay.request(this, { type: "truncate", order });
+  async command(command: Uint8Array): Promise<void> {
+    await this.#relay.request(this, { type: "command", command });
   }
 
   /** Stores a link that this device created, so that it is renewed. */
@@ -357,7 +357,7 @@ export class SimKeys {
   }
 
   /** Collects grants from decrypted entries, which may not be applied yet. */
-  examine(entries: readonly OpenedEntry[]): void {
+  examine(entries: readonly DecryptedEntry[]): void {
     const { device, membershipDocument } = this.holder;
     const own = deviceIdOf(this.#stage.suite, publicKeysOf(device));
     this.#handed.hear(entries, membershipDocument, own);
@@ -404,8 +404,10 @@ export class SimKeys {
   }
 
   /** The key request that a refused device sends. */
-  get plea(): Uint8Array | undefined {
-    return this.#keys.plea && (this.holder.forgedPlea?.(this.held) ?? this.#keys.plea);
+  get keyRequest(): Uint8Array | undefined {
+    return (
+      this.#keys.keyRequest && (this.holder.forgedKeyRequest?.(this.held) ?? this.#keys.keyRequest)
+    );
   }
 
   tick(): void {
@@ -416,9 +418,9 @@ export class SimKeys {
     this.#keys.take(rotation);
   }
 
-  answer(from: ReplicaId, plea: Uint8Array): void {
-    const content = decodeWhisperContent(plea);
-    if (isMalformed(content) || content.kind !== "plea") throw new Error("no plea");
+  answer(from: ReplicaId, keyRequest: Uint8Array): void {
+    const content = decodeEphemeralContent(keyRequest);
+    if (isMalformed(content) || content.kind !== "keyRequest") throw new Error("no key request");
     this.#keys.answer(from, content);
   }
 
@@ -474,10 +476,10 @@ export class SimKeys {
       request: (request) => this.#relay.request(this, request),
       locked: () => (this.isInside ? this.holder.locked() : new Map<ReplicaId, EpochId>()),
       othersHere: () => this.#relay.devices.filter(({ isInside }) => isInside).length - 1,
-      whisper: (to, content) => this.#relay.whisper(this, to, content),
+      sendEphemeral: (to, content) => this.#relay.sendEphemeral(this, to, content),
       onChanged: () => {},
       onDue: () => {},
-      soon: (run) => this.#stage.soon(run),
+      soon: (batch) => this.#stage.soon(batch),
     });
   }
 
@@ -552,7 +554,7 @@ export class SimKeys {
       admission: () => Promise.resolve(holder.admission()),
       untilApplied: () => Promise.resolve(),
       // No encryption is needed, because the relay forwards it only to members.
-      sealWhisper: (plain: Uint8Array) => Promise.resolve(plain),
+      encryptEphemeral: (plain: Uint8Array) => Promise.resolve(plain),
     };
     return core as unknown as SpaceCore;
   }
@@ -611,7 +613,7 @@ export class KeyRelay {
     return this.#rotatedFrom.has(toHex(hashes.at(-1)));
   }
 
-  get #desk() {
+  get #registerStore() {
     return { store: this.#store, suite: this.#stage.suite };
   }
 
@@ -633,7 +635,7 @@ export class KeyRelay {
     if (!isHelloRefusal(verdict)) {
       if (verdict.news) {
         await this.#store.putCertificate(space, verdict.certificate);
-        await rememberCertificates(this.#desk, space, context.hello.certificates);
+        await rememberCertificates(this.#registerStore, space, context.hello.certificates);
         await this.#rekeyed();
       }
       if (isPartial) milestones.add("a hello omits certificates");
@@ -644,14 +646,14 @@ export class KeyRelay {
     // A whole chain proves itself, so the relay needs no memory of it.
     if (isPartial && (await this.hasDeletedRotationFor(device))) this.#farBehind.add(device);
     const isEarlier = context.known !== undefined && mayBeEarlier(verdict);
-    const earlier = isEarlier ? await readEarlier(this.#desk, context) : undefined;
+    const earlier = isEarlier ? await readEarlier(this.#registerStore, context) : undefined;
     for (const rotation of earlier?.rotations ?? []) device.take(rotation);
-    if (earlier !== undefined && device.plea !== undefined) {
+    if (earlier !== undefined && device.keyRequest !== undefined) {
       for (const [before, other] of this.#owners().entries()) {
         const answers = before < 2 || this.#stage.env.random.fraction() < 0.25;
         if (other === device || !answers) continue;
         this.#watch.onGiving(other.holder.replica, device.holder.replica);
-        other.answer(device.holder.replica, device.plea);
+        other.answer(device.holder.replica, device.keyRequest);
       }
     }
     return false;
@@ -680,7 +682,7 @@ export class KeyRelay {
     return { ...nonces, origin, hello, known: await this.#store.certificate(space) };
   }
 
-  whisper(from: SimKeys, to: ReplicaId | undefined, content: KeyContent): void {
+  sendEphemeral(from: SimKeys, to: ReplicaId | undefined, content: KeyContent): void {
     if (content.kind === "keys" && to !== undefined) {
       this.#watch.onGiving(from.holder.replica, to);
     }
@@ -695,10 +697,10 @@ export class KeyRelay {
     if (!device.isInside) return refused;
     if (request.type === "uninvite") this.withdrawn.add(toHex(request.codeHash));
     if (request.type === "invite") await this.#watch.onRenewed(request.codeHash, request.keys);
-    if (request.type !== "truncate") return { kind: "done" };
-    const taken = await takeRotation(this.#desk, this.#stage.space, request.order);
+    if (request.type !== "command") return { kind: "done" };
+    const taken = await takeRotation(this.#registerStore, this.#stage.space, request.command);
     if (isRefusal(taken)) return { ...refused, detail: taken.words };
-    if (taken.news) this.#noteRotation(request.order);
+    if (taken.news) this.#noteRotation(request.command);
     if (taken.news && !(await this.isNewest(device.held))) {
       await this.#watch.onGivenAway(device.holder.replica);
     }
@@ -706,8 +708,8 @@ export class KeyRelay {
     return { kind: "done" };
   }
 
-  #noteRotation(order: Uint8Array): void {
-    const rotation = parseRotation(order);
+  #noteRotation(command: Uint8Array): void {
+    const rotation = parseRotation(command);
     if (isMalformed(rotation)) throw rotation;
     const [first] = linksOf(this.#stage.suite, rotation.certificates);
     if (first !== undefined) this.#rotatedFrom.add(toHex(first.previous));
@@ -741,7 +743,7 @@ export class KeyRelay {
   }
 }
 
-/** Replaces key handling in runs without keys. Every device can read every entry. */
+/** Replaces key handling in batches without keys. Every device can read every entry. */
 export class NoKeys implements DeviceKeys {
   readonly isInside = true;
   readonly hasOthers = false;
@@ -779,7 +781,7 @@ export class NoKeys implements DeviceKeys {
     return Promise.resolve(new Set<string>());
   }
 
-  order(): Promise<void> {
+  command(): Promise<void> {
     return Promise.resolve();
   }
 

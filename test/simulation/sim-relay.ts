@@ -68,7 +68,7 @@ export class SimRelay {
       suite: ground.mutant?.relaySuite?.(suite) ?? suite,
       store: ground.mutant?.relayStore?.(store) ?? store,
       bus: ground.mutant?.relayBus?.(bus) ?? bus,
-      mayWhisper: () => true,
+      maySendEphemeral: () => true,
       turnToCheck: () => this.#turnToCheck(process),
       retentionMs: retentionMs(ground.options),
       leaseMs,
@@ -111,7 +111,7 @@ export class SimRelay {
     const failed = (error: unknown): void => {
       if (!(error instanceof StoreUnavailable)) this.#ground.bug(error);
     };
-    relay.carryOutOrders(1).then((count) => {
+    relay.carryOutCommands(1).then((count) => {
       for (; count > 0; count--) this.#ground.struck("order carried out");
     }, failed);
   }
@@ -158,16 +158,16 @@ export class SimRelay {
     };
     return {
       heads: (space) => slow(() => disk.heads(space)),
-      append: (space, runs) =>
+      append: (space, batches) =>
         slow(async () => {
-          for (const run of runs) this.#books.stores(this.name, signerOf(run));
-          const outcomes = await disk.append(space, runs);
-          this.store.gave((store) => store.append(space, runs));
+          for (const batch of batches) this.#books.stores(this.name, signerOf(batch));
+          const outcomes = await disk.append(space, batches);
+          this.store.gave((store) => store.append(space, batches));
           outcomes.forEach((outcome, index) => {
-            const replica = runs[index]?.replica;
+            const replica = batches[index]?.replica;
             if (outcome.kind !== "held" || replica === undefined) return;
             durable.set(replica, outcome.head.to);
-            if (ground.options.forks) noteEntries(this.store.entriesEver, runs[index]);
+            if (ground.options.forks) noteEntries(this.store.entriesEver, batches[index]);
           });
           return outcomes;
         }, true),
@@ -255,17 +255,17 @@ export class SimRelay {
           return disk.putRotation(space, rotation);
         }),
       rotations: (space, previous) => slow(() => disk.rotations(space, previous)),
-      putOrder: (space, order) =>
+      putCommand: (space, command) =>
         slow(async () => {
-          this.store.gave((store) => store.putOrder(space, order));
-          return disk.putOrder(space, order);
+          this.store.gave((store) => store.putCommand(space, command));
+          return disk.putCommand(space, command);
         }),
-      order: (space) => slow(() => disk.order(space)),
-      dueOrders: (nowMs, countMax, after) => slow(() => disk.dueOrders(nowMs, countMax, after)),
-      orderDone: (space, number) =>
+      command: (space) => slow(() => disk.command(space)),
+      dueCommands: (nowMs, countMax, after) => slow(() => disk.dueCommands(nowMs, countMax, after)),
+      commandDone: (space, number) =>
         slow(async () => {
-          this.store.gave((store) => store.orderDone(space, number));
-          return disk.orderDone(space, number);
+          this.store.gave((store) => store.commandDone(space, number));
+          return disk.commandDone(space, number);
         }),
       putInvite: (space, invite, nowMs) => slow(() => disk.putInvite(space, invite, nowMs)),
       revokeInvite: (space, codeHash) => slow(() => disk.revokeInvite(space, codeHash)),

@@ -8,11 +8,7 @@ import type { SnapshotEngines } from "@skein/shared/device/snapshot/checkpoint-b
 import type { SnapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import type { Operation } from "@skein/shared/device/store.ts";
 import type { SnapshotMaintenanceHost } from "@skein/shared/device/snapshot/maintenance.ts";
-import {
-  encodeTruncation,
-  truncationLabel,
-  truncationStatement,
-} from "@skein/shared/log/truncation.ts";
+import { encodePruneCommand, pruneLabel, pruneStatement } from "@skein/shared/log/prune-command.ts";
 import type { SnapshotOptions } from "@skein/shared/simulated/party.ts";
 import { catalog } from "./books.ts";
 import type { Ground } from "./ground.ts";
@@ -37,7 +33,7 @@ const policy: SnapshotPolicy = {
   witnesses: 2,
   replayEntriesMax: 10_000,
   renewEveryMs: 60_000,
-  truncateEntries: 6,
+  pruneEntries: 6,
   againAfterMs: 1_000,
 };
 
@@ -85,13 +81,13 @@ export function updatesIn(snapshot: Uint8Array): Operation[] {
   });
 }
 
-/** Signs an owner's order. */
-export async function signedOrder(
+/** Signs an owner's command. */
+export async function signedCommand(
   { suite, space }: Ground,
-  ...[number, snapshot, rows]: Parameters<SnapshotMaintenanceHost["order"]>
+  ...[number, snapshot, rows]: Parameters<SnapshotMaintenanceHost["command"]>
 ): Promise<Uint8Array> {
   const { secret } = await suite.signingPairFromSeed(space.seeds.admin);
   const statement = { suite: suite.id, space: space.tag, number, snapshot, rows };
-  const signature = await suite.sign(secret, truncationLabel, truncationStatement(statement));
-  return encodeTruncation({ ...statement, signature });
+  const signature = await suite.sign(secret, pruneLabel, pruneStatement(statement));
+  return encodePruneCommand({ ...statement, signature });
 }

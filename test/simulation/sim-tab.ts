@@ -5,7 +5,7 @@
  */
 import { DeviceLog } from "@skein/shared/device/device-log.ts";
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
-import { orderDrops } from "@skein/shared/read-models/body-drops.ts";
+import { commandDrops } from "@skein/shared/read-models/body-drops.ts";
 import { type Kv, KvFailure } from "@skein/shared/device/kv.ts";
 import { type Answer, RelayLink, type RelayRequest } from "@skein/shared/device/link.ts";
 import type { PeerLink } from "@skein/shared/device/peer-link.ts";
@@ -17,10 +17,10 @@ import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { LogHead } from "@skein/shared/log/store.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { isRefusal } from "@skein/shared/log/refusal.ts";
-import { verifyWhisper, WhisperWindow } from "@skein/shared/protocol/whisper-intake.ts";
+import { verifyEphemeral, EphemeralWindow } from "@skein/shared/protocol/ephemeral-intake.ts";
 import { Effects } from "@skein/shared/sync/effects.ts";
 import { Retry } from "@skein/shared/sync/retry.ts";
-import { openWhisper, sealWhisper } from "@skein/shared/sync/sealed-whisper.ts";
+import { decryptEphemeral, encryptEphemeral } from "@skein/shared/sync/encrypted-ephemeral.ts";
 import { Tab } from "@skein/shared/simulated/party.ts";
 import { Actor } from "@skein/shared/simulated/actor.ts";
 import { type Books, channel, olderModelOf } from "./books.ts";
@@ -28,7 +28,7 @@ import type { Ground } from "./ground.ts";
 import type { SimDevice } from "./sim-device.ts";
 import type { SimRelay } from "./sim-relay.ts";
 import { SimDocuments } from "./sim-documents.ts";
-import { signedOrder, snapshotsOf } from "./sim-snapshots.ts";
+import { signedCommand, snapshotsOf } from "./sim-snapshots.ts";
 import { SimWire } from "./wire.ts";
 import { SimTicks } from "./sim-ticks.ts";
 import { routesOf } from "./sim-inboxes.ts";
@@ -79,8 +79,8 @@ export class SimTab {
   readonly kv: Kv;
   readonly env: Env;
   readonly #links: LinkState[] = [];
-  readonly #window = new WhisperWindow();
-  #whispers = 0;
+  readonly #window = new EphemeralWindow();
+  #ephemerals = 0;
   /** Counts leadership terms, so that work from an earlier term is ignored. */
   #turn = 0;
   #retirement: RetirementDelivery | undefined;
@@ -155,31 +155,31 @@ export class SimTab {
 
   /** Marks some applied messages as read. */
   read(): void {
-    const { replica, desk } = this.tab;
-    if (replica === undefined || desk === undefined) return;
+    const { replica, registerStore } = this.tab;
+    if (replica === undefined || registerStore === undefined) return;
     const { dice } = this.#ground;
     const mark = new Map<ReplicaId, number>();
     for (const [author, seq] of replica.applied.vector) mark.set(author, dice.between(1, seq));
     this.device.hasRead(mark);
-    desk.markRead({ kind: "read", document: channel }, mark);
+    registerStore.markRead({ kind: "read", document: channel }, mark);
     replica.tick();
     this.look();
   }
 
-  whisper(): void {
-    const { replica, sealer, writer } = this.tab;
+  sendEphemeral(): void {
+    const { replica, encryptor, writer } = this.tab;
     if (replica === undefined) return;
     const { devices } = this.device;
     const { dice } = this.#ground;
     const to = dice.chance(0.5) ? undefined : dice.pick(devices).replica;
-    const counter = ++this.#whispers;
+    const counter = ++this.#ephemerals;
     const text = `w${counter} in ${this.#ground.nowMs}`;
     const plain = new TextEncoder().encode(text);
-    this.#books.whisper(sealer.replica, text);
-    sealWhisper(sealer, { to, nonce: writer.nonce, counter, plain }).then(
-      (whisper) => {
+    this.#books.sendEphemeral(encryptor.replica, text);
+    encryptEphemeral(encryptor, { to, nonce: writer.nonce, counter, plain }).then(
+      (ephemeral) => {
         for (const session of replica.exchange.sessions) {
-          session.sendWhisper(sealer.publicKey, whisper);
+          session.sendEphemeral(encryptor.publicKey, ephemeral);
         }
       },
       (error: unknown) => this.#ground.bug(error),
@@ -187,20 +187,20 @@ export class SimTab {
   }
 
   /** Tells the connected relays to drop the own entries that this device has erased. */
-  orderDrops(): Promise<boolean> {
+  commandDrops(): Promise<boolean> {
     const { suite, space } = this.#ground;
     const { kv, tab } = this;
-    const send = async (order: Uint8Array): Promise<boolean> => {
+    const send = async (command: Uint8Array): Promise<boolean> => {
       const links = this.#links.flatMap(({ link }) => link ?? []);
       const answers = await Promise.all(
-        links.map((link) => link.request(space.tag, { type: "truncate", order })),
+        links.map((link) => link.request(space.tag, { type: "command", command })),
       );
       const isWhole = links.length === this.#links.length;
       return isWhole && answers.every(({ kind }) => kind === "done");
     };
-    const keyOf = async () => ({ by: "author", secret: tab.sealer.secret }) as const;
+    const keyOf = async () => ({ by: "author", secret: tab.encryptor.secret }) as const;
     const { clock } = this.env;
-    return orderDrops({ kv, suite, space: space.tag, clock, keyOf, send });
+    return commandDrops({ kv, suite, space: space.tag, clock, keyOf, send });
   }
 
   // Events
@@ -283,7 +283,7 @@ export class SimTab {
 
   /**
    * Uses `Object.assign`, because V8 allocates a function that is assigned directly to a property
-   * in the old generation. That would keep the whole run alive after its seed.
+   * in the old generation. That would keep the whole batch alive after its seed.
    */
   #listen(): void {
     const { tab } = this;
@@ -300,23 +300,23 @@ export class SimTab {
         this.#books.learn(entries);
         return apply(space, epoch, before, entries, after);
       },
-      appendAndApply: (space, runs, step) => {
+      appendAndApply: (space, batches, step) => {
         this.#books.learn(step.entries);
-        return appendAndApply(space, runs, step);
+        return appendAndApply(space, batches, step);
       },
-      appendOwn: (space, base, runs, lamport, named, step) => {
+      appendOwn: (space, base, batches, lamport, named, step) => {
         this.#books.expect(step?.entries ?? []);
-        return appendOwn(space, base, runs, lamport, named, step);
+        return appendOwn(space, base, batches, lamport, named, step);
       },
-      repair: async (space, run) => {
-        const outcome = await repair(space, run);
+      repair: async (space, batch) => {
+        const outcome = await repair(space, batch);
         if (outcome === "repaired") this.#ground.struck("mended in place");
         return outcome;
       },
       readSpares: async (...range) => {
-        const run = await readSpares(...range);
-        if (run !== undefined) this.#ground.fire("second copy read");
-        return run;
+        const batch = await readSpares(...range);
+        if (batch !== undefined) this.#ground.fire("second copy read");
+        return batch;
       },
     };
     const hearing: Partial<Tab> = {
@@ -354,14 +354,14 @@ export class SimTab {
           this.#ground.violated("an honest snapshot was refused");
         }
       },
-      onWhispered: (publicKey, whisper) => this.#hearWhisper(publicKey, whisper),
+      onEphemeralSent: (publicKey, ephemeral) => this.#hearEphemeral(publicKey, ephemeral),
       onFenced: () => this.device.fenced(this),
-      onOrder: async (...order) => {
-        const bytes = await signedOrder(this.#ground, ...order);
+      onPruneCommand: async (...command) => {
+        const bytes = await signedCommand(this.#ground, ...command);
         const { tag } = this.#ground.space;
         const answers = await Promise.all(
           this.#links.flatMap(
-            ({ link }) => link?.request(tag, { type: "truncate", order: bytes }) ?? [],
+            ({ link }) => link?.request(tag, { type: "command", command: bytes }) ?? [],
           ),
         );
         return answers.some(({ kind }) => kind === "done");
@@ -383,8 +383,8 @@ export class SimTab {
       replica.routeReceipts(routesOf(this.device, replica));
     // The previous leader may have died after applying entries, before it notified other tabs.
     this.device.applied(this);
-    if (tab.desk !== undefined) this.#ground.mutant?.desk?.(tab.desk);
-    if (tab.desk !== undefined) this.#watchNotices(tab.desk);
+    if (tab.registerStore !== undefined) this.#ground.mutant?.registerStore?.(tab.registerStore);
+    if (tab.registerStore !== undefined) this.#watchNotices(tab.registerStore);
     // A tab may have appended while the database was read.
     const { head } = await tab.store.writerBase(this.#ground.space.tag, tab.replicaId);
     if (turn !== this.#turn) return;
@@ -407,17 +407,17 @@ export class SimTab {
   }
 
   /** Checks that a snapshot is available when it is announced. Relays may lose it later. */
-  #watchNotices(desk: OwnRegisterStore): void {
-    const setNotice = desk.setNotice.bind(desk);
+  #watchNotices(registerStore: OwnRegisterStore): void {
+    const setNotice = registerStore.setNotice.bind(registerStore);
     const watched: Partial<OwnRegisterStore> = {
       setNotice: (notice) => {
-        if (notice.published !== desk.notice.published) {
+        if (notice.published !== registerStore.notice.published) {
           this.#books.published(this.device, notice);
         }
         setNotice(notice);
       },
     };
-    Object.assign(desk, watched);
+    Object.assign(registerStore, watched);
   }
 
   #arm(): void {
@@ -514,13 +514,15 @@ export class SimTab {
     link.add(this.tab.access(this.device.writeKey));
   }
 
-  async #hearWhisper(publicKey: Uint8Array, bytes: Uint8Array): Promise<void> {
+  async #hearEphemeral(publicKey: Uint8Array, bytes: Uint8Array): Promise<void> {
     const { suite, space } = this.#ground;
-    const whisper = await verifyWhisper(suite, space.tag, publicKey, bytes);
-    if (isRefusal(whisper)) return this.#ground.violated(`a whisper that is ${whisper.words}`);
-    if (!this.#window.accept(whisper)) return;
-    const plain = await openWhisper(this.tab.keyring, whisper);
-    if (!(plain instanceof Uint8Array)) return this.#ground.violated(`a whisper that is ${plain}`);
-    this.#books.heard(this, whisper.from, new TextDecoder().decode(plain));
+    const ephemeral = await verifyEphemeral(suite, space.tag, publicKey, bytes);
+    if (isRefusal(ephemeral))
+      return this.#ground.violated(`an ephemeral message that is ${ephemeral.words}`);
+    if (!this.#window.accept(ephemeral)) return;
+    const plain = await decryptEphemeral(this.tab.keyring, ephemeral);
+    if (!(plain instanceof Uint8Array))
+      return this.#ground.violated(`an ephemeral message that is ${plain}`);
+    this.#books.heard(this, ephemeral.from, new TextDecoder().decode(plain));
   }
 }

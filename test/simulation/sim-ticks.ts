@@ -3,15 +3,15 @@ import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
-import type { VerifiedRun } from "@skein/shared/log/store.ts";
+import type { VerifiedBatch } from "@skein/shared/log/store.ts";
 import { ReceiptLedger } from "@skein/shared/receipt/ledger.ts";
 import { ReceiptScope } from "@skein/shared/receipt/scope.ts";
 import type { Tab } from "@skein/shared/simulated/party.ts";
 import type { Ground } from "./ground.ts";
 import type { SimDevice } from "./sim-device.ts";
 
-export function noteEntries(hashes: Set<string>, run: VerifiedRun | undefined): void {
-  for (const hash of run?.hashes ?? []) hashes.add(toHex(hash));
+export function noteEntries(hashes: Set<string>, batch: VerifiedBatch | undefined): void {
+  for (const hash of batch?.hashes ?? []) hashes.add(toHex(hash));
 }
 
 export class SimTicks {
@@ -95,19 +95,19 @@ export class SimTicks {
       }
     };
     const watched: Partial<Tab["store"]> = {
-      appendAndApply: (space, runs, step) => {
-        for (const run of runs) noteEntries(entriesEver, run);
+      appendAndApply: (space, batches, step) => {
+        for (const batch of batches) noteEntries(entriesEver, batch);
         noteApplied(step.entries);
-        return appendAndApply(space, runs, step);
+        return appendAndApply(space, batches, step);
       },
-      append: (space, runs) => {
-        for (const run of runs) noteEntries(entriesEver, run);
-        return append(space, runs);
+      append: (space, batches) => {
+        for (const batch of batches) noteEntries(entriesEver, batch);
+        return append(space, batches);
       },
-      appendOwn: (space, base, runs, lamport, named, step) => {
-        for (const run of runs) noteEntries(entriesEver, run);
+      appendOwn: (space, base, batches, lamport, named, step) => {
+        for (const batch of batches) noteEntries(entriesEver, batch);
         noteApplied(step?.entries ?? []);
-        const appending = appendOwn(space, base, runs, lamport, named, step);
+        const appending = appendOwn(space, base, batches, lamport, named, step);
         // Not awaited: another step would change the order of events in pinned seeds.
         appending.then(
           (outcome) => {

@@ -115,8 +115,8 @@ export abstract class Stranger {
   }
 
   /** Runs a callback after one network delay. */
-  protected after(run: () => void): void {
-    this.#process.after(this.ground.latency(), run);
+  protected after(batch: () => void): void {
+    this.#process.after(this.ground.latency(), batch);
   }
 
   #hear(bytes: Uint8Array): void {

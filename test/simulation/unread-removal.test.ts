@@ -5,7 +5,7 @@ import { Prng } from "@skein/shared/simulated/prng.ts";
 import { encodeEpoch } from "@skein/shared/space/epoch-operation.ts";
 import { staying } from "@skein/shared/space/epochs.ts";
 import { membershipKinds } from "@skein/shared/space/membership-operation.ts";
-import { sealGrants } from "@skein/shared/space/rotation.ts";
+import { encryptGrants } from "@skein/shared/space/rotation.ts";
 import { type Device, nameOf } from "./membership-device.ts";
 import { World } from "./membership.ts";
 
@@ -39,8 +39,8 @@ describe.each(["demotes", "removes"] as const)(
       // Her next entry may be the rotation that she makes as soon as she has read both.
       const seq = cleo.heldTo(cleo.replica) + 1;
       await cleo.hear(ben, 1);
-      await cleo.word({ kind: "seen", logs: [] });
-      const key = world.sealedUnder.get(nameOf({ replica: cleo.replica, seq }));
+      await cleo.writeRuling({ kind: "seen", logs: [] });
+      const key = world.encryptedUnder.get(nameOf({ replica: cleo.replica, seq }));
       expect(key).toBeDefined();
       return { ...scene, key };
     }
@@ -60,7 +60,7 @@ it("the simulation's leak check counts a key sent to a removed member by an hone
   const { suite, space, stage, logs, membership: document } = world;
   const { certificates, contentKeys, seeds } = ana.keys.held;
   const contentKey = contentKeys.at(-1) as Uint8Array;
-  const grants = await sealGrants(
+  const grants = await encryptGrants(
     suite,
     space.tag,
     { seeds, contentKey },

@@ -17,15 +17,15 @@ import {
   type SpaceTag,
 } from "@skein/shared/id/id.ts";
 import { framedBlobBytesMax } from "@skein/shared/log/blob.ts";
-import type { Entry, Run } from "@skein/shared/log/entry.ts";
+import type { Entry, Batch } from "@skein/shared/log/entry.ts";
 import { encodeRegister, type RegisterParts } from "@skein/shared/log/register.ts";
 import type { SuiteId } from "@skein/shared/log/suite.ts";
-import { encodeTruncation, type Truncation } from "@skein/shared/log/truncation.ts";
+import { encodePruneCommand, type PruneCommand } from "@skein/shared/log/prune-command.ts";
 import type { AccessCertificate } from "@skein/shared/protocol/access-certificate.ts";
 import { codes, type Code } from "@skein/shared/protocol/codes.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import type { Frame, Item } from "@skein/shared/protocol/messages.ts";
-import { encodeWhisper, type Whisper } from "@skein/shared/protocol/whisper.ts";
+import { encodeEphemeral, type EphemeralMessage } from "@skein/shared/protocol/ephemeral.ts";
 
 type FrameOf<Type extends Frame["type"]> = Extract<Frame, { type: Type }>;
 
@@ -77,7 +77,7 @@ export const arbitraryRegister: fc.Arbitrary<RegisterParts> = fc.record({
   body: bytesUpTo(100),
 });
 
-export const arbitraryWhisper: fc.Arbitrary<Whisper> = fc.record({
+export const arbitraryEphemeral: fc.Arbitrary<EphemeralMessage> = fc.record({
   suite,
   space: arbitrarySpaceTag,
   from: arbitraryReplicaId,
@@ -111,8 +111,8 @@ function arbitraryEntries(first: number): fc.Arbitrary<Entry[]> {
     nonce: arbitraryBytes(16),
     distance: fc.oneof(fc.integer({ min: 1, max: 9 }), fc.integer({ min: 1, max: 0xffff_ffff })),
     body: fc.oneof(
-      bytesUpTo(60).map((sealed): Entry["body"] => ({ kind: "sealed", sealed })),
-      fc.record({ kind: fc.constant("hollow" as const), hash, length: fc.nat(65_536) }),
+      bytesUpTo(60).map((encrypted): Entry["body"] => ({ kind: "encrypted", encrypted })),
+      fc.record({ kind: fc.constant("erased" as const), hash, length: fc.nat(65_536) }),
     ),
   });
   return fc.array(shape, { minLength: 1, maxLength: 6 }).map((shapes) =>
@@ -130,11 +130,11 @@ function arbitraryEntries(first: number): fc.Arbitrary<Entry[]> {
 const filled = (length: number, byte: string): Uint8Array =>
   new Uint8Array(length).fill(Number.parseInt(byte, 16));
 
-/** The first seq of a run. Leaves room for a few entries below the maximum. */
+/** The first seq of a batch. Leaves room for a few entries below the maximum. */
 const arbitraryFirst = arbitrarySeq.map((seq) => Math.min(seq, Number.MAX_SAFE_INTEGER - 100));
 
-/** A run whose signature and replica are random. */
-export const arbitraryRun: fc.Arbitrary<Run> = arbitraryFirst.chain((first) =>
+/** A batch whose signature and replica are random. */
+export const arbitraryBatch: fc.Arbitrary<Batch> = arbitraryFirst.chain((first) =>
   fc.record({
     replica: arbitraryReplicaId,
     first: fc.constant(first),
@@ -168,12 +168,12 @@ const entry: fc.Arbitrary<FrameOf<"entry">> = arbitrarySeq
       log: arbitraryNumber,
       seq: fc.constant(seq),
       distance: fc.integer({ min: 1, max: Math.min(seq - 1, 0xffff_ffff) }),
-      sealed: fc.oneof(bytesUpTo(100), fc.constant(new Uint8Array(limits.bodyBytesMax))),
+      encrypted: fc.oneof(bytesUpTo(100), fc.constant(new Uint8Array(limits.bodyBytesMax))),
       signature,
     }),
   );
 
-const arbitraryTruncation: fc.Arbitrary<Truncation> = fc.record({
+const arbitraryPruneCommand: fc.Arbitrary<PruneCommand> = fc.record({
   suite,
   space: arbitrarySpaceTag,
   number: arbitraryNumber,
@@ -306,11 +306,11 @@ export const arbitraryFrames: { readonly [Type in Frame["type"]]: fc.Arbitrary<F
     publicKey,
     register: arbitraryRegister.map(encodeRegister),
   }),
-  whisper: fc.record({
-    type: fc.constant("whisper" as const),
+  ephemeral: fc.record({
+    type: fc.constant("ephemeral" as const),
     space: arbitraryNumber,
     publicKey,
-    whisper: arbitraryWhisper.map(encodeWhisper),
+    ephemeral: arbitraryEphemeral.map(encodeEphemeral),
   }),
   hashes: fc.record({
     type: fc.constant("hashes" as const),
@@ -372,11 +372,11 @@ export const arbitraryFrames: { readonly [Type in Frame["type"]]: fc.Arbitrary<F
     request: arbitraryNumber,
     code: fc.oneof(code, fc.constant(0 as const)),
   }),
-  truncate: fc.record({
-    type: fc.constant("truncate" as const),
+  command: fc.record({
+    type: fc.constant("command" as const),
     space: arbitraryNumber,
     request: arbitraryNumber,
-    order: arbitraryTruncation.map(encodeTruncation),
+    command: arbitraryPruneCommand.map(encodePruneCommand),
   }),
   rotation: fc.record({
     type: fc.constant("rotation" as const),

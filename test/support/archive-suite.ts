@@ -9,7 +9,7 @@ import { blobs, type TableRow } from "@skein/server/admin/tables.ts";
 import { readConfig } from "@skein/server/base/config.ts";
 import { openLog } from "@skein/server/base/log.ts";
 import type { CopyName } from "@skein/server/blobs/blob-bytes.ts";
-import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
+import { nameOfObject } from "@skein/shared/crypto/encrypted-object.ts";
 import { SnapshotCoordinator } from "@skein/shared/device/snapshot/coordinator.ts";
 import { type BlobId, blobId, type DocumentId } from "@skein/shared/id/id.ts";
 import { admin, type Settings } from "./admin.ts";
@@ -93,7 +93,7 @@ export function archiveSuite(newStore: () => Promise<Settings> | Settings): void
       }
       await append(ana.space, diary, `Round ${round}. `);
       texts.push((await sendFile(ana, `round-${round}.txt`)).name);
-      texts.push(...(await chatUntilPruneOrder(world, ana, `Round ${round}`)));
+      texts.push(...(await chatUntilPruneCommand(world, ana, `Round ${round}`)));
       await world.settle(ana.space, ben.space);
       roots.push(
         ...(ana.space.core.board.notices.get(ana.space.core.replica)?.published?.root.chunks ?? []),
@@ -176,12 +176,12 @@ export function archiveSuite(newStore: () => Promise<Settings> | Settings): void
 }
 
 /** Posts messages, and waits until a snapshot of them all is confirmed. Returns their texts. */
-export async function chatUntilPruneOrder(
+export async function chatUntilPruneCommand(
   world: ArchiveWorld,
   { space, channel }: Talker,
   prefix: string,
 ): Promise<string[]> {
-  const ordered = async (): Promise<number> => (await world.store.order(space.tag))?.number ?? 0;
+  const ordered = async (): Promise<number> => (await world.store.command(space.tag))?.number ?? 0;
   const before = await ordered();
   const texts = Array.from({ length: 25 }, (_, at) => `${prefix}, message ${at}`);
   // On a slow machine, a snapshot would otherwise be published before the last message.

@@ -18,7 +18,7 @@ export const patiently = { timeout: 30_000, interval: 50 };
 
 export const eagerSnapshots: SnapshotPolicy = {
   ...snapshotPolicy,
-  ...{ worthEntries: 20, publishEntries: 20, truncateEntries: 10, witnesses: 1 },
+  ...{ worthEntries: 20, publishEntries: 20, pruneEntries: 10, witnesses: 1 },
   ...{ idleAfterMs: 200, spreadMs: 0, againAfterMs: 300 },
 };
 export const onlyConfirming: SnapshotPolicy = { ...eagerSnapshots, publishEntries: 1_000_000 };
@@ -55,7 +55,7 @@ export class ArchiveWorld<Store extends RelayStore = RelayStore> extends AppWorl
       const store = (world.store = await openRelayStore(settings));
       // Before the relay binds the method.
       vi.spyOn(store, "reclaimBlobs");
-      const sweeps = vi.spyOn(store, "dueOrders");
+      const sweeps = vi.spyOn(store, "dueCommands");
       const relay = await startRelay({
         store,
         env: world.env,

@@ -11,10 +11,10 @@ import type { BlobId, SpaceTag } from "@skein/shared/id/id.ts";
 import { blobDropLabel, blobDropStatement, encodeBlobDrop } from "@skein/shared/log/blob-drop.ts";
 import { blobIdOf, readBlobIds, writeBlobIds } from "@skein/shared/log/blob.ts";
 import {
-  blobPassLabel,
-  blobPassMessage,
-  encodeBlobPass,
-} from "@skein/shared/protocol/blob-pass.ts";
+  accessTokenLabel,
+  accessTokenMessage,
+  encodeAccessToken,
+} from "@skein/shared/protocol/access-token.ts";
 import type { Mode } from "@skein/shared/protocol/messages.ts";
 import { type TestSpace, testRandom } from "./relay-client.ts";
 
@@ -30,10 +30,10 @@ export function testBlob(length: number): TestBlob {
   return { id: blobIdOf(suite, bytes), bytes };
 }
 
-export interface PassOptions {
+export interface AccessTokenOptions {
   readonly mode?: Mode;
   readonly untilMs?: number;
-  /** Overrides the origin that the pass is issued for. */
+  /** Overrides the origin that the access token is issued for. */
   readonly origin?: string;
   readonly space?: SpaceTag;
   readonly key?: SigningKey;
@@ -42,13 +42,17 @@ export interface PassOptions {
 export class BlobClient {
   readonly origin: string;
   /** The `Authorization` header that is sent with each request. */
-  pass = "";
+  accessToken = "";
   readonly #space: TestSpace;
 
-  /** Creates a client with a pass for the space. */
-  static async open(port: number, space: TestSpace, pass: PassOptions = {}): Promise<BlobClient> {
+  /** Creates a client with an access token for the space. */
+  static async open(
+    port: number,
+    space: TestSpace,
+    accessToken: AccessTokenOptions = {},
+  ): Promise<BlobClient> {
     const client = new BlobClient(port, space);
-    await client.show(pass);
+    await client.show(accessToken);
     return client;
   }
 
@@ -57,21 +61,27 @@ export class BlobClient {
     this.#space = space;
   }
 
-  /** Signs a pass and uses it for later requests. */
-  async show({ mode = "write", untilMs, origin, space, key }: PassOptions = {}): Promise<void> {
+  /** Signs an access token and uses it for later requests. */
+  async show({
+    mode = "write",
+    untilMs,
+    origin,
+    space,
+    key,
+  }: AccessTokenOptions = {}): Promise<void> {
     const place = { origin: origin ?? this.origin, space: space ?? this.#space.tag };
     const statement = { suite: 1, mode, untilMs: untilMs ?? Date.now() + 1_800_000 } as const;
     const signature = await suite.sign(
       key ?? this.#space[mode].secret,
-      blobPassLabel,
-      blobPassMessage(place, statement),
+      accessTokenLabel,
+      accessTokenMessage(place, statement),
     );
-    this.pass = `Skein ${encodeBlobPass({ ...statement, signature })}`;
+    this.accessToken = `Skein ${encodeAccessToken({ ...statement, signature })}`;
   }
 
   request(path: string, init: RequestInit = {}): Promise<Response> {
     const headers = new Headers(init.headers);
-    if (!headers.has("authorization")) headers.set("authorization", this.pass);
+    if (!headers.has("authorization")) headers.set("authorization", this.accessToken);
     return fetch(`${this.origin}/blobs/${this.#space.tag}/${path}`, { ...init, headers });
   }
 

@@ -6,11 +6,11 @@ import type { SpaceRecord } from "@skein/client/engine/core/space-records.ts";
 import type { RelayStore } from "@skein/server/store/store.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
-import { openGrant } from "@skein/shared/crypto/epoch-grant.ts";
+import { decryptGrant } from "@skein/shared/crypto/epoch-grant.ts";
 import { Keyring } from "@skein/shared/crypto/keyring.ts";
 import { memberOfSeed } from "@skein/shared/crypto/member-seed.ts";
 import type { AgreementPair, Suite } from "@skein/shared/crypto/suite.ts";
-import { openHeld } from "@skein/shared/device/open-held.ts";
+import { decryptHeld } from "@skein/shared/device/decrypt-held.ts";
 import { RegisterValues } from "@skein/shared/device/register-topics.ts";
 import type { DeviceStore } from "@skein/shared/device/store.ts";
 import type { ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
@@ -19,10 +19,10 @@ import { parseAccessCertificate } from "@skein/shared/protocol/access-certificat
 import { spaceTagOf } from "@skein/shared/protocol/access.ts";
 import { verifyRotation } from "@skein/shared/protocol/rotation.ts";
 import { decodeEpoch, type Grant } from "@skein/shared/space/epoch-operation.ts";
-import { openHandover } from "@skein/shared/space/handover.ts";
+import { decryptHandover } from "@skein/shared/space/handover.ts";
 import { membershipKinds } from "@skein/shared/space/membership-operation.ts";
 import { decodeOwnSpace } from "@skein/shared/space/own-space.ts";
-import { openRotation } from "@skein/shared/space/rotation.ts";
+import { decryptRotation } from "@skein/shared/space/rotation.ts";
 import { understandSetting } from "@skein/shared/space/setting.ts";
 import { knownCertificate } from "@skein/client/engine/core/key-record.ts";
 import { asText } from "./recoverable.ts";
@@ -81,7 +81,7 @@ export async function readableWith(copy: CopiedKeys, store: RelayStore): Promise
           if (isRefusal(rotation)) throw new Error("the relay stored an invalid rotation");
           add(certificates, rotation.certificates);
           for (const key of contentKeys)
-            grants.push(...((await openRotation(suite, key, rotation))?.grants ?? []));
+            grants.push(...((await decryptRotation(suite, key, rotation))?.grants ?? []));
         }
       }
       const board = new RegisterValues(keyring);
@@ -89,12 +89,12 @@ export async function readableWith(copy: CopiedKeys, store: RelayStore): Promise
       for (const register of await store.registers(tag)) await board.take(register);
       for (const pair of pairs) {
         for (const grant of grants) {
-          const opened = await openGrant(suite, tag, pair, grant);
+          const opened = await decryptGrant(suite, tag, pair, grant);
           if (opened) add(contentKeys, [opened.contentKey]);
         }
         for (const [from, { handovers }] of board.handovers) {
           for (const handover of handovers) {
-            const opened = await openHandover(suite, { space: tag, from }, pair, handover);
+            const opened = await decryptHandover(suite, { space: tag, from }, pair, handover);
             if (opened) learn(opened.keys);
           }
         }
@@ -121,7 +121,7 @@ async function operationsIn(
   const operations: RawOperation[] = [];
   for (const { replica, from, to } of await relay.heads(keyring.space)) {
     for (let seq = from; seq <= to; seq++) {
-      const [entry] = await openHeld({ keyring, store }, replica, seq, 1);
+      const [entry] = await decryptHeld({ keyring, store }, replica, seq, 1);
       operations.push(...(entry?.plain?.operations ?? []));
     }
   }

@@ -15,11 +15,11 @@ import { documentId } from "@skein/shared/id/id.ts";
 import { knownDocument } from "@skein/shared/log/known-document.ts";
 import type { LogBase } from "@skein/shared/log/store.ts";
 import {
-  encodeTruncation,
-  type TruncationRow,
-  truncationLabel,
-  truncationStatement,
-} from "@skein/shared/log/truncation.ts";
+  encodePruneCommand,
+  type PruneRow,
+  pruneLabel,
+  pruneStatement,
+} from "@skein/shared/log/prune-command.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { newSpace, type NewSpace } from "@skein/shared/space/new-space.ts";
 import { Effects } from "@skein/shared/sync/effects.ts";
@@ -113,9 +113,9 @@ export class DeviceWorld {
     throw new Error(`it did not happen: ${inspect({ bugs: this.bugs, told }, { depth: 4 })}`);
   }
 
-  async order(
+  async command(
     number: number,
-    bases: readonly TruncationRow[],
+    bases: readonly PruneRow[],
     {
       seed = this.space.seeds.admin as Uint8Array,
       space = this.space.tag,
@@ -128,9 +128,9 @@ export class DeviceWorld {
     }));
     const statement = { suite: this.suite.id, space, number, snapshot, rows };
     const { secret } = await this.suite.signingPairFromSeed(seed);
-    const message = truncationStatement(statement);
-    const signature = await this.suite.sign(secret, truncationLabel, message);
-    return encodeTruncation({ ...statement, signature });
+    const message = pruneStatement(statement);
+    const signature = await this.suite.sign(secret, pruneLabel, message);
+    return encodePruneCommand({ ...statement, signature });
   }
 }
 
@@ -193,9 +193,9 @@ export class TestDevice {
       ...(gate && { gate }),
       onBug: (error) => world.bugs.push(error),
     });
-    this.tab.onOrder = async (number, snapshot, rows) => {
-      const order = await world.order(number, rows, { snapshot });
-      const answer = await this.link?.request(space.tag, { type: "truncate", order });
+    this.tab.onPruneCommand = async (number, snapshot, rows) => {
+      const command = await world.command(number, rows, { snapshot });
+      const answer = await this.link?.request(space.tag, { type: "command", command });
       return answer?.kind === "done";
     };
   }

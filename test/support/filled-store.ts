@@ -47,9 +47,9 @@ export async function fillFolder(folder: string): Promise<void> {
       await store.putRotation(space, { ...change, before: certificate.hash, certificate });
     }
     const [forked, cut] = [new TestLog(replica(1)), new TestLog(replica(2))];
-    const [runs, only] = [[forked.run(2), forked.run(1)], cut.run(3)] as const;
-    await store.append(space, [...runs, only]);
-    const branch = { signer: replica(1), seq: 3, hash: runs[1].hashes[0] ?? bytes(0, 0) };
+    const [batches, only] = [[forked.batch(2), forked.batch(1)], cut.batch(3)] as const;
+    await store.append(space, [...batches, only]);
+    const branch = { signer: replica(1), seq: 3, hash: batches[1].hashes[0] ?? bytes(0, 0) };
     await store.split(space, { replica: replica(1), branch, into: replica(3) });
     await store.begin(space, [{ ...only, seq: 1, hash: only.hashes[0] ?? bytes(0, 0) }]);
     await store.putRegisters(space, [register(replica(1), registerName(bytes(16, 5)), 7)]);
@@ -57,14 +57,14 @@ export async function fillFolder(folder: string): Promise<void> {
     await store.dropBlobs(space, [blob(2)[0]], farMs);
     const expiring = { seq: 2, hash: bytes(32, 2), bodyHash: bytes(32, 3) };
     await store.putExpiries(space, replica(2), [expiring], farMs);
-    await store.putOrder(space, { number: 1, bytes: bytes(9, 9), dueMs: farMs });
+    await store.putCommand(space, { number: 1, bytes: bytes(9, 9), dueMs: farMs });
     for (const value of [1, 2]) {
       const invite = { expiresMs: farMs, uses: 2, preview: bytes(4, 1), keys: bytes(4, 2) };
       await store.putInvite(space, { ...invite, codeHash: inviteCode(space, value) }, 0);
     }
     await store.revokeInvite(space, inviteCode(space, 2));
   }
-  await store.orderDone(team, 1);
+  await store.commandDone(team, 1);
   await store.registry.recordActivity([team, conversation], Date.UTC(2030, 0, 2, 3, 4));
   await store.yjs.append([{ room, updates: [bytes(3, 1), bytes(3, 2)] }], 1_000);
   await store.yjs.compact(room, { last: 1, bytes: bytes(5, 3) }, 0);
@@ -97,8 +97,8 @@ export async function contentOf(settings: Settings) {
       await store.registers(space),
       await store.rotations(space, bytes(32, 0)),
       await store.usage(space),
-      await store.order(space),
-      (await store.dueOrders(farMs, 9)).filter((due) => due.space === space),
+      await store.command(space),
+      (await store.dueCommands(farMs, 9)).filter((due) => due.space === space),
       await store.blob(space, blob(1)[0]),
       await Promise.all([1, 2].map((value) => store.peekInvite(inviteCode(space, value), 0))),
     ]);

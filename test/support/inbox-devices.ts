@@ -34,7 +34,7 @@ export function markRead(
   document: DocumentId = general,
 ): void {
   const mark = new Map([[author.tab.replicaId, headOf(author)]]);
-  reader.tab.desk?.markRead({ kind: "read", document }, mark);
+  reader.tab.registerStore?.markRead({ kind: "read", document }, mark);
   reader.tick();
 }
 

@@ -5,13 +5,13 @@
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { ReceiptSender } from "@skein/shared/device/receipt-messages.ts";
 import {
-  decodeWhisperContent,
-  encodeWhisperContent,
-} from "@skein/shared/gossip/whisper-content.ts";
+  decodeEphemeralContent,
+  encodeEphemeralContent,
+} from "@skein/shared/gossip/ephemeral-content.ts";
 import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
-import { parseWhisper } from "@skein/shared/protocol/whisper-intake.ts";
+import { parseEphemeral } from "@skein/shared/protocol/ephemeral-intake.ts";
 import { MessageForwarder } from "@skein/shared/sync/message-forwarder.ts";
-import { openWhisper, sealWhisper } from "@skein/shared/sync/sealed-whisper.ts";
+import { decryptEphemeral, encryptEphemeral } from "@skein/shared/sync/encrypted-ephemeral.ts";
 import type { MeshRoom } from "./mesh-room.ts";
 import type { Tab } from "@skein/shared/simulated/party.ts";
 
@@ -21,10 +21,10 @@ const personOf = (replica: ReplicaId): MemberId => replica as string as MemberId
 export function tellReceipts({ all, world }: MeshRoom): void {
   for (const member of all) {
     const { tab } = member;
-    const { desk, replicaId, sealer, writer } = tab;
-    if (desk === undefined) throw new Error("a device that does not lead");
+    const { registerStore, replicaId, encryptor, writer } = tab;
+    if (registerStore === undefined) throw new Error("a device that does not lead");
     hear(tab, new MessageForwarder(world.env, replicaId));
-    const post = new ReceiptSender(world.env, desk);
+    const post = new ReceiptSender(world.env, registerStore);
     const memberOf = (log: ReplicaId) => (log === replicaId ? undefined : personOf(log));
     let counter = 0;
     world.onTick(() => {
@@ -39,14 +39,14 @@ export function tellReceipts({ all, world }: MeshRoom): void {
         me: personOf(replicaId),
       }));
       for (const { to, parts } of letters) {
-        const plain = encodeWhisperContent({ kind: "receipts", parts });
+        const plain = encodeEphemeralContent({ kind: "receipts", parts });
         const draft = { to, nonce: writer.nonce, counter: ++counter, plain };
-        sealWhisper(sealer, draft).then(
-          (whisper) => {
+        encryptEphemeral(encryptor, draft).then(
+          (ephemeral) => {
             const sessions = [...(tab.replica?.exchange.sessions ?? [])];
             const direct = sessions.filter(({ proven }) => proven.has(to));
             for (const session of direct.length > 0 ? direct : sessions) {
-              session.sendWhisper(sealer.publicKey, whisper);
+              session.sendEphemeral(encryptor.publicKey, ephemeral);
             }
           },
           (error: unknown) => world.bugs.push(error),
@@ -57,16 +57,16 @@ export function tellReceipts({ all, world }: MeshRoom): void {
 }
 
 function hear(tab: Tab, passingOn: MessageForwarder): void {
-  tab.onWhisper = (session, publicKey, bytes) => {
+  tab.onEphemeral = (session, publicKey, bytes) => {
     const sessions = tab.replica?.exchange.sessions ?? [];
     if (passingOn.take(sessions, session, publicKey, bytes)) return;
-    const whisper = parseWhisper(bytes.slice());
-    if (isMalformed(whisper)) throw whisper;
-    void openWhisper(tab.keyring, whisper).then((plain) => {
-      const content = typeof plain === "string" ? plain : decodeWhisperContent(plain);
+    const ephemeral = parseEphemeral(bytes.slice());
+    if (isMalformed(ephemeral)) throw ephemeral;
+    void decryptEphemeral(tab.keyring, ephemeral).then((plain) => {
+      const content = typeof plain === "string" ? plain : decodeEphemeralContent(plain);
       if (typeof content === "string" || isMalformed(content) || content.kind !== "receipts")
         return;
-      for (const part of content.parts) tab.board.takePart(whisper.from, part);
+      for (const part of content.parts) tab.board.takePart(ephemeral.from, part);
     });
   };
 }

@@ -69,7 +69,7 @@ export class MeshRoom {
         present: () => this.all.flatMap(({ present, tab }) => (present ? [tab.replicaId] : [])),
         memberOf: (replica) => this.memberOf(replica),
         hasRelay: () => this.hasRelay,
-        whisper: (to, signal) => {
+        sendEphemeral: (to, signal) => {
           const said = { from, to, signal };
           this.said.push(said);
           if (this.hasRelay) setImmediate(() => this.deliver(said));

@@ -6,7 +6,7 @@ import { createFileDownloader } from "@skein/client/runtime/api/file-downloader.
 import type { NotePlace, NoteSharing } from "@skein/client/runtime/audiences/sharing-api.ts";
 import type { Space } from "@skein/client/engine/space.ts";
 import { NoteFiles } from "@skein/client/runtime/files/note-files.ts";
-import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
+import { nameOfObject } from "@skein/shared/crypto/encrypted-object.ts";
 import { eventually, spaceOf } from "./app-people.ts";
 import type { Tab } from "./app-world.ts";
 

@@ -5,13 +5,13 @@ import type { SpaceCore } from "@skein/client/engine/core/space-core.ts";
 import * as compression from "@skein/client/engine/spaces/object-compression.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { Reader } from "@skein/shared/bytes/reader.ts";
-import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
+import type { ObjectRef } from "@skein/shared/crypto/encrypted-object.ts";
 import { decodeHistoryIndex } from "@skein/shared/read-models/shared-note-history.ts";
 import { beginningWith } from "@skein/shared/device/key.ts";
-import { openHeld } from "@skein/shared/device/open-held.ts";
+import { decryptHeld } from "@skein/shared/device/decrypt-held.ts";
 import { RegisterValues } from "@skein/shared/device/register-topics.ts";
 import { decodeManifest } from "@skein/shared/device/snapshot/manifest.ts";
-import { openPart } from "@skein/shared/device/snapshot/open-part.ts";
+import { decryptPart } from "@skein/shared/device/snapshot/decrypt-part.ts";
 import { SnapshotStore } from "@skein/shared/device/snapshot/stored-snapshots.ts";
 import type { DeviceStore } from "@skein/shared/device/store.ts";
 import { deviceStores } from "@skein/shared/device/stores.ts";
@@ -101,12 +101,12 @@ async function decrypted(
         nonces.getOrInsertComputed(seq, () => device.store.sessionNonce(tag, replica, seq)),
     } as DeviceStore;
     for (let seq = from; seq <= to; seq++) {
-      const [entry] = await openHeld({ keyring, store }, replica, seq, 1);
+      const [entry] = await decryptHeld({ keyring, store }, replica, seq, 1);
       found.push(...(entry?.plain?.operations.map(({ payload }) => payload) ?? []));
     }
   }
   const open = async (ref: ObjectRef) => {
-    const bytes = await openPart(keyring.suite, async () => compression, ref, getBlob);
+    const bytes = await decryptPart(keyring.suite, async () => compression, ref, getBlob);
     return bytes instanceof Uint8Array ? [bytes] : [];
   };
   const board = new RegisterValues(keyring);

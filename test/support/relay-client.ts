@@ -9,13 +9,13 @@ import { WebSocket } from "ws";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { Keyring } from "@skein/shared/crypto/keyring.ts";
 import { quickSuite } from "@skein/shared/crypto/quick-suite.contract.ts";
-import type { EntrySealer } from "@skein/shared/crypto/seal.ts";
-import { sealRegister } from "@skein/shared/crypto/seal-register.ts";
+import type { EntryEncryptor } from "@skein/shared/crypto/entry-cipher.ts";
+import { encryptRegister } from "@skein/shared/crypto/encrypt-register.ts";
 import type { SigningPair } from "@skein/shared/crypto/suite.ts";
 import type { Random } from "@skein/shared/env.ts";
 import { registerName, type RegisterName, type ReplicaId } from "@skein/shared/id/id.ts";
 import { chainHashes, labels, zeroHash } from "@skein/shared/log/chain.ts";
-import { type Entry, headMessage, type Run } from "@skein/shared/log/entry.ts";
+import { type Entry, headMessage, type Batch } from "@skein/shared/log/entry.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
 import type { StoredRegister } from "@skein/shared/log/store.ts";
 import {
@@ -23,11 +23,11 @@ import {
   accessProofMessage,
   replicaProofMessage,
 } from "@skein/shared/protocol/access.ts";
-import { decodeFrame, encodeFrame, frameOfRun } from "@skein/shared/protocol/codec.ts";
+import { decodeFrame, encodeFrame, frameOfBatch } from "@skein/shared/protocol/codec.ts";
 import type { Frame, HeadRow, Hello, Mode } from "@skein/shared/protocol/messages.ts";
 import { protocolVersion } from "@skein/shared/protocol/version.ts";
 import { newSpace, type NewSpace } from "@skein/shared/space/new-space.ts";
-import { sealWhisper } from "@skein/shared/sync/sealed-whisper.ts";
+import { encryptEphemeral } from "@skein/shared/sync/encrypted-ephemeral.ts";
 
 export const testRandom: Random = {
   bytes: (length) => new Uint8Array(randomBytes(length)),
@@ -74,7 +74,7 @@ export class TestReplica {
   readonly #entries: Entry[] = [];
   readonly #hashes: Uint8Array[] = [];
   readonly #nonce = testRandom.bytes(16);
-  #whispers = 0;
+  #ephemerals = 0;
 
   constructor(space: TestSpace, pair: SigningPair) {
     this.#space = space;
@@ -100,8 +100,8 @@ export class TestReplica {
     return this.#hashes[seq - 1] ?? zeroHash;
   }
 
-  /** Writes `count` entries and returns them as a run. */
-  async write(count: number, { bodyBytes = 80 } = {}): Promise<Run> {
+  /** Writes `count` entries and returns them as a batch. */
+  async write(count: number, { bodyBytes = 80 } = {}): Promise<Batch> {
     const first = this.length + 1;
     const entries = Array.from({ length: count }, (_, index): Entry => {
       const seq = first + index;
@@ -111,17 +111,17 @@ export class TestReplica {
           seq === 1
             ? { kind: "opens", nonce: this.#nonce }
             : { kind: "continues", distance: seq - 1 },
-        body: { kind: "sealed", sealed: testRandom.bytes(bodyBytes) },
+        body: { kind: "encrypted", encrypted: testRandom.bytes(bodyBytes) },
       };
     });
-    const run = { replica: this.id, first, entries, signature: zeroHash };
-    this.#hashes.push(...chainHashes(testSuite, this.#space.tag, run, this.hashAt(first - 1)));
+    const batch = { replica: this.id, first, entries, signature: zeroHash };
+    this.#hashes.push(...chainHashes(testSuite, this.#space.tag, batch, this.hashAt(first - 1)));
     this.#entries.push(...entries);
-    return this.run(first, this.length);
+    return this.batch(first, this.length);
   }
 
   /** Entries `first`..`last`, signed at their end. */
-  async run(first: number, last: number): Promise<Run> {
+  async batch(first: number, last: number): Promise<Batch> {
     const message = headMessage(this.#space.tag, this.id, last, this.hashAt(last));
     return {
       replica: this.id,
@@ -132,7 +132,7 @@ export class TestReplica {
   }
 
   register(number: number, bytes = 40, name: number | RegisterName = 1): Promise<StoredRegister> {
-    return sealRegister(this.#sealer, {
+    return encryptRegister(this.#encryptor, {
       name: typeof name === "number" ? registerName(new Uint8Array(16).fill(name)) : name,
       number,
       nonce: testRandom.bytes(12),
@@ -140,13 +140,13 @@ export class TestReplica {
     });
   }
 
-  whisper(to: ReplicaId | undefined, bytes = 40): Promise<Uint8Array> {
-    const counter = ++this.#whispers;
+  sendEphemeral(to: ReplicaId | undefined, bytes = 40): Promise<Uint8Array> {
+    const counter = ++this.#ephemerals;
     const plain = testRandom.bytes(bytes);
-    return sealWhisper(this.#sealer, { to, nonce: this.#nonce, counter, plain });
+    return encryptEphemeral(this.#encryptor, { to, nonce: this.#nonce, counter, plain });
   }
 
-  get #sealer(): EntrySealer {
+  get #encryptor(): EntryEncryptor {
     const { publicKey, secret } = this.pair;
     const space = this.#space.tag;
     return { keyring: this.#keyring, space, replica: this.id, publicKey, secret };
@@ -337,28 +337,28 @@ export class RelayClient {
     return number;
   }
 
-  /** Sends a run, first announcing its log if necessary. */
-  push(space: TestSpace, replica: TestReplica, run: Run): void {
-    let log = this.#logs.get(run.replica);
+  /** Sends a batch, first announcing its log if necessary. */
+  push(space: TestSpace, replica: TestReplica, batch: Batch): void {
+    let log = this.#logs.get(batch.replica);
     if (log === undefined) {
       log = this.#logs.size;
-      this.#logs.set(run.replica, log);
+      this.#logs.set(batch.replica, log);
       this.send({
         type: "alias",
         log,
         space: this.numberOf(space),
-        replica: run.replica,
+        replica: batch.replica,
         epoch: replica.epoch,
         publicKey: replica.pair.publicKey,
       });
     }
-    this.sendBytes(frameOfRun(log, replica.epoch, run));
+    this.sendBytes(frameOfBatch(log, replica.epoch, batch));
   }
 
-  /** Pushes a run and waits for the acknowledgement. Returns undefined if none arrives. */
-  async store(space: TestSpace, replica: TestReplica, run: Run): Promise<number | undefined> {
-    this.push(space, replica, run);
-    const last = run.first + run.entries.length - 1;
+  /** Pushes a batch and waits for the acknowledgement. Returns undefined if none arrives. */
+  async store(space: TestSpace, replica: TestReplica, batch: Batch): Promise<number | undefined> {
+    this.push(space, replica, batch);
+    const last = batch.first + batch.entries.length - 1;
     for (;;) {
       const stored = await this.nextOf("stored", "leave");
       if (stored === undefined || stored.type === "leave") return undefined;

@@ -20,7 +20,7 @@ export class RelayHost {
   /** Replace it while the relay is stopped. */
   store: RelayStore;
   /** Drops ephemeral messages, as an overloaded relay may. */
-  losesWhispers = false;
+  losesEphemerals = false;
   /** The token required to create spaces. Applies from the next start. */
   token: string | undefined;
   memberSpacesMax: number | undefined;
@@ -65,7 +65,7 @@ export class RelayHost {
       store: this.store,
       bus: this.#hub.connect(),
       explain: (error) => ({ code: codes.unavailable, retryAfterMs: 50, detail: String(error) }),
-      mayWhisper: () => !this.losesWhispers,
+      maySendEphemeral: () => !this.losesEphemerals,
       takesNewSpaces: this.token === undefined,
       ...(this.helloSignatures && { helloSignatures: this.helloSignatures }),
       onEnded: (connection) => this.#connections.delete(connection),
@@ -90,7 +90,7 @@ export class RelayHost {
 
   /** Prunes every log whose order is due and erases expired messages, as a real relay's periodic sweep does. */
   async prune(): Promise<void> {
-    await this.#relay?.carryOutOrders(1_000);
+    await this.#relay?.carryOutCommands(1_000);
     await this.store.eraseExpired(this.#world.env.clock.now(), 1_000);
   }
 
@@ -139,7 +139,7 @@ export class RelayHost {
         : await this.store.peekInvite(codeHash, Date.now());
     switch (found.kind) {
       case "open":
-        return new Response(found.sealed.slice(), { headers });
+        return new Response(found.encrypted.slice(), { headers });
       case "spent":
         return new Response("", { status: 410 });
       case "unknown":

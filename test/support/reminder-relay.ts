@@ -6,7 +6,7 @@ import { relaySuite } from "@skein/server/base/suite.ts";
 import { ScheduledPushRoutes, scheduleOwnerOf } from "@skein/server/http/scheduled-push-routes.ts";
 import { memoryPushStore } from "@skein/server/store/memory-push-store.contract.ts";
 import { fromBase64Url } from "@skein/shared/bytes/base64url.ts";
-import { openPreview, type PushPreview } from "@skein/shared/chat/push-preview.ts";
+import { decryptPreview, type PushPreview } from "@skein/shared/chat/push-preview.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { subscriptionIdOf, type WebPushSubscription } from "@skein/shared/protocol/push.ts";
 import type { Person } from "./app-people.ts";
@@ -33,7 +33,7 @@ export async function enablePush(
   await tab.app.setSetting(pushKey(deviceOf(person)), "1");
   return async (data) => {
     const seed = stored?.spaces[space.tag]?.seed;
-    return seed && openPreview(space.core.device.suite, seed, fromBase64Url(data));
+    return seed && decryptPreview(space.core.device.suite, seed, fromBase64Url(data));
   };
 }
 

@@ -24,9 +24,9 @@ export async function foundSpaceAt(port: number): Promise<TestSpace> {
 
 export async function schedulingDevice(port: number, service: PushService) {
   const space = await foundSpaceAt(port);
-  const { origin, pass } = await BlobClient.open(port, space, { mode: "read" });
+  const { origin, accessToken } = await BlobClient.open(port, space, { mode: "read" });
   const offer = (await (await fetch(`${origin}/push`)).json()) as PushOffer;
-  const request = (path: string, method: string, body: unknown, authorization = pass) =>
+  const request = (path: string, method: string, body: unknown, authorization = accessToken) =>
     fetch(`${origin}/push/${space.tag}${path}`, {
       method,
       headers: { authorization },
@@ -48,7 +48,7 @@ export async function schedulingDevice(port: number, service: PushService) {
     own,
     subscribe,
     /** Resolves with the status. `fields` are added to the device's own. */
-    call: async (method: string, fields: object, authorization = pass) =>
+    call: async (method: string, fields: object, authorization = accessToken) =>
       (await request("/scheduled", method, { ...own, ...fields }, authorization)).status,
     /** Lists the rows without their data, and resolves with the numbers of the missing ones. */
     missing: async (listed: readonly ScheduledRow[]): Promise<number[]> => {

@@ -15,7 +15,7 @@ const eager: SnapshotPolicy = {
   witnesses: 2,
   replayEntriesMax: 10_000,
   renewEveryMs: 3_600_000,
-  truncateEntries: 20,
+  pruneEntries: 20,
   againAfterMs: 3_000,
 };
 

@@ -144,8 +144,8 @@ export class WatchedRelay {
     deepEqual(this.#changes, [], "the store kept something");
     deepEqual(heard, [], "somebody else heard of it");
     // The relay must still serve the bystander.
-    const run = await replica.write(1);
-    equal(await client.store(this.space, replica, run), replica.length);
+    const batch = await replica.write(1);
+    equal(await client.store(this.space, replica, batch), replica.length);
     deepEqual(this.#changes, ["append"]);
     return outcome;
   }
@@ -177,7 +177,7 @@ const verbs: Readonly<Partial<Record<keyof RelayStore, (answer: unknown) => bool
     (
       [
         ...["append", "begin", "split", "putRegisters", "putCertificate"],
-        ...["putBlob", "dropBlobs", "putOrder", "dropBodies", "orderDone"],
+        ...["putBlob", "dropBlobs", "putCommand", "dropBodies", "commandDone"],
       ] as (keyof RelayStore)[]
     ).map((verb) => [verb, () => false]),
   ),

@@ -241,11 +241,11 @@ async function saveFacts(
   store: SqliteStore | PostgresStore | Error,
 ): Promise<void> {
   if (store instanceof Error) throw store;
-  const [order] = await store.dueOrders(Number.MAX_SAFE_INTEGER, 1);
+  const [command] = await store.dueCommands(Number.MAX_SAFE_INTEGER, 1);
   const [row] = await query(address, "SELECT id FROM push_subscriptions");
-  if (order === undefined) throw new Error("The store has no order to prune.");
+  if (command === undefined) throw new Error("The store has no order to prune.");
   const facts = await readStoreFacts(store, {
-    space: order.space,
+    space: command.space,
     subscriber: String(row?.["id"]),
   });
   await store.close();

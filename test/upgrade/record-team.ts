@@ -177,7 +177,7 @@ async function addSnapshot(): Promise<void> {
     ...eagerSnapshots,
     retireBytes: 1_000,
     publishEntries: 1,
-    truncateEntries: 1,
+    pruneEntries: 1,
   };
   ana = await reopen(ana);
   const { core } = ana.space;
@@ -186,7 +186,7 @@ async function addSnapshot(): Promise<void> {
     expect(core.board.notices.get(core.replica)?.published?.entries).toBe(
       entriesWithin(core.vector.get()),
     );
-    expect(await store.order(core.tag)).toBeDefined();
+    expect(await store.command(core.tag)).toBeDefined();
   });
   await idle(ana, eve);
   world.snapshots = undefined;

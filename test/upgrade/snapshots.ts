@@ -32,9 +32,9 @@ const setPolicy = (page: Page, policy: Partial<SnapshotPolicy>): Promise<unknown
 export async function confirmSnapshot(store: Store, owner: Page, witness: Page): Promise<void> {
   const prompt = { idleAfterMs: 0, spreadMs: 0, againAfterMs: 200 };
   await setPolicy(witness, prompt);
-  await setPolicy(owner, { ...prompt, publishEntries: 1, truncateEntries: 1 });
+  await setPolicy(owner, { ...prompt, publishEntries: 1, pruneEntries: 1 });
   await expect
     .poll(() => query(store, "SELECT number FROM orders WHERE NOT done"), { timeout: 90_000 })
     .toHaveLength(1);
-  await setPolicy(owner, { publishEntries: 2_000, truncateEntries: 10_000 });
+  await setPolicy(owner, { publishEntries: 2_000, pruneEntries: 10_000 });
 }

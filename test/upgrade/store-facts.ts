@@ -24,11 +24,11 @@ export async function readStoreFacts(
 ): Promise<StoreFacts> {
   const erased: string[] = [];
   for (const { replica, from } of await store.heads(space)) {
-    const run = await store.read(space, replica, from, 1e6);
-    for (const { body } of run?.entries ?? [])
-      if (body.kind === "hollow") erased.push(toHex(body.hash));
+    const batch = await store.read(space, replica, from, 1e6);
+    for (const { body } of batch?.entries ?? [])
+      if (body.kind === "erased") erased.push(toHex(body.hash));
   }
-  const order = await store.order(space);
+  const command = await store.command(space);
   const dueMs = await store.push.scheduled?.nextDueMs();
   const scheduled =
     dueMs === undefined
@@ -43,7 +43,7 @@ export async function readStoreFacts(
     subscription: await store.push.get(space, subscriber),
     pushKeys: await store.push.keys("missing"),
     erased: erased.toSorted(),
-    order: order && toHex(order.bytes),
+    order: command && toHex(command.bytes),
     scheduled,
   };
 }

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, vi } from "vitest";
 import { AppWorld, type Browser, type RelayHost } from "../support/app-world.ts";
-import { exportArchive } from "@skein/client/features/export/export-archive.ts";
+import { exportArchive } from "@skein/client/views/export/export-archive.ts";
 import { createFileDownloader } from "@skein/client/runtime/api/file-downloader.ts";
 import type { NotePlace } from "@skein/client/runtime/audiences/sharing-api.ts";
 import type { Space } from "@skein/client/engine/space.ts";

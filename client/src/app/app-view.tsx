@@ -5,8 +5,8 @@ import { t } from "../language/t.ts";
 import { shownTitle } from "../model/note/note-labels.ts";
 import type { Engine } from "../engine/engine.ts";
 import { placeKeysOf } from "../platform/place-keys.ts";
-import { messageJumpRequest } from "../features/common/message-jump.ts";
-import { threadInList } from "../features/common/comment-requests.ts";
+import { messageJumpRequest } from "../views/common/message-jump.ts";
+import { threadInList } from "../views/common/comment-requests.ts";
 import {
   documentOf,
   isComparison,
@@ -16,17 +16,17 @@ import {
   placeOf,
   type Place,
 } from "../model/places/place.ts";
-import { useJoinRequestOutcomes } from "../features/invites/use-join-request-outcomes.ts";
+import { useJoinRequestOutcomes } from "../views/invites/use-join-request-outcomes.ts";
 import { lastUsedSpace, noteSpaceUsed } from "./last-space.ts";
 import { sideAfter } from "./side-after.ts";
 import { SpaceView } from "./space-view.tsx";
-import { TypedAhead } from "../features/find/typed-ahead.tsx";
+import { TypedAhead } from "../views/find/typed-ahead.tsx";
 import {
   AppNavigationContext,
   type Overlay,
   type Side,
   type AppNavigation,
-} from "../features/common/app-context.ts";
+} from "../views/common/app-context.ts";
 import { Announcer } from "../ui/announce.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { afterFrames } from "../ui/frames.ts";
@@ -50,14 +50,12 @@ const Tips = later(() =>
   ),
 );
 const AvatarPictures = later(() =>
-  import("../features/presence/avatar-pictures.ts").then(
+  import("../views/presence/avatar-pictures.ts").then(
     (part) => part.AvatarPictures,
     () => () => null,
   ),
 );
-const ShareDialog = later(
-  async () => (await import("../features/chat/share-dialog.tsx")).ShareDialog,
-);
+const ShareDialog = later(async () => (await import("../views/chat/share-dialog.tsx")).ShareDialog);
 const DialogInSpace = later(async () => (await import("./dialogs.tsx")).DialogInSpace);
 
 export interface AppViewProps {
@@ -359,7 +357,7 @@ function useLinkedMessage(
     const to = placeOf(path);
     if (!("message" in to) || to.message === undefined) return;
     if (app.space(to.space) === undefined) {
-      void import("../features/chat/late-message.ts").then((late) => late.goWhenOpen(app, to, go));
+      void import("../views/chat/late-message.ts").then((late) => late.goWhenOpen(app, to, go));
       return;
     }
     const { message, ...there } = to;

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
-import type { Overlay } from "../features/common/app-context.ts";
+import type { Overlay } from "../views/common/app-context.ts";
 import type { Engine } from "../engine/engine.ts";
 import { dialogSpace } from "./dialog-space.ts";
 

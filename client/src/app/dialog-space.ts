@@ -1,5 +1,5 @@
 /** Decides which space a dialog acts on. */
-import type { Overlay } from "../features/common/app-context.ts";
+import type { Overlay } from "../views/common/app-context.ts";
 import { documentOf, type Place } from "../model/places/place.ts";
 import type { Engine } from "../engine/engine.ts";
 import { audienceWith } from "../runtime/audiences/api.ts";

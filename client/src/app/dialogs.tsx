@@ -1,120 +1,114 @@
 /** Renders the dialog that an `Overlay` describes. Loaded lazily, after the first paint. */
 import type { ReactNode } from "react";
-import { BackupDialog } from "../features/devices/backup-dialog.tsx";
-import { RecoveryWords } from "../features/devices/recovery-words.tsx";
-import { SignOutDialog } from "../features/devices/sign-out-dialog.tsx";
-import { PublishDialog } from "../features/notes/publish-dialog.tsx";
-import { PrimaryOwnerDialog } from "../features/presence/primary-owner-dialog.tsx";
-import { RemoveMemberDialog } from "../features/presence/managing.tsx";
-import { ManualConnectDialog } from "../features/sync/manual-connect-dialog.tsx";
-import { SpaceContext, useAppNavigation, type Overlay } from "../features/common/app-context.ts";
+import { BackupDialog } from "../views/devices/backup-dialog.tsx";
+import { RecoveryWords } from "../views/devices/recovery-words.tsx";
+import { SignOutDialog } from "../views/devices/sign-out-dialog.tsx";
+import { PublishDialog } from "../views/notes/publish-dialog.tsx";
+import { PrimaryOwnerDialog } from "../views/presence/primary-owner-dialog.tsx";
+import { RemoveMemberDialog } from "../views/presence/managing.tsx";
+import { ManualConnectDialog } from "../views/sync/manual-connect-dialog.tsx";
+import { SpaceContext, useAppNavigation, type Overlay } from "../views/common/app-context.ts";
 import { later } from "../ui/later.tsx";
-import { DescribeChannelDialog, NewChannelDialog } from "../features/channels/channel-dialogs.tsx";
-import { DayDialog } from "../features/channels/day-dialog.tsx";
-import { ConverseDialog, LeaveDialog } from "../features/channels/conversation-dialogs.tsx";
-import { FindDialog } from "../features/find/find-dialog.tsx";
-import { ArchiveDialog } from "../features/channels/archive-dialog.tsx";
-import { InviteDialog } from "../features/invites/invite-dialog.tsx";
-import { InstallDialog } from "../features/devices/install-dialog.tsx";
-import { SettingsDialog } from "../features/settings/settings-dialog.tsx";
+import { DescribeChannelDialog, NewChannelDialog } from "../views/channels/channel-dialogs.tsx";
+import { DayDialog } from "../views/channels/day-dialog.tsx";
+import { ConverseDialog, LeaveDialog } from "../views/channels/conversation-dialogs.tsx";
+import { FindDialog } from "../views/find/find-dialog.tsx";
+import { ArchiveDialog } from "../views/channels/archive-dialog.tsx";
+import { InviteDialog } from "../views/invites/invite-dialog.tsx";
+import { InstallDialog } from "../views/devices/install-dialog.tsx";
+import { SettingsDialog } from "../views/settings/settings-dialog.tsx";
 import {
   MoveNoteDialog,
   NewFolderDialog,
   NoteIconDialog,
-} from "../features/notes/tree/note-dialogs.tsx";
-import { RetentionDialog } from "../features/channels/retention-dialog.tsx";
-import { TokenDialog } from "../features/spaces/token-dialog.tsx";
+} from "../views/notes/tree/note-dialogs.tsx";
+import { RetentionDialog } from "../views/channels/retention-dialog.tsx";
+import { TokenDialog } from "../views/spaces/token-dialog.tsx";
 import {
   JoinDialog,
   LinkDeviceDialog,
   NewSpaceDialog,
   ShortcutsDialog,
-} from "../features/spaces/small-dialogs.tsx";
-import { RemindDialog } from "../features/reminders/remind-dialog.tsx";
-import { MessageTaskDialog } from "../features/tasks/message-task-dialog.tsx";
-import { ForwardDialog } from "../features/chat/forward-dialog.tsx";
-import { MemberCard } from "../features/presence/member-card.tsx";
-import { SpaceProfileDialog } from "../features/spaces/space-profile-dialog.tsx";
+} from "../views/spaces/small-dialogs.tsx";
+import { RemindDialog } from "../views/reminders/remind-dialog.tsx";
+import { MessageTaskDialog } from "../views/tasks/message-task-dialog.tsx";
+import { ForwardDialog } from "../views/chat/forward-dialog.tsx";
+import { MemberCard } from "../views/presence/member-card.tsx";
+import { SpaceProfileDialog } from "../views/spaces/space-profile-dialog.tsx";
 import { type Backdrop, dialogSpace } from "./dialog-space.ts";
 
 const StorageDialog = later(
-  async () => (await import("../features/files/storage-dialog.tsx")).StorageDialog,
+  async () => (await import("../views/files/storage-dialog.tsx")).StorageDialog,
 );
 
-const CallDialog = later(
-  async () => (await import("../features/calls/call-dialog.tsx")).CallDialog,
-);
+const CallDialog = later(async () => (await import("../views/calls/call-dialog.tsx")).CallDialog);
 
 const ChannelPictures = later(
-  async () => (await import("../features/files/channel-pictures.tsx")).ChannelPictures,
+  async () => (await import("../views/files/channel-pictures.tsx")).ChannelPictures,
 );
 
-const PdfDialog = later(
-  async () => (await import("../features/files/pdf/pdf-dialog.tsx")).PdfDialog,
-);
+const PdfDialog = later(async () => (await import("../views/files/pdf/pdf-dialog.tsx")).PdfDialog);
 
 const DeviceStorageDialog = later(
-  async () => (await import("../features/settings/device-storage-dialog.tsx")).DeviceStorageDialog,
+  async () => (await import("../views/settings/device-storage-dialog.tsx")).DeviceStorageDialog,
 );
 const RelayStorageDialog = later(
-  async () => (await import("../features/files/relay-storage-dialog.tsx")).RelayStorageDialog,
+  async () => (await import("../views/files/relay-storage-dialog.tsx")).RelayStorageDialog,
 );
 
-const loadCompare = () => import("../features/safety/compare-dialog.tsx");
+const loadCompare = () => import("../views/safety/compare-dialog.tsx");
 const CompareDialog = later(async () => (await loadCompare()).CompareDialog);
 const ComparedDialog = later(async () => (await loadCompare()).ComparedDialog);
 
 const ImportDialog = later(
-  async () => (await import("../features/import/import-dialog.tsx")).ImportDialog,
+  async () => (await import("../views/import/import-dialog.tsx")).ImportDialog,
 );
 const SaveNoteDialog = later(
-  async () => (await import("../features/export/save-note-dialog.tsx")).SaveNoteDialog,
+  async () => (await import("../views/export/save-note-dialog.tsx")).SaveNoteDialog,
 );
 const ActivityDialog = later(
-  async () => (await import("../features/notes/tree/activity-dialog.tsx")).ActivityDialog,
+  async () => (await import("../views/notes/tree/activity-dialog.tsx")).ActivityDialog,
 );
 const ExportDialog = later(
-  async () => (await import("../features/export/export-dialog.tsx")).ExportDialog,
+  async () => (await import("../views/export/export-dialog.tsx")).ExportDialog,
 );
 
-const loadSelection = () => import("../features/notes/selection/selection-dialogs.tsx");
+const loadSelection = () => import("../views/notes/selection/selection-dialogs.tsx");
 const MoveNotesDialog = later(async () => (await loadSelection()).MoveNotesDialog);
 const TagNotesDialog = later(async () => (await loadSelection()).TagNotesDialog);
 const TrashNotesDialog = later(async () => (await loadSelection()).TrashNotesDialog);
 
 const PassphraseDialog = later(
-  async () => (await import("../features/lock/passphrase-dialog.tsx")).PassphraseDialog,
+  async () => (await import("../views/lock/passphrase-dialog.tsx")).PassphraseDialog,
 );
 
 const NewKeysDialog = later(
-  async () => (await import("../features/devices/new-keys-dialog.tsx")).NewKeysDialog,
+  async () => (await import("../views/devices/new-keys-dialog.tsx")).NewKeysDialog,
 );
 
 const RevokeDialog = later(
-  async () => (await import("../features/devices/revoke-dialog.tsx")).RevokeDialog,
+  async () => (await import("../views/devices/revoke-dialog.tsx")).RevokeDialog,
 );
 const ProtectDialog = later(
-  async () => (await import("../features/devices/protect-dialog.tsx")).ProtectDialog,
+  async () => (await import("../views/devices/protect-dialog.tsx")).ProtectDialog,
 );
 
 const LeaveSpaceDialog = later(
-  async () => (await import("../features/spaces/leave-space.tsx")).LeaveSpaceDialog,
+  async () => (await import("../views/spaces/leave-space.tsx")).LeaveSpaceDialog,
 );
 
 const MemberHistoryDialog = later(
-  async () => (await import("../features/presence/member-history.tsx")).MemberHistoryDialog,
+  async () => (await import("../views/presence/member-history.tsx")).MemberHistoryDialog,
 );
 
 const BringBackDialog = later(
-  async () => (await import("../features/presence/bring-back-dialog.tsx")).BringBackDialog,
+  async () => (await import("../views/presence/bring-back-dialog.tsx")).BringBackDialog,
 );
 
-const RelayDialog = later(
-  async () => (await import("../features/sync/relay-dialog.tsx")).RelayDialog,
-);
+const RelayDialog = later(async () => (await import("../views/sync/relay-dialog.tsx")).RelayDialog);
 
 const ShareNoteDialog = later(
-  async () => (await import("../features/notes/sharing/share-note-dialog.tsx")).ShareNoteDialog,
+  async () => (await import("../views/notes/sharing/share-note-dialog.tsx")).ShareNoteDialog,
 );
 
 export interface DialogsProps {

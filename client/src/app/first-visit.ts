@@ -1,7 +1,7 @@
 /** Orders a newcomer's downloads: the messages, then the lists of channels and notes, then the rest. */
 import type { Engine } from "../engine/engine.ts";
 import type { Space } from "../engine/space.ts";
-import { openChannels } from "../features/common/open-channels.ts";
+import { openChannels } from "../views/common/open-channels.ts";
 import { nested, until } from "../platform/observable.ts";
 import { afterFrames } from "../ui/frames.ts";
 

@@ -4,13 +4,13 @@
  */
 import { type ReactNode, useEffect } from "react";
 import { t } from "../language/t.ts";
-import { installation } from "../features/devices/installation.ts";
+import { installation } from "../views/devices/installation.ts";
 import { Announcer } from "../ui/announce.tsx";
 import { Button } from "../ui/button.tsx";
 import { copyText } from "../ui/clipboard.ts";
 import { Mark } from "../ui/mark.tsx";
 import { Notices, showNotice } from "../ui/notices.tsx";
-import "../features/devices/install-dialog.css";
+import "../views/devices/install-dialog.css";
 import "./first-minute.css";
 
 const inviteLink = (): string => `${location.origin}/${location.hash}`;

@@ -2,33 +2,31 @@
 import { useRef, useState } from "react";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { t } from "../language/t.ts";
-import { useApp, useAppNavigation } from "../features/common/app-context.ts";
+import { useApp, useAppNavigation } from "../views/common/app-context.ts";
 import { rich } from "../ui/rich.tsx";
 import { attempt } from "../ui/attempt.ts";
 import { Avatar } from "../ui/avatar.tsx";
 import { Button } from "../ui/button.tsx";
-import { NewNameField } from "../features/common/new-name-field.tsx";
+import { NewNameField } from "../views/common/new-name-field.tsx";
 import { Mark } from "../ui/mark.tsx";
 import { later, Meanwhile } from "../ui/later.tsx";
 import { useObservable } from "../ui/observable.ts";
-import { InstallFirst } from "../features/devices/install-first.tsx";
-import { installation } from "../features/devices/installation.ts";
-import { InstallHint } from "../features/devices/install-hint.tsx";
-import { OwnJoinRequests } from "../features/invites/own-join-requests.tsx";
-import { JoinForm } from "../features/invites/join-form.tsx";
+import { InstallFirst } from "../views/devices/install-first.tsx";
+import { installation } from "../views/devices/installation.ts";
+import { InstallHint } from "../views/devices/install-hint.tsx";
+import { OwnJoinRequests } from "../views/invites/own-join-requests.tsx";
+import { JoinForm } from "../views/invites/join-form.tsx";
 import { linksDevice } from "../model/places/place.ts";
-import { LanguagePicker } from "../features/settings/language-picker.tsx";
-import { SpaceForm } from "../features/spaces/space-form.tsx";
-import { ProblemList } from "../features/spaces/problems-bar.tsx";
+import { LanguagePicker } from "../views/settings/language-picker.tsx";
+import { SpaceForm } from "../views/spaces/space-form.tsx";
+import { ProblemList } from "../views/spaces/problems-bar.tsx";
 import { Form } from "../ui/form.tsx";
 import { useAction } from "../ui/use-action.ts";
 import "./first-minute.css";
 
-const LinkDevice = later(
-  async () => (await import("../features/devices/link-device.tsx")).LinkDevice,
-);
-const WaysBack = later(async () => (await import("../features/devices/ways-back.tsx")).WaysBack);
-const Arriving = later(async () => (await import("../features/devices/arriving.tsx")).Arriving);
+const LinkDevice = later(async () => (await import("../views/devices/link-device.tsx")).LinkDevice);
+const WaysBack = later(async () => (await import("../views/devices/ways-back.tsx")).WaysBack);
+const Arriving = later(async () => (await import("../views/devices/arriving.tsx")).Arriving);
 
 export interface OnboardingProps {
   /** The link that the user opened: an invite to join with, or a link from another device. */

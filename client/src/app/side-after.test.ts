@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { Side } from "../features/common/app-context.ts";
+import type { Side } from "../views/common/app-context.ts";
 import type { Place } from "../model/places/place.ts";
 import { sideAfter } from "./side-after.ts";
 

@@ -1,5 +1,5 @@
 /** Decides which side panel stays open when the user navigates. */
-import type { Side } from "../features/common/app-context.ts";
+import type { Side } from "../views/common/app-context.ts";
 import type { Place } from "../model/places/place.ts";
 
 /** @param isSheet whether the panel is shown as a sheet, which would cover the destination. */

@@ -1,6 +1,6 @@
 /** The side panel on wide screens. It is not a dialog, so it handles focus and Escape itself. */
 import { type ReactNode, useEffect, useRef } from "react";
-import { type Side, useAppNavigation } from "../features/common/app-context.ts";
+import { type Side, useAppNavigation } from "../views/common/app-context.ts";
 import { isTyping } from "../ui/keys.ts";
 import { sideTitle } from "./side-title.ts";
 

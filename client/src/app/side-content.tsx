@@ -1,9 +1,9 @@
 /** The side panel's content, and the frames that hold it. Loaded lazily. */
-import { MessageInfoPanel } from "../features/chat/message-info.tsx";
-import { ThreadPanel } from "../features/chat/thread-panel.tsx";
-import { MembersPanel } from "../features/presence/members-panel.tsx";
-import { SyncPanel } from "../features/sync/sync-panel.tsx";
-import { type Side, useAppNavigation } from "../features/common/app-context.ts";
+import { MessageInfoPanel } from "../views/chat/message-info.tsx";
+import { ThreadPanel } from "../views/chat/thread-panel.tsx";
+import { MembersPanel } from "../views/presence/members-panel.tsx";
+import { SyncPanel } from "../views/sync/sync-panel.tsx";
+import { type Side, useAppNavigation } from "../views/common/app-context.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { later, Meanwhile } from "../ui/later.tsx";
 import { sideTitle } from "./side-title.ts";
@@ -11,17 +11,15 @@ import "./side-content.css";
 
 export { SideBeside } from "./side-beside.tsx";
 
-const FilesPanel = later(
-  async () => (await import("../features/files/files-panel.tsx")).FilesPanel,
-);
+const FilesPanel = later(async () => (await import("../views/files/files-panel.tsx")).FilesPanel);
 const CommentsPanel = later(
-  async () => (await import("../features/comments/comments-panel.tsx")).CommentsPanel,
+  async () => (await import("../views/comments/comments-panel.tsx")).CommentsPanel,
 );
 const MentionsPanel = later(
-  async () => (await import("../features/mentions/mentions-panel.tsx")).MentionsPanel,
+  async () => (await import("../views/mentions/mentions-panel.tsx")).MentionsPanel,
 );
 const HistoryPanel = later(
-  async () => (await import("../features/history/history-panel.tsx")).HistoryPanel,
+  async () => (await import("../views/history/history-panel.tsx")).HistoryPanel,
 );
 
 export function SideSheet({ side }: { readonly side: Side }) {

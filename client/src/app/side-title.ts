@@ -1,6 +1,6 @@
 /** The title of each side panel. */
 import { t } from "../language/t.ts";
-import type { Side } from "../features/common/app-context.ts";
+import type { Side } from "../views/common/app-context.ts";
 
 export function sideTitle(side: Side): string {
   switch (side.kind) {

@@ -5,25 +5,25 @@
 import type { ReactNode } from "react";
 import { Search, Settings } from "lucide-react";
 import { t } from "../language/t.ts";
-import { MembersList } from "../features/presence/members-list.tsx";
-import { SyncPill } from "../features/sync/sync-pill.tsx";
-import { useAppNavigation } from "../features/common/app-context.ts";
+import { MembersList } from "../views/presence/members-list.tsx";
+import { SyncPill } from "../views/sync/sync-pill.tsx";
+import { useAppNavigation } from "../views/common/app-context.ts";
 import { Avatar } from "../ui/avatar.tsx";
 import { BareButton } from "../ui/bare-button.tsx";
 import { IconButton } from "../ui/button.tsx";
 import { mod } from "../ui/keys.ts";
 import { useObservable } from "../ui/observable.ts";
-import { ChannelsList } from "../features/channels/channels-list.tsx";
-import { DirectList } from "../features/channels/direct-list.tsx";
-import { InviteButton } from "../features/invites/invite-button.tsx";
-import { NotesList } from "../features/notes/tree/notes-list.tsx";
+import { ChannelsList } from "../views/channels/channels-list.tsx";
+import { DirectList } from "../views/channels/direct-list.tsx";
+import { InviteButton } from "../views/invites/invite-button.tsx";
+import { NotesList } from "../views/notes/tree/notes-list.tsx";
 import type { Place } from "../model/places/place.ts";
-import { SpaceSwitcher } from "../features/spaces/space-switcher.tsx";
-import { AgendaLink } from "../features/agenda/agenda-link.tsx";
-import { TasksLink } from "../features/tasks/tasks-link.tsx";
-import { UnreadLink } from "../features/unread/unread-link.tsx";
-import { SavedLink } from "../features/chat/saved-link.tsx";
-import { useIsGuestSpace } from "../features/common/is-guest-space.ts";
+import { SpaceSwitcher } from "../views/spaces/space-switcher.tsx";
+import { AgendaLink } from "../views/agenda/agenda-link.tsx";
+import { TasksLink } from "../views/tasks/tasks-link.tsx";
+import { UnreadLink } from "../views/unread/unread-link.tsx";
+import { SavedLink } from "../views/chat/saved-link.tsx";
+import { useIsGuestSpace } from "../views/common/is-guest-space.ts";
 import "./sidebar.css";
 
 export function Sidebar({ children }: { readonly children: ReactNode }) {

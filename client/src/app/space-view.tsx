@@ -3,19 +3,19 @@ import { useEffect, type ReactNode } from "react";
 import { FileText, MessageSquare, Settings, Users } from "lucide-react";
 import { t } from "../language/t.ts";
 import type { Space } from "../engine/space.ts";
-import { ChannelView } from "../features/chat/channel-view.tsx";
-import { CallLayer } from "../features/calls/lazy-calls.ts";
-import { MembersList } from "../features/presence/members-list.tsx";
-import { SyncPill } from "../features/sync/sync-pill.tsx";
+import { ChannelView } from "../views/chat/channel-view.tsx";
+import { CallLayer } from "../views/calls/lazy-calls.ts";
+import { MembersList } from "../views/presence/members-list.tsx";
+import { SyncPill } from "../views/sync/sync-pill.tsx";
 import {
   SpaceContext,
   useSpace,
   useAppNavigation,
   type Side,
-} from "../features/common/app-context.ts";
-import { useDefersDownloads, useDefersPreloads } from "../features/common/use-defers-downloads.ts";
-import { chatListPlace } from "../features/common/chat-list-place.ts";
-import { useInboxSpaces } from "../features/common/use-inbox.ts";
+} from "../views/common/app-context.ts";
+import { useDefersDownloads, useDefersPreloads } from "../views/common/use-defers-downloads.ts";
+import { chatListPlace } from "../views/common/chat-list-place.ts";
+import { useInboxSpaces } from "../views/common/use-inbox.ts";
 import { inFront } from "../ui/attention.ts";
 import { Avatar } from "../ui/avatar.tsx";
 import { BareButton } from "../ui/bare-button.tsx";
@@ -24,62 +24,56 @@ import { later, Meanwhile } from "../ui/later.tsx";
 import { useNarrow, usePhone } from "../ui/media.ts";
 import { useObservable } from "../ui/observable.ts";
 import { loadPopovers } from "../ui/menu.tsx";
-import { InviteButton } from "../features/invites/invite-button.tsx";
-import { NotesList } from "../features/notes/tree/notes-list.tsx";
+import { InviteButton } from "../views/invites/invite-button.tsx";
+import { NotesList } from "../views/notes/tree/notes-list.tsx";
 import { documentOf, pathOf, type List, type Place } from "../model/places/place.ts";
 import { FindButton, Sidebar, SidebarContent } from "./sidebar.tsx";
 import { SkipLinks } from "./skip-links.tsx";
-import { SpaceSwitcher } from "../features/spaces/space-switcher.tsx";
-import { ProblemsBar } from "../features/spaces/problems-bar.tsx";
-import { AgendaLink, isAgenda } from "../features/agenda/agenda-link.tsx";
-import { TasksLink } from "../features/tasks/tasks-link.tsx";
-import { UnreadLink } from "../features/unread/unread-link.tsx";
-import { Unread } from "../features/unread/unread.tsx";
-import { SavedLink } from "../features/chat/saved-link.tsx";
+import { SpaceSwitcher } from "../views/spaces/space-switcher.tsx";
+import { ProblemsBar } from "../views/spaces/problems-bar.tsx";
+import { AgendaLink, isAgenda } from "../views/agenda/agenda-link.tsx";
+import { TasksLink } from "../views/tasks/tasks-link.tsx";
+import { UnreadLink } from "../views/unread/unread-link.tsx";
+import { Unread } from "../views/unread/unread.tsx";
+import { SavedLink } from "../views/chat/saved-link.tsx";
 import { audienceWith } from "../runtime/audiences/api.ts";
 import "./space-view.css";
 
-const loadNote = () => import("../features/notes/note-view.tsx");
+const loadNote = () => import("../views/notes/note-view.tsx");
 const NoteView = later(async () => (await loadNote()).NoteView);
-const loadChats = () => import("../features/channels/chat-list.tsx");
+const loadChats = () => import("../views/channels/chat-list.tsx");
 const ChatList = later(async () => (await loadChats()).ChatList);
-const loadHome = () => import("../features/spaces/home.tsx");
+const loadHome = () => import("../views/spaces/home.tsx");
 const Home = later(async () => (await loadHome()).Home);
-const loadActions = () => import("../features/chat/message-actions.tsx");
+const loadActions = () => import("../views/chat/message-actions.tsx");
 const loadSide = () => import("./side-content.tsx");
 const SideContent = later(async () => (await loadSide()).SideContent);
 const SideBeside = later(async () => (await loadSide()).SideBeside);
 const SideSheet = later(async () => (await loadSide()).SideSheet);
 const ArchiveView = later(
-  async () => (await import("../features/spaces/archive-view.tsx")).ArchiveView,
+  async () => (await import("../views/spaces/archive-view.tsx")).ArchiveView,
 );
-const TrashView = later(
-  async () => (await import("../features/notes/tree/trash-view.tsx")).TrashView,
-);
+const TrashView = later(async () => (await import("../views/notes/tree/trash-view.tsx")).TrashView);
 const BlockedConversation = later(
-  async () => (await import("../features/presence/blocked-conversation.tsx")).BlockedConversation,
+  async () => (await import("../views/presence/blocked-conversation.tsx")).BlockedConversation,
 );
 // These are optional: a voice message has its own player, and Unread lists the changed notes.
 const VoiceBar = later(() =>
-  import("../features/files/voice-bar.tsx").then(
+  import("../views/files/voice-bar.tsx").then(
     (part) => part.VoiceBar,
     () => () => null,
   ),
 );
 const MarkNotes = later(() =>
-  import("../features/unread/mark-notes.ts").then(
+  import("../views/unread/mark-notes.ts").then(
     (part) => part.MarkNotes,
     () => () => null,
   ),
 );
-const SavedView = later(async () => (await import("../features/chat/saved-view.tsx")).SavedView);
-const TasksView = later(async () => (await import("../features/tasks/tasks-view.tsx")).TasksView);
-const AgendaView = later(
-  async () => (await import("../features/agenda/agenda-view.tsx")).AgendaView,
-);
-const UnreadView = later(
-  async () => (await import("../features/unread/unread-view.tsx")).UnreadView,
-);
+const SavedView = later(async () => (await import("../views/chat/saved-view.tsx")).SavedView);
+const TasksView = later(async () => (await import("../views/tasks/tasks-view.tsx")).TasksView);
+const AgendaView = later(async () => (await import("../views/agenda/agenda-view.tsx")).AgendaView);
+const UnreadView = later(async () => (await import("../views/unread/unread-view.tsx")).UnreadView);
 
 export interface SpaceViewProps {
   readonly space: Space;

@@ -61,7 +61,7 @@ export function checkFeatures(features: readonly Feature[]): void {
   }
   for (let kind = 1; kind <= kindMax; kind++) {
     // A projection may repeat the engine's placement of a kind.
-    const unclaimed = [undefined, "parked", placementOf(kind)];
+    const unclaimed = [undefined, "deferred", placementOf(kind)];
     const [first, second] = features.filter(
       (each) => !unclaimed.includes(each.projection?.placementOf(kind)),
     );

@@ -5,18 +5,22 @@
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import type { Suite } from "@skein/shared/crypto/suite.ts";
 import type { Env } from "@skein/shared/env.ts";
-import { type Rumour, signRumour, verifyRumour } from "@skein/shared/gossip/rumour.ts";
 import {
-  decodeWhisperContent,
-  encodeWhisperContent,
-} from "@skein/shared/gossip/whisper-content.ts";
+  type PresenceUpdate,
+  signPresenceUpdate,
+  verifyPresenceUpdate,
+} from "@skein/shared/gossip/presence-update.ts";
+import {
+  decodeEphemeralContent,
+  encodeEphemeralContent,
+} from "@skein/shared/gossip/ephemeral-content.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { isRefusal } from "@skein/shared/log/refusal.ts";
-import { verifyWhisper, WhisperWindow } from "@skein/shared/protocol/whisper-intake.ts";
+import { verifyEphemeral, EphemeralWindow } from "@skein/shared/protocol/ephemeral-intake.ts";
 import { Gossiper, type Outgoing } from "@skein/shared/presence/gossiper.ts";
 import type { Tab } from "@skein/shared/simulated/party.ts";
 import { MessageForwarder } from "@skein/shared/sync/message-forwarder.ts";
-import { openWhisper, sealWhisper } from "@skein/shared/sync/sealed-whisper.ts";
+import { decryptEphemeral, encryptEphemeral } from "@skein/shared/sync/encrypted-ephemeral.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { replicasMax } from "./scenario.ts";
 
@@ -34,8 +38,8 @@ export class LabPresence {
   readonly #ports: LabPresencePorts;
   readonly #gossiper: Gossiper;
   readonly #passingOn: MessageForwarder;
-  readonly #window = new WhisperWindow();
-  #whispers = 0;
+  readonly #window = new EphemeralWindow();
+  #ephemerals = 0;
 
   constructor(ports: LabPresencePorts) {
     const { env, tab } = ports;
@@ -47,7 +51,8 @@ export class LabPresence {
       replicasMax: 2 * replicasMax,
       random: env.random,
     });
-    tab.onWhispered = (publicKey, whisper, session) => this.#receive(session, publicKey, whisper);
+    tab.onEphemeralSent = (publicKey, ephemeral, session) =>
+      this.#receive(session, publicKey, ephemeral);
   }
 
   believesIn(replica: ReplicaId): boolean {
@@ -74,10 +79,13 @@ export class LabPresence {
     const { suite, tab, onBug } = this.#ports;
     const due = this.#gossiper.due(now);
     if (due !== undefined) {
-      signRumour(suite, tab.sealer.secret, tab.sealer.space, due).then((rumour) => {
-        this.#gossiper.said(rumour);
-        this.#sendPending();
-      }, onBug);
+      signPresenceUpdate(suite, tab.encryptor.secret, tab.encryptor.space, due).then(
+        (presenceUpdate) => {
+          this.#gossiper.said(presenceUpdate);
+          this.#sendPending();
+        },
+        onBug,
+      );
     }
     this.#gossiper.tick(now);
     this.#sendPending();
@@ -86,23 +94,24 @@ export class LabPresence {
   async #receive(session: Session, publicKey: Uint8Array, bytes: Uint8Array): Promise<void> {
     const { suite, tab } = this.#ports;
     if (this.#passingOn.take(this.#sessions, session, publicKey, bytes)) return;
-    const whisper = await verifyWhisper(suite, tab.sealer.space, publicKey, bytes);
-    if (isRefusal(whisper) || whisper.from === tab.replicaId || !this.#window.accept(whisper))
+    const ephemeral = await verifyEphemeral(suite, tab.encryptor.space, publicKey, bytes);
+    if (isRefusal(ephemeral) || ephemeral.from === tab.replicaId || !this.#window.accept(ephemeral))
       return;
-    const { from } = whisper;
-    const isForAll = whisper.to === undefined;
+    const { from } = ephemeral;
+    const isForAll = ephemeral.to === undefined;
     if (isForAll) {
       const { hereCount } = this.#gossiper.presence;
       this.#passingOn.takeForAll(this.#sessions, session, { from, publicKey, bytes }, hereCount);
     }
-    const plain = await openWhisper(tab.keyring, whisper);
-    const content = typeof plain === "string" ? undefined : decodeWhisperContent(plain);
+    const plain = await decryptEphemeral(tab.keyring, ephemeral);
+    const content = typeof plain === "string" ? undefined : decodeEphemeralContent(plain);
     if (content === undefined || isMalformed(content) || !isGossip(content)) return;
-    const verified: Rumour[] = [];
-    for (const rumour of this.#gossiper.toCheck(from, content)) {
-      const key = this.#ports.keyOf(rumour.replica);
+    const verified: PresenceUpdate[] = [];
+    for (const presenceUpdate of this.#gossiper.toCheck(from, content)) {
+      const key = this.#ports.keyOf(presenceUpdate.replica);
       if (key === undefined) continue;
-      if (await verifyRumour(suite, key, tab.sealer.space, rumour)) verified.push(rumour);
+      if (await verifyPresenceUpdate(suite, key, tab.encryptor.space, presenceUpdate))
+        verified.push(presenceUpdate);
     }
     this.#gossiper.hear(from, content, verified, isForAll, this.#now());
     this.#sendPending();
@@ -112,11 +121,11 @@ export class LabPresence {
   #sendPending(): void {
     for (const { to, content } of this.#gossiper.take()) {
       const { tab, onBug } = this.#ports;
-      const plain = encodeWhisperContent(content);
-      const draft = { to, nonce: tab.writer.nonce, counter: ++this.#whispers, plain };
-      sealWhisper(tab.sealer, draft).then((sealed) => {
+      const plain = encodeEphemeralContent(content);
+      const draft = { to, nonce: tab.writer.nonce, counter: ++this.#ephemerals, plain };
+      encryptEphemeral(tab.encryptor, draft).then((encrypted) => {
         for (const session of this.#sessionsFor(to)) {
-          session.sendWhisper(tab.sealer.publicKey, sealed);
+          session.sendEphemeral(tab.encryptor.publicKey, encrypted);
         }
       }, onBug);
     }

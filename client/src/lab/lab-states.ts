@@ -7,8 +7,8 @@ import { equalBytes, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { decode } from "@skein/shared/bytes/reader.ts";
 import { Writer } from "@skein/shared/bytes/writer.ts";
-import { openRegister, registerPlainBytesMax } from "@skein/shared/crypto/sealed-register.ts";
-import { sealRegister } from "@skein/shared/crypto/seal-register.ts";
+import { decryptRegister, registerPlainBytesMax } from "@skein/shared/crypto/encrypted-register.ts";
+import { encryptRegister } from "@skein/shared/crypto/encrypt-register.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { StoredRegister } from "@skein/shared/log/store.ts";
 import { EditInput } from "./edit-input.ts";
@@ -74,7 +74,7 @@ export class LabStates implements LabDocument {
     const { tab } = this.#ports;
     const before = this.#merged.get(replica);
     if (before !== undefined && equalBytes(before, bodyHash)) return;
-    const plain = await openRegister(tab.keyring, bytes);
+    const plain = await decryptRegister(tab.keyring, bytes);
     if (!(plain instanceof Uint8Array)) return;
     // Ignore the zero padding.
     const state = decode(plain, (reader) => {
@@ -94,14 +94,14 @@ export class LabStates implements LabDocument {
   #publish(): void {
     if (this.#isPublishing || !this.#hasUnpublished) return;
     this.#isPublishing = true;
-    this.#seal().then((register) => {
+    this.#encrypt().then((register) => {
       this.#isPublishing = false;
       this.#ports.tab.replica?.publish(register);
       this.#publish();
     }, this.#ports.onBug);
   }
 
-  async #seal(): Promise<StoredRegister> {
+  async #encrypt(): Promise<StoredRegister> {
     const { tab, env } = this.#ports;
     this.#hasUnpublished = false;
     const number = (this.versions.get(tab.replicaId) ?? 0) + 1;
@@ -109,7 +109,7 @@ export class LabStates implements LabDocument {
     const plain = new Writer().bytes(this.#value.bytes).finish();
     const name = await tab.keyring.registerName(topic);
     const nonce = env.random.bytes(12);
-    const register = await sealRegister(tab.sealer, { name, number, nonce, plain });
+    const register = await encryptRegister(tab.encryptor, { name, number, nonce, plain });
     this.#merged.set(tab.replicaId, register.bodyHash);
     return register;
   }

@@ -139,7 +139,7 @@ export const presets: readonly [Preset, ...Preset[]] = [
     },
   },
   {
-    name: "A fleet loses a relay",
+    name: "A cluster loses a relay",
     speed: 1,
     scenario: {
       ...standard,

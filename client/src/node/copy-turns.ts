@@ -13,9 +13,9 @@ import {
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { isRefusal } from "@skein/shared/log/refusal.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
-import { parseWhisper, verifyWhisper } from "@skein/shared/protocol/whisper-intake.ts";
+import { parseEphemeral, verifyEphemeral } from "@skein/shared/protocol/ephemeral-intake.ts";
 import type { Replica } from "@skein/shared/replica.ts";
-import { openWhisper } from "@skein/shared/sync/sealed-whisper.ts";
+import { decryptEphemeral } from "@skein/shared/sync/encrypted-ephemeral.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import type { CopyCoordinator } from "../engine/core/copy-coordinator.ts";
 import type { SpaceCore } from "../engine/core/space-core.ts";
@@ -112,18 +112,18 @@ export class CopyTurns implements CopyCoordinator {
     if (this.#queue.state.phase === "claiming") this.#queue.join(this.#now);
   }
 
-  onWhisper(publicKey: Uint8Array, whisper: Uint8Array): void {
-    const { sealer, nonce, replica, device } = this.#core;
+  onEphemeral(publicKey: Uint8Array, ephemeral: Uint8Array): void {
+    const { encryptor, nonce, replica, device } = this.#core;
     if (
-      !equalBytes(publicKey, sealer.publicKey) ||
+      !equalBytes(publicKey, encryptor.publicKey) ||
       this.#pendingDecryptions >= pendingDecryptionsMax
     )
       return;
     this.#suspectCopy();
-    const parts = parseWhisper(whisper);
+    const parts = parseEphemeral(ephemeral);
     if (isMalformed(parts) || parts.to !== replica || equalBytes(parts.nonce, nonce)) return;
     const id = toHex(parts.nonce);
-    const opening = this.#decrypt(Uint8Array.from(whisper)).catch(device.onBug);
+    const opening = this.#decrypt(Uint8Array.from(ephemeral)).catch(device.onBug);
     this.#pendingDecryptions++;
     this.#afterReceived(async () => {
       const state = await opening;
@@ -136,10 +136,10 @@ export class CopyTurns implements CopyCoordinator {
     });
   }
 
-  async #decrypt(whisper: Uint8Array): Promise<TurnState | undefined> {
-    const { sealer, device, tag, keyring } = this.#core;
-    const verified = await verifyWhisper(device.suite, tag, sealer.publicKey, whisper);
-    const plain = isRefusal(verified) ? undefined : await openWhisper(keyring, verified);
+  async #decrypt(ephemeral: Uint8Array): Promise<TurnState | undefined> {
+    const { encryptor, device, tag, keyring } = this.#core;
+    const verified = await verifyEphemeral(device.suite, tag, encryptor.publicKey, ephemeral);
+    const plain = isRefusal(verified) ? undefined : await decryptEphemeral(keyring, verified);
     const state = plain instanceof Uint8Array ? decodeTurn(plain) : undefined;
     return isMalformed(state) ? undefined : state;
   }
@@ -190,8 +190,8 @@ export class CopyTurns implements CopyCoordinator {
     const { state } = this.#queue;
     this.#lastAnnounced = { state, atMs: this.#awakeMs };
     this.#afterSent(async () => {
-      const sealed = await core.sealWhisper(encodeTurn(state), core.replica);
-      this.#relay?.sendWhisper(core.sealer.publicKey, sealed);
+      const encrypted = await core.encryptEphemeral(encodeTurn(state), core.replica);
+      this.#relay?.sendEphemeral(core.encryptor.publicKey, encrypted);
     });
   }
 

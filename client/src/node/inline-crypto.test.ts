@@ -18,17 +18,17 @@ test("cryptography for a single message runs on the main thread, while a large b
   onTestFinished(() => void vi.restoreAllMocks());
   const pooled = (): number[] => spies.map(({ mock }) => mock.calls.length);
 
-  const sealed = await suite.seal(key, nonce, text, text);
-  expect(await suite.open(key, nonce, sealed, text)).toEqual(text);
-  expect(await suite.open(key, nonce, sealed, nonce)).toBeUndefined();
+  const encrypted = await suite.encrypt(key, nonce, text, text);
+  expect(await suite.decrypt(key, nonce, encrypted, text)).toEqual(text);
+  expect(await suite.decrypt(key, nonce, encrypted, nonce)).toBeUndefined();
   const signature = await suite.sign(secret, label, text);
   expect(await suite.verify(publicKey, label, text, signature)).toBe(true);
   expect(await suite.verify(publicKey, label, nonce, signature)).toBe(false);
   expect(pooled()).toEqual([0, 0, 0, 0]);
 
-  await suite.seal(key, nonce, new Uint8Array(100_000), text);
+  await suite.encrypt(key, nonce, new Uint8Array(100_000), text);
   await nextTurn();
-  const batch = Array.from({ length: 20 }, () => suite.open(key, nonce, sealed, text));
+  const batch = Array.from({ length: 20 }, () => suite.decrypt(key, nonce, encrypted, text));
   expect(await Promise.all(batch)).toEqual(batch.map(() => text));
   expect(pooled()).toEqual([1, 4, 0, 0]);
 });

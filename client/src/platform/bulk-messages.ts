@@ -1,16 +1,16 @@
 /**
  * Messages between the page and the worker that verifies and decrypts log entries. A whole batch
- * ("run") takes one request and one reply, each with its bytes in one transferred buffer. Cloning a
+ * takes one request and one reply, each with its bytes in one transferred buffer. Cloning a
  * thousand small objects would cost the page as much as the worker saves.
  */
 import { Reader } from "@skein/shared/bytes/reader.ts";
 import { varintLength, Writer } from "@skein/shared/bytes/writer.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
-import type { HashedEntries, OpenedBody, SealingKey } from "@skein/shared/crypto/suite.ts";
+import type { HashedEntries, DecryptedBody, EncryptionKey } from "@skein/shared/crypto/suite.ts";
 import type { ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import { signerOf } from "@skein/shared/log/branch.ts";
 import { type Entry, hashBytes } from "@skein/shared/log/entry.ts";
-import type { CheckedRun, PlacedRun } from "@skein/shared/log/suite.ts";
+import type { CheckedBatch, PlacedBatch } from "@skein/shared/log/suite.ts";
 import {
   entriesLength,
   entriesOfItems,
@@ -32,9 +32,9 @@ export type ToBulk =
   | (Place & { readonly kind: "check"; readonly bytes: Uint8Array<ArrayBuffer> })
   /** previous 32 ‖ hash 32 of each entry ‖ list(item) */
   | (Place & {
-      readonly kind: "open";
+      readonly kind: "decrypt";
       readonly bytes: Uint8Array<ArrayBuffer>;
-      readonly keys: readonly SealingKey[];
+      readonly keys: readonly EncryptionKey[];
       /** For each entry, the index of its key in `keys`, or −1 for none. */
       readonly keyOf: Int16Array<ArrayBuffer>;
     });
@@ -49,7 +49,7 @@ export type FromBulk =
       readonly isSigned: boolean;
     }
   | {
-      readonly kind: "opened";
+      readonly kind: "decrypted";
       readonly id: number;
       /** The decrypted bodies, concatenated. */
       readonly bodies: Uint8Array<ArrayBuffer>;
@@ -59,10 +59,10 @@ export type FromBulk =
   /** The page must do this job itself. */
   | { readonly kind: "failed"; readonly id: number };
 
-export function packCheck(id: number, placed: PlacedRun, publicKey: Uint8Array): ToBulk {
-  const { space, run, previous } = placed;
-  const { first, entries, signature } = run;
-  const replica = signerOf(run);
+export function packCheck(id: number, placed: PlacedBatch, publicKey: Uint8Array): ToBulk {
+  const { space, batch, previous } = placed;
+  const { first, entries, signature } = batch;
+  const replica = signerOf(batch);
   const numbers = varintLength(publicKey.length) + varintLength(signature.length);
   const extraBytes = hashBytes + numbers + publicKey.length + signature.length;
   const writer = writerFor(entries, extraBytes);
@@ -72,7 +72,7 @@ export function packCheck(id: number, placed: PlacedRun, publicKey: Uint8Array):
 }
 
 export function unpackCheck(message: ToBulk & { readonly kind: "check" }): {
-  readonly placed: PlacedRun;
+  readonly placed: PlacedBatch;
   readonly publicKey: Uint8Array;
 } {
   const { space, replica, first, bytes } = message;
@@ -80,17 +80,17 @@ export function unpackCheck(message: ToBulk & { readonly kind: "check" }): {
   const previous = reader.raw(hashBytes);
   const publicKey = reader.bytes(bytes.length);
   const signature = reader.bytes(bytes.length);
-  const run = { replica, first, entries: entriesFrom(reader, first), signature };
-  return { placed: { space, run, previous }, publicKey };
+  const batch = { replica, first, entries: entriesFrom(reader, first), signature };
+  return { placed: { space, batch, previous }, publicKey };
 }
 
-export function packChecked(id: number, { hashes, isSigned }: CheckedRun): FromBulk {
+export function packChecked(id: number, { hashes, isSigned }: CheckedBatch): FromBulk {
   const writer = new Writer(hashes.length * hashBytes);
   for (const hash of hashes) writer.raw(hash);
   return { kind: "checked", id, hashes: writer.finish(), isSigned };
 }
 
-export function unpackChecked(reply: FromBulk & { readonly kind: "checked" }): CheckedRun {
+export function unpackChecked(reply: FromBulk & { readonly kind: "checked" }): CheckedBatch {
   const { hashes: bytes, isSigned } = reply;
   const hashes = hashesIn(bytes);
   const last = hashes.pop();
@@ -99,48 +99,48 @@ export function unpackChecked(reply: FromBulk & { readonly kind: "checked" }): C
   return { hashes, isSigned };
 }
 
-export function packOpen(
+export function packDecrypt(
   id: number,
-  { space, run, previous, hashes }: HashedEntries,
-  keys: readonly (SealingKey | undefined)[],
+  { space, batch, previous, hashes }: HashedEntries,
+  keys: readonly (EncryptionKey | undefined)[],
 ): ToBulk {
-  const { replica, first, entries } = run;
+  const { replica, first, entries } = batch;
   const writer = writerFor(entries, (hashes.length + 1) * hashBytes);
   writer.fixed(previous, hashBytes);
   for (const hash of hashes) writer.fixed(hash, hashBytes);
   writeEntries(writer, first, entries, undefined);
-  const keyIndexes = new Map<SealingKey, number>();
+  const keyIndexes = new Map<EncryptionKey, number>();
   const keyOf = Int16Array.from(keys, (key) => {
     if (key === undefined) return -1;
     return getOrInsert(keyIndexes, key, () => keyIndexes.size);
   });
   const bytes = writer.finish();
-  return { kind: "open", id, space, replica, first, bytes, keys: [...keyIndexes.keys()], keyOf };
+  return { kind: "decrypt", id, space, replica, first, bytes, keys: [...keyIndexes.keys()], keyOf };
 }
 
-export function unpackOpen(message: ToBulk & { readonly kind: "open" }): {
+export function unpackDecrypt(message: ToBulk & { readonly kind: "decrypt" }): {
   readonly entries: HashedEntries;
-  readonly keys: readonly (SealingKey | undefined)[];
+  readonly keys: readonly (EncryptionKey | undefined)[];
 } {
   const { space, replica, first, bytes, keys, keyOf } = message;
   const reader = new Reader(bytes);
   const previous = reader.raw(hashBytes);
   const hashes = hashesIn(reader.raw(keyOf.length * hashBytes));
-  const run = { replica, first, entries: entriesFrom(reader, first) };
+  const batch = { replica, first, entries: entriesFrom(reader, first) };
   return {
-    entries: { space, run, previous, hashes },
+    entries: { space, batch, previous, hashes },
     keys: Array.from(keyOf, (place) => keys[place]),
   };
 }
 
-export function packOpened(id: number, opened: readonly OpenedBody[]): FromBulk {
-  const lengths = Int32Array.from(opened, (body) => body?.length ?? -1);
+export function packDecrypted(id: number, decrypted: readonly DecryptedBody[]): FromBulk {
+  const lengths = Int32Array.from(decrypted, (body) => body?.length ?? -1);
   const writer = new Writer(lengths.reduce((sum, length) => sum + Math.max(0, length), 0));
-  for (const body of opened) if (body !== undefined) writer.raw(body);
-  return { kind: "opened", id, bodies: writer.finish(), lengths };
+  for (const body of decrypted) if (body !== undefined) writer.raw(body);
+  return { kind: "decrypted", id, bodies: writer.finish(), lengths };
 }
 
-export function unpackOpened(reply: FromBulk & { readonly kind: "opened" }): OpenedBody[] {
+export function unpackDecrypted(reply: FromBulk & { readonly kind: "decrypted" }): DecryptedBody[] {
   const reader = new Reader(reply.bodies);
   return Array.from(reply.lengths, (length) => (length < 0 ? undefined : reader.raw(length)));
 }

@@ -3,12 +3,12 @@ import {
   type AttachedFile,
   fileBytesMax,
   fileNameOf,
-  filePiecesMax,
+  fileChunksMax,
   filesMax,
   namesOf,
 } from "@skein/shared/chat/file.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
-import { objectChunkBytes } from "@skein/shared/crypto/sealed-object.ts";
+import { objectChunkBytes } from "@skein/shared/crypto/encrypted-object.ts";
 import type { OpenChannel } from "../runtime/chat/api.ts";
 import type { Engine } from "../engine/engine.ts";
 import type { Space } from "../engine/space.ts";
@@ -156,10 +156,10 @@ function checkMessage(text: string, files: readonly File[]): void {
   );
   if (
     files.length > filesMax ||
-    pieces > filePiecesMax ||
+    pieces > fileChunksMax ||
     files.some(({ size }) => size > fileBytesMax)
   ) {
-    const totalMb = Math.floor((filePiecesMax * objectChunkBytes) / 1e6);
+    const totalMb = Math.floor((fileChunksMax * objectChunkBytes) / 1e6);
     throw new SkeinError(
       "invalid-input",
       `A message can have ${filesMax} files of ${fileBytesMax / 1e6} MB each, and ${totalMb} MB in total.`,

@@ -99,7 +99,7 @@ describe("device store transactions", () => {
     const entry = new TestSpace().write(ana, documents.note, [noteUpdate("words")]);
     const after = advanced(nothingApplied, [entry]);
     const base = await store.writerBase(space, ana);
-    const own = log.run(1);
+    const own = log.batch(1);
     const register = {
       replica: ana,
       publicKey: filled(32, 1),
@@ -110,7 +110,7 @@ describe("device store transactions", () => {
     };
     expect({
       own: await during(async () => store.appendOwn(space, base, [own], 1, new Map())),
-      foreign: await during(async () => store.append(space, [log.run(3)])),
+      foreign: await during(async () => store.append(space, [log.batch(3)])),
       registers: await during(async () => store.putRegisters(space, [register])),
       leadership: await during(async () => store.takeLeadership()),
       application: await during(async () => store.apply(space, 1, nothingApplied, [entry], after)),
@@ -147,11 +147,11 @@ describe("device store transactions", () => {
         const store = appStore(kv, testSuite);
         const log = new TestLog(ana);
         const epoch = await store.takeLeadership();
-        await store.append(space, [log.run(1)]);
+        await store.append(space, [log.batch(1)]);
         const before = await dump(kv);
 
         const tip = log.fork();
-        const many = Array.from({ length: 40 }, () => tip.run(1, { bodyBytes: 60_000 }));
+        const many = Array.from({ length: 40 }, () => tip.batch(1, { bodyBytes: 60_000 }));
         const told = new TestSpace();
         for (let count = 0; count < 100; count++) {
           told.write(ana, documents.channel, [post("x".repeat(16_000))]);
@@ -168,7 +168,7 @@ describe("device store transactions", () => {
           expect(await dump(kv)).toEqual(before);
         }
 
-        const [outcome] = await store.append(space, [log.run(1)]);
+        const [outcome] = await store.append(space, [log.batch(1)]);
         expect(outcome).toEqual({ kind: "held", head: log.head, news: true });
       } finally {
         kv.close();

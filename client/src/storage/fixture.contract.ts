@@ -71,11 +71,11 @@ export async function fillDevice(kv: Kv): Promise<void> {
   const models = new ReadModels(kv);
   const log = new TestLog(ana);
   const epoch = await store.takeLeadership();
-  await store.append(space, [log.runOf([entry(1, "opens"), entry(2, "continues")])]);
-  await store.append(space, [log.runOf([entry(3, "hollow")])]);
+  await store.append(space, [log.batchOf([entry(1, "opens"), entry(2, "continues")])]);
+  await store.append(space, [log.batchOf([entry(3, "erased")])]);
   const base = await store.writerBase(space, ana);
   const named = new Map([[ana, 3]]);
-  await store.appendOwn(space, base, [log.runOf([entry(4, "opens")])], 9, named);
+  await store.appendOwn(space, base, [log.batchOf([entry(4, "opens")])], 9, named);
   await store.putRegisters(space, [
     {
       replica: ana,
@@ -87,16 +87,16 @@ export async function fillDevice(kv: Kv): Promise<void> {
     },
   ]);
   const begun = new TestLog(ben);
-  begun.runOf([entry(1, "opens"), entry(2, "continues")]);
+  begun.batchOf([entry(1, "opens"), entry(2, "continues")]);
   await store.begin(otherSpace, [begun.base(2)]);
-  await store.append(otherSpace, [begun.runOf([entry(3, "continues")])]);
+  await store.append(otherSpace, [begun.batchOf([entry(3, "continues")])]);
   await store.append(forkedSpace, [forkedLog().slice(1, 2)]);
   const branch = forkedBranch();
   await store.split(forkedSpace, { replica: cleo, branch, into: branchIdOf(testSuite, branch) });
   await beginWithSnapshot(store, epoch);
   const shelf = new SnapshotStore(kv, snapshotSpace);
   const [held] = object.chunks;
-  if (held === undefined) throw new Error("an object has a piece");
+  if (held === undefined) throw new Error("an object has a chunk");
   await shelf.put([{ id: held, bytes: new Uint8Array(60).fill(0x61) }]);
   await shelf.keep(filled(90, 0x62));
   await shelf.hold({ manifest: filled(91, 0x63), root: [held] });
@@ -220,7 +220,7 @@ export async function readDevice(kv: Kv, version: number): Promise<unknown> {
   const models = new ReadModels(kv);
   return {
     heads: await store.heads(space),
-    run: await store.read(space, ana, 1, 1_000_000),
+    batch: await store.read(space, ana, 1, 1_000_000),
     hashes: await store.hashes(space, ana, 1, 9),
     nonces: await Promise.all([1, 2, 3, 4].map((seq) => store.sessionNonce(space, ana, seq))),
     registers: await store.registers(space),
@@ -238,13 +238,13 @@ export async function readDevice(kv: Kv, version: number): Promise<unknown> {
       ),
       page: await models.messagesBefore(snapshotSpace, documents.channel, undefined, 9),
       note: await models.documents.document(snapshotSpace, documents.note),
-      piece: await new SnapshotStore(kv, snapshotSpace).get(blobId(filled(32, 0x72))),
+      chunk: await new SnapshotStore(kv, snapshotSpace).get(blobId(filled(32, 0x72))),
       checkpoint: await new SnapshotStore(kv, snapshotSpace).checkpoint(),
       held: await new SnapshotStore(kv, snapshotSpace).held(),
     },
     begun: version >= 2 && {
       heads: await store.heads(otherSpace),
-      run: await store.read(otherSpace, ben, 3, 1_000_000),
+      batch: await store.read(otherSpace, ben, 3, 1_000_000),
       hashes: await store.hashes(otherSpace, ben, 2, 3),
     },
     amendments: version >= 5 && {
@@ -256,7 +256,7 @@ export async function readDevice(kv: Kv, version: number): Promise<unknown> {
       messages: await models.files(space, documents.channel, 5, 5),
       outgoing: await new DeviceFileStore(kv, space).outgoing(),
       kept: await new DeviceFileStore(kv, space).all(),
-      piece: await new DeviceFileStore(kv, space).piece(fileObject.chunks[0]),
+      chunk: await new DeviceFileStore(kv, space).chunk(fileObject.chunks[0]),
     },
     expiries:
       version >= 7 &&
@@ -274,20 +274,20 @@ export async function readDevice(kv: Kv, version: number): Promise<unknown> {
     spares: version >= 4 && (await store.readSpares(space, ana, 4, 9)),
     forked: version >= 3 && {
       heads: await store.heads(forkedSpace),
-      run: await store.read(forkedSpace, branchIdOf(testSuite, forkedBranch()), 1, 1_000_000),
+      batch: await store.read(forkedSpace, branchIdOf(testSuite, forkedBranch()), 1, 1_000_000),
     },
   };
 }
 
 function forkedLog(): TestLog {
   const log = new TestLog(cleo);
-  log.runOf([entry(1, "opens"), entry(2, "continues")]);
+  log.batchOf([entry(1, "opens"), entry(2, "continues")]);
   return log;
 }
 
 const forkedBranch = (): Branch => ({ signer: cleo, seq: 2, hash: forkedLog().hashAt(2) });
 
-function entry(seq: number, kind: "opens" | "continues" | "hollow"): Entry {
+function entry(seq: number, kind: "opens" | "continues" | "erased"): Entry {
   return {
     epoch: epochId(filled(8, 0xe1)),
     writer:
@@ -295,9 +295,9 @@ function entry(seq: number, kind: "opens" | "continues" | "hollow"): Entry {
         ? { kind: "opens", nonce: filled(16, seq) }
         : { kind: "continues", distance: seq - 1 },
     body:
-      kind === "hollow"
-        ? { kind: "hollow", hash: filled(32, seq), length: 100 }
-        : { kind: "sealed", sealed: filled(20 + seq, seq) },
+      kind === "erased"
+        ? { kind: "erased", hash: filled(32, seq), length: 100 }
+        : { kind: "encrypted", encrypted: filled(20 + seq, seq) },
   };
 }
 

@@ -18,7 +18,7 @@ export interface Migration {
  * The migrations in ascending order. All stores have out-of-line keys, and device/stores.ts
  * describes their contents.
  *
- * With a passphrase, rows are encrypted (device/sealed-kv.ts) and unreadable here. So steps only
+ * With a passphrase, rows are encrypted (device/encrypted-kv.ts) and unreadable here. So steps only
  * create, clear and delete stores, and rows are migrated in the layer that decrypts them.
  *
  * Backups contain rows too (backup/backup.ts). No step has changed rows so far. One that does must

@@ -19,11 +19,11 @@ import {
   writeBlobIds,
 } from "@skein/shared/log/blob.ts";
 import {
-  blobPassLabel,
-  blobPassMessage,
-  encodeBlobPass,
-  passLifeMsMax,
-} from "@skein/shared/protocol/blob-pass.ts";
+  accessTokenLabel,
+  accessTokenMessage,
+  encodeAccessToken,
+  accessTokenLifeMsMax,
+} from "@skein/shared/protocol/access-token.ts";
 import type { BlobAnswer, BlobRequest, BlobsAside } from "@skein/shared/sync/blob-requests.ts";
 import type { RelayOrigin } from "./address.ts";
 
@@ -40,21 +40,21 @@ export interface BlobsOverHttpOptions {
 /** The same as the relay's request timeout. */
 const requestTimeoutMs = 60_000;
 const fallbackMs = 60_000;
-/** An access token ("pass") lasts half the maximum. The other half allows for clock skew. */
-const passLifeMs = passLifeMsMax / 2;
+/** An access token lasts half the maximum. The other half allows for clock skew. */
+const accessTokenLifeMs = accessTokenLifeMsMax / 2;
 /** A token is renewed when this much of its lifetime remains. */
-const renewBeforeMs = passLifeMs / 6;
+const renewBeforeMs = accessTokenLifeMs / 6;
 
 export function blobsOverHttp(options: BlobsOverHttpOptions): BlobsAside {
   const { env, fetch, origin, access } = options;
-  const passes = new Passes(options);
+  const accessTokens = new AccessTokens(options);
   let fallbackUntilMs = 0;
 
   async function send({ path, ...init }: HttpRequest): Promise<Response> {
     const attempt = async () =>
       fetch(`${origin}/blobs/${access.tag}/${path}`, {
         ...init,
-        headers: { authorization: await passes.current() },
+        headers: { authorization: await accessTokens.current() },
         // Reveal no more to the relay than it needs.
         credentials: "omit",
         referrerPolicy: "no-referrer",
@@ -62,7 +62,7 @@ export function blobsOverHttp(options: BlobsOverHttpOptions): BlobsAside {
         signal: AbortSignal.timeout(requestTimeoutMs),
       });
     const response = await attempt();
-    return response.status === 401 && passes.correct(response) ? attempt() : response;
+    return response.status === 401 && accessTokens.correct(response) ? attempt() : response;
   }
 
   return async (request) => {
@@ -138,9 +138,9 @@ async function readAtMost(response: Response, bytesMax: number): Promise<Uint8Ar
   return concatBytes(...parts);
 }
 
-export class Passes {
+export class AccessTokens {
   readonly #options: Omit<BlobsOverHttpOptions, "fetch">;
-  #pass = "";
+  #accessToken = "";
   #untilMs = 0;
   /** How far the relay's clock is ahead of this device's. */
   #aheadMs = 0;
@@ -153,15 +153,15 @@ export class Passes {
   async current(): Promise<string> {
     const { env, suite, origin, access } = this.#options;
     const nowMs = env.clock.now() + this.#aheadMs;
-    if (nowMs < this.#untilMs - renewBeforeMs) return this.#pass;
-    const untilMs = nowMs + passLifeMs;
+    if (nowMs < this.#untilMs - renewBeforeMs) return this.#accessToken;
+    const untilMs = nowMs + accessTokenLifeMs;
     const statement = { suite: suite.id, mode: access.mode, untilMs };
-    const message = blobPassMessage({ origin, space: access.tag }, statement);
-    const signature = await suite.sign(access.accessKey, blobPassLabel, message);
+    const message = accessTokenMessage({ origin, space: access.tag }, statement);
+    const signature = await suite.sign(access.accessKey, accessTokenLabel, message);
     // Untranslated: an HTTP header.
-    this.#pass = `Skein ${encodeBlobPass({ ...statement, signature })}`;
+    this.#accessToken = `Skein ${encodeAccessToken({ ...statement, signature })}`;
     this.#untilMs = untilMs;
-    return this.#pass;
+    return this.#accessToken;
   }
 
   /** Adopts the relay's time from a refusal. True if the skew changed enough to retry. */

@@ -3,19 +3,19 @@
  * from that secret and exchange ephemeral messages. Nothing is stored there, whoever else joins.
  */
 import { Keyring } from "@skein/shared/crypto/keyring.ts";
-import type { EntrySealer } from "@skein/shared/crypto/seal.ts";
+import type { EntryEncryptor } from "@skein/shared/crypto/entry-cipher.ts";
 import type { Suite } from "@skein/shared/crypto/suite.ts";
 import type { Env } from "@skein/shared/env.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { isRefusal } from "@skein/shared/log/refusal.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
-import { verifyWhisper, WhisperWindow } from "@skein/shared/protocol/whisper-intake.ts";
+import { verifyEphemeral, EphemeralWindow } from "@skein/shared/protocol/ephemeral-intake.ts";
 import type { NewSpace } from "@skein/shared/space/new-space.ts";
 import { noShelf } from "@skein/shared/sync/blob-requests.ts";
 import type { Listed } from "@skein/shared/sync/comparison.ts";
 import { Effects } from "@skein/shared/sync/effects.ts";
 import { Exchange, type ExchangeHost } from "@skein/shared/sync/exchange.ts";
-import { openWhisper, sealWhisper } from "@skein/shared/sync/sealed-whisper.ts";
+import { decryptEphemeral, encryptEphemeral } from "@skein/shared/sync/encrypted-ephemeral.ts";
 import type { RelayOrigin } from "./address.ts";
 import { Alarm } from "./alarm.ts";
 import type { Fetch } from "./blobs-over-http.ts";
@@ -39,11 +39,11 @@ export interface MeetingOptions {
 
 export class Meeting {
   readonly #options: MeetingOptions;
-  readonly #sealer: EntrySealer;
+  readonly #encryptor: EntryEncryptor;
   readonly #transport: RelayTransport;
   readonly #alarm: Alarm;
   readonly #effects: Effects;
-  readonly #window = new WhisperWindow();
+  readonly #window = new EphemeralWindow();
   readonly #nonce: Uint8Array<ArrayBuffer>;
   #count = 0;
   #closed = false;
@@ -54,8 +54,8 @@ export class Meeting {
     const write = await suite.signingPairFromSeed(space.seeds.write);
     const keyring = new Keyring(suite, space.tag, space.contentKey);
     const replica = replicaIdOf(suite, publicKey);
-    const sealer = { keyring, replica, publicKey, secret, space: space.tag };
-    const meeting = new Meeting(options, sealer);
+    const encryptor = { keyring, replica, publicKey, secret, space: space.tag };
+    const meeting = new Meeting(options, encryptor);
     meeting.#transport.add(
       {
         tag: space.tag,
@@ -72,10 +72,10 @@ export class Meeting {
     return meeting;
   }
 
-  private constructor(options: MeetingOptions, sealer: EntrySealer) {
+  private constructor(options: MeetingOptions, encryptor: EntryEncryptor) {
     const { env, suite, newSocket, fetch, space, onBug, onChanged } = options;
     this.#options = options;
-    this.#sealer = sealer;
+    this.#encryptor = encryptor;
     this.#nonce = env.random.bytes(16);
     this.#effects = new Effects(onBug);
     this.#alarm = new Alarm(env.clock);
@@ -110,8 +110,8 @@ export class Meeting {
     const session = this.#transport.session(this.#options.space.tag);
     if (session === undefined) return;
     const draft = { to: undefined, nonce: this.#nonce, counter: ++this.#count, plain };
-    this.#effects.start(sealWhisper(this.#sealer, draft), (sealed) => {
-      if (!session.isClosed) session.sendWhisper(this.#sealer.publicKey, sealed);
+    this.#effects.start(encryptEphemeral(this.#encryptor, draft), (encrypted) => {
+      if (!session.isClosed) session.sendEphemeral(this.#encryptor.publicKey, encrypted);
     });
   }
 
@@ -129,11 +129,11 @@ export class Meeting {
 
   async #receive(publicKey: Uint8Array, bytes: Uint8Array): Promise<void> {
     const { suite, space, onHeard } = this.#options;
-    const whisper = await verifyWhisper(suite, space.tag, publicKey, bytes);
-    if (isRefusal(whisper) || whisper.from === this.#sealer.replica) return;
-    if (!this.#window.accept(whisper)) return;
-    const plain = await openWhisper(this.#sealer.keyring, whisper);
-    if (typeof plain !== "string" && !this.#closed) onHeard(whisper.from, plain);
+    const ephemeral = await verifyEphemeral(suite, space.tag, publicKey, bytes);
+    if (isRefusal(ephemeral) || ephemeral.from === this.#encryptor.replica) return;
+    if (!this.#window.accept(ephemeral)) return;
+    const plain = await decryptEphemeral(this.#encryptor.keyring, ephemeral);
+    if (typeof plain !== "string" && !this.#closed) onHeard(ephemeral.from, plain);
   }
 
   #exchange(): Exchange {
@@ -141,8 +141,8 @@ export class Meeting {
     const host: ExchangeHost = {
       ...silentHost,
       onListed: (_session, listed) => this.#options.onListed?.(listed),
-      onWhisper: (_session, publicKey, whisper) =>
-        this.#effects.start(this.#receive(publicKey.slice(), whisper.slice()), () => {}),
+      onEphemeral: (_session, publicKey, ephemeral) =>
+        this.#effects.start(this.#receive(publicKey.slice(), ephemeral.slice()), () => {}),
     };
     return new Exchange({
       env,

@@ -41,7 +41,7 @@ export interface PeerSpace {
   /** Whether a relay is connected to forward ephemeral messages. */
   hasRelay(): boolean;
   /** Encrypts a signal for that replica and sends it over any available connection. */
-  whisper(to: ReplicaId, signal: Signal): void;
+  sendEphemeral(to: ReplicaId, signal: Signal): void;
   /** Called when a direct session opens. */
   onOpen(session: Session): void;
 }
@@ -197,7 +197,7 @@ export class PeerMesh {
           if (signal.kind === "offer" || signal.kind === "answer") done(signal);
           // Once the connection is open, signals can be sent as ephemeral messages.
           if (call.session !== undefined && call.peer !== undefined) {
-            this.#options.space.whisper(call.peer, signal);
+            this.#options.space.sendEphemeral(call.peer, signal);
           }
         },
         onEnded: (end) => failed(new Error(end.detail)),
@@ -332,7 +332,7 @@ export class PeerMesh {
     }
     if (now < neighbour.wantedAtMs + callAfterMs) return;
     neighbour.calledAtMs = now;
-    this.#options.space.whisper(replica, { kind: "call", attempt: this.#newAttempt() });
+    this.#options.space.sendEphemeral(replica, { kind: "call", attempt: this.#newAttempt() });
   }
 
   #replaceAtMs({ call, link, renewAtMs }: Neighbour): number {
@@ -346,7 +346,7 @@ export class PeerMesh {
     const attempt = this.#newAttempt();
     neighbour.renewAtMs = now + backoffMs(betweenRenewalsMs, neighbour.renewals++);
     if (this.#self < replica) this.#begin(neighbour, attempt, true);
-    else this.#options.space.whisper(replica, { kind: "call", attempt });
+    else this.#options.space.sendEphemeral(replica, { kind: "call", attempt });
   }
 
   #newAttempt(): Uint8Array {
@@ -357,13 +357,19 @@ export class PeerMesh {
   #answer(neighbour: Neighbour, offer: Extract<Signal, { round: number }>): void {
     const { replica } = neighbour;
     if (!this.#hasRoomFor(neighbour)) {
-      return this.#options.space.whisper(replica, { kind: "refusal", attempt: offer.attempt });
+      return this.#options.space.sendEphemeral(replica, {
+        kind: "refusal",
+        attempt: offer.attempt,
+      });
     }
     if (offer.round > 0) {
       // The offer renews a connection that has ended here. Answering with a new certificate would
       // look like a forgery.
       if (neighbour.link !== undefined || neighbour.call !== undefined) return;
-      return this.#options.space.whisper(replica, { kind: "call", attempt: this.#newAttempt() });
+      return this.#options.space.sendEphemeral(replica, {
+        kind: "call",
+        attempt: this.#newAttempt(),
+      });
     }
     if (this.#begin(neighbour, offer.attempt, false)) neighbour.call?.hear(replica, offer);
   }
@@ -372,7 +378,7 @@ export class PeerMesh {
     // Replace an unanswered offer, because the peer may have reconnected and missed it.
     if (neighbour.call?.isAnswered === true) return;
     if (this.#hasRoomFor(neighbour)) this.#begin(neighbour, this.#newAttempt(), true);
-    else this.#options.space.whisper(neighbour.replica, { kind: "refusal", attempt });
+    else this.#options.space.sendEphemeral(neighbour.replica, { kind: "refusal", attempt });
   }
 
   #hasRoomFor({ replica, link, keptOutUntilMs }: Neighbour): boolean {
@@ -404,7 +410,7 @@ export class PeerMesh {
       attempt,
       hasOffered,
       isByHand: false,
-      onSignal: (_call, signal) => this.#options.space.whisper(peer, signal),
+      onSignal: (_call, signal) => this.#options.space.sendEphemeral(peer, signal),
       onEnded: () => {},
     });
     return true;

@@ -128,7 +128,7 @@ async function spaceAccess(tag: SpaceTag): Promise<SpaceAccess> {
       onVerified: quiet,
       onHeld: quiet,
       onRegister: quiet,
-      onWhisper: quiet,
+      onEphemeral: quiet,
       onStored: quiet,
       onCompared: quiet,
       onFork: quiet,
@@ -137,7 +137,7 @@ async function spaceAccess(tag: SpaceTag): Promise<SpaceAccess> {
       onHole: quiet,
       onMended: quiet,
       onListed: quiet,
-      onTruncate: quiet,
+      onCommand: quiet,
       onInvite: quiet,
       onSessionClosed: quiet,
       onIdle: quiet,
@@ -352,8 +352,8 @@ describe("the relay transport", () => {
       const replica = replicaIdOf(suite, publicKey);
       const epoch = epochId(new Uint8Array(8));
       relay.answer({ type: "alias", log: 0, space: 1, replica, epoch, publicKey });
-      const [sealed, signature] = [new Uint8Array(40), new Uint8Array(64)];
-      relay.answer({ type: "entry", log: 0, seq: 2, distance: 1, sealed, signature });
+      const [encrypted, signature] = [new Uint8Array(40), new Uint8Array(64)];
+      relay.answer({ type: "entry", log: 0, seq: 2, distance: 1, encrypted, signature });
       relay.answer({ type: "pong", token: 0 });
       await vi.waitFor(() => expect(transport.wakeAtMs()).toBeLessThan(clock.ms + 1_000));
       return { ...world, relay };
@@ -369,9 +369,9 @@ describe("the relay transport", () => {
       const { transport, alarm, clock } = transportTo(new Map([["one.test", () => "welcome"]]));
       transport.add(await spaceAccess(tag), [one]);
       await becomes(transport, tag, { kind: "connected" });
-      const [sealed, signature] = [new Uint8Array(40), new Uint8Array(64)];
+      const [encrypted, signature] = [new Uint8Array(40), new Uint8Array(64)];
       const connection = transport.session(tag)?.connection;
-      connection?.send({ type: "entry", log: 0, seq: 2, distance: 1, sealed, signature });
+      connection?.send({ type: "entry", log: 0, seq: 2, distance: 1, encrypted, signature });
       expect(alarm.atMs).toBeLessThan(clock.ms + 1_000);
       transport.close();
     });

@@ -15,12 +15,12 @@ export const silentHost: ExchangeHost = {
   onHole: ignore,
   onMended: ignore,
   onListed: ignore,
-  onTruncate: ignore,
+  onCommand: ignore,
   onInvite: ignore,
   onSessionClosed: ignore,
   onIdle: ignore,
   onStoreFailed: ignore,
-  onWhisper: ignore,
+  onEphemeral: ignore,
 };
 
 /** Stores nothing. With `keepsRegisters` it accepts signed values, which then stay in memory. */

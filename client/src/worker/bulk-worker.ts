@@ -3,16 +3,16 @@
  * calls neither block the UI nor wait behind database work. It keeps no state between messages. The
  * keys that it receives are non-extractable, as they are in the page.
  */
-import { openBodies } from "@skein/shared/crypto/seal.ts";
-import { checkRun } from "@skein/shared/log/chain.ts";
+import { decryptBodies } from "@skein/shared/crypto/entry-cipher.ts";
+import { checkBatch } from "@skein/shared/log/chain.ts";
 import { webSuite } from "../engine/crypto/web-suite.ts";
 import {
   type FromBulk,
   packChecked,
-  packOpened,
+  packDecrypted,
   type ToBulk,
   unpackCheck,
-  unpackOpen,
+  unpackDecrypt,
 } from "../platform/bulk-messages.ts";
 
 declare const self: DedicatedWorkerGlobalScope;
@@ -23,11 +23,11 @@ async function handle(message: ToBulk): Promise<FromBulk> {
   switch (message.kind) {
     case "check": {
       const { placed, publicKey } = unpackCheck(message);
-      return packChecked(message.id, await checkRun(suite, placed, publicKey));
+      return packChecked(message.id, await checkBatch(suite, placed, publicKey));
     }
-    case "open": {
-      const { entries, keys } = unpackOpen(message);
-      return packOpened(message.id, await openBodies(suite, entries, keys));
+    case "decrypt": {
+      const { entries, keys } = unpackDecrypt(message);
+      return packDecrypted(message.id, await decryptBodies(suite, entries, keys));
     }
   }
 }
@@ -35,7 +35,7 @@ async function handle(message: ToBulk): Promise<FromBulk> {
 function send(reply: FromBulk): void {
   const transfer: ArrayBuffer[] = [];
   if (reply.kind === "checked") transfer.push(reply.hashes.buffer);
-  if (reply.kind === "opened") transfer.push(reply.bodies.buffer, reply.lengths.buffer);
+  if (reply.kind === "decrypted") transfer.push(reply.bodies.buffer, reply.lengths.buffer);
   self.postMessage(reply, transfer);
 }
 

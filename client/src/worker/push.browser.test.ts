@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished, vi } from "vitest";
 import { toBase64Url } from "@skein/shared/bytes/base64url.ts";
-import { sealPreview } from "@skein/shared/chat/push-preview.ts";
+import { encryptPreview } from "@skein/shared/chat/push-preview.ts";
 import { documentId, idBytes, spaceTag } from "@skein/shared/id/id.ts";
 import { noticePhrases } from "../model/chat/notice-phrases.ts";
 import { encodeNotice } from "../model/events/encode-notice.ts";
@@ -75,16 +75,20 @@ it.each([
         bodies: [{ english: "📞 Voice call", translated: "📞 Аудіодзвінок" }],
       },
     });
-    const sealed = await sealPreview(suite, (await suite.agreementPairFromSeed(seed)).publicKey, {
-      space,
-      channel: documentId(random(idBytes.document)),
-      note: undefined,
-      message: "1",
-      title: "Ana",
-      body: sent,
-    });
+    const encrypted = await encryptPreview(
+      suite,
+      (await suite.agreementPairFromSeed(seed)).publicKey,
+      {
+        space,
+        channel: documentId(random(idBytes.document)),
+        note: undefined,
+        message: "1",
+        title: "Ana",
+        body: sent,
+      },
+    );
 
-    await push(space + toBase64Url(sealed!));
+    await push(space + toBase64Url(encrypted!));
     expect(bodies).toEqual([shown]);
   },
 );
@@ -126,13 +130,13 @@ it("words a pushed notice about an event in the device's language and zone", asy
     body: "",
     notice,
   };
-  const sealed = await sealPreview(
+  const encrypted = await encryptPreview(
     suite,
     (await suite.agreementPairFromSeed(seed)).publicKey,
     preview,
   );
 
-  await push(space + toBase64Url(sealed!));
+  await push(space + toBase64Url(encrypted!));
   expect(bodies).toEqual([
     expect.stringMatching(/^Termin verschoben · Chor · Mi.*3. März 2027.*10:30/u),
   ]);

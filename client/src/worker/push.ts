@@ -1,6 +1,6 @@
 /** Turns pushes into notifications. Browsers revoke a subscription whose pushes show none, so every path shows one. */
 import { fromBase64Url } from "@skein/shared/bytes/base64url.ts";
-import { openPreview } from "@skein/shared/chat/push-preview.ts";
+import { decryptPreview } from "@skein/shared/chat/push-preview.ts";
 import { idBytes } from "@skein/shared/id/id.ts";
 import { pathOf } from "../model/places/place.ts";
 import { renewSubscription } from "../platform/browser-push.ts";
@@ -106,7 +106,7 @@ async function contentOf(payload: string): Promise<PushContent> {
       tag: `${name} ${subscribed} push`,
       address: `${page}#/s/${subscribed}`,
     };
-    const preview = await openPreview(
+    const preview = await decryptPreview(
       await webSuite(),
       keys.seed,
       fromBase64Url(payload.slice(subscribed.length)),

@@ -15,7 +15,7 @@ export interface MetricsOptions {
   readonly sockets: Pick<Sockets, "size" | "pausedCount" | "waitingBytes">;
   readonly sessionsMax: number;
   readonly bus: Pick<Bus, "health">;
-  readonly fleet: Pick<ClusterBalancer, "size">;
+  readonly cluster: Pick<ClusterBalancer, "size">;
   readonly storeTimes: StoreTimes;
   readonly yjs: Pick<YjsRooms, "roomCount" | "heldBytes" | "storedBytes"> | undefined;
   /** Metrics of optional components. */
@@ -28,7 +28,7 @@ export class Metrics {
   readonly #registry = new Registry();
 
   constructor(options: MetricsOptions) {
-    const { meter, relay, sockets, sessionsMax, bus, fleet, yjs, isDraining } = options;
+    const { meter, relay, sockets, sessionsMax, bus, cluster, yjs, isDraining } = options;
     const registers = [this.#registry];
     const gauge = (name: string, help: string, read: () => number): void => {
       new Gauge({
@@ -99,7 +99,7 @@ export class Metrics {
     );
     gauge("skein_draining", "1 while draining after SIGTERM.", () => Number(isDraining()));
     gauge("skein_bus_up", "1 while the bus is connected.", () => Number(bus.health.state === "up"));
-    gauge("skein_relays", "Relays on the bus, including this one.", () => fleet.size);
+    gauge("skein_relays", "Relays on the bus, including this one.", () => cluster.size);
 
     counter("skein_messages_in_total", "WebSocket messages received.", () => meter.messagesIn);
     counter(
@@ -135,7 +135,7 @@ export class Metrics {
       ["reason"],
       meter.upgradesRefused,
     );
-    tally("skein_whispers_lost_total", "Presence and cursors.", ["reason"], meter.whispersLost);
+    tally("skein_whispers_lost_total", "Presence and cursors.", ["reason"], meter.ephemeralsLost);
     tally(
       "skein_ended_total",
       "Ended sync sessions, by closing side and close code.",

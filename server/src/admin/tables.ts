@@ -59,7 +59,7 @@ const logs: Table = {
   },
 };
 
-const runs: Table = {
+const batches: Table = {
   name: "runs",
   columns: ["space", "replica", "first", "last", "body_bytes", "items", "hashes", "signature"],
   sqlite: {
@@ -117,7 +117,7 @@ const roomPart = (name: string, position: string): Table => ({
 export const tables: readonly Table[] = [
   certificates,
   logs,
-  runs,
+  batches,
   {
     name: "registers",
     columns: ["space", "replica", "name", "public_key", "number", "body_hash", "bytes"],

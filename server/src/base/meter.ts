@@ -39,7 +39,7 @@ export class Meter {
   pauses = 0;
 
   readonly upgradesRefused = new Tally<[reason: UpgradeRefusal]>();
-  readonly whispersLost = new Tally<[reason: EphemeralDropReason]>();
+  readonly ephemeralsLost = new Tally<[reason: EphemeralDropReason]>();
   /** Ended sync sessions. `by` is the side that ended it; "wire" is the network. */
   readonly ended = new Tally<[by: "us" | "them" | "wire", code: `${Code}`]>();
   readonly yjsRefused = new Tally<[reason: YjsRefusal]>();

@@ -18,18 +18,18 @@ import { hashBytes, signatureBytes } from "@skein/shared/log/entry.ts";
 import { type Branch, ifBranch } from "@skein/shared/log/branch.ts";
 import { parseRegister } from "@skein/shared/log/register.ts";
 import { publicKeyBytes } from "@skein/shared/log/replica-key.ts";
-import type { LogHead, StoredRegister, VerifiedRun } from "@skein/shared/log/store.ts";
+import type { LogHead, StoredRegister, VerifiedBatch } from "@skein/shared/log/store.ts";
 import { entriesOfItems, readItems, writeEntries } from "@skein/shared/protocol/items.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 
 export type Publication =
-  | { readonly kind: "run"; readonly run: VerifiedRun }
+  | { readonly kind: "batch"; readonly batch: VerifiedBatch }
   | { readonly kind: "register"; readonly register: StoredRegister }
   | {
-      readonly kind: "whisper";
+      readonly kind: "ephemeral";
       readonly to: ReplicaId | "all";
       readonly publicKey: Uint8Array;
-      readonly whisper: Uint8Array;
+      readonly ephemeral: Uint8Array;
     }
   /** One of this signer's logs was split at a fork. The result is in the store. */
   | { readonly kind: "split"; readonly signer: ReplicaId }
@@ -45,12 +45,12 @@ export type Publication =
 const version = 1;
 /** Kind 4 is retired. It announced a single pruned log. */
 const kinds = {
-  run: 1,
+  batch: 1,
   register: 2,
-  whisper: 3,
+  ephemeral: 3,
   began: 5,
   split: 6,
-  branchRun: 7,
+  branchBatch: 7,
   opened: 8,
   rekeyed: 9,
   retired: 10,
@@ -58,24 +58,28 @@ const kinds = {
 const everybody = new Uint8Array(idBytes.replica);
 
 export function encodePublication(publication: Publication): Uint8Array<ArrayBuffer> {
-  const isOfBranch = publication.kind === "run" && publication.run.branch !== undefined;
-  const writer = new Writer().u8(version).u8(kinds[isOfBranch ? "branchRun" : publication.kind]);
+  const isOfBranch = publication.kind === "batch" && publication.batch.branch !== undefined;
+  const writer = new Writer().u8(version).u8(kinds[isOfBranch ? "branchBatch" : publication.kind]);
   switch (publication.kind) {
-    case "run": {
-      const { run } = publication;
-      if (run.branch !== undefined) writeBranch(writer, run.branch);
-      writer.raw(bytesOfId(run.replica)).raw(run.publicKey).raw(run.previous).varint(run.first);
-      writeEntries(writer, run.first, run.entries, undefined);
-      for (const hash of run.hashes) writer.raw(hash);
-      return writer.raw(run.signature).finish();
+    case "batch": {
+      const { batch } = publication;
+      if (batch.branch !== undefined) writeBranch(writer, batch.branch);
+      writer
+        .raw(bytesOfId(batch.replica))
+        .raw(batch.publicKey)
+        .raw(batch.previous)
+        .varint(batch.first);
+      writeEntries(writer, batch.first, batch.entries, undefined);
+      for (const hash of batch.hashes) writer.raw(hash);
+      return writer.raw(batch.signature).finish();
     }
     case "register":
       return writer.raw(publication.register.publicKey).raw(publication.register.bytes).finish();
-    case "whisper":
+    case "ephemeral":
       return writer
         .raw(publication.to === "all" ? everybody : bytesOfId(publication.to))
         .raw(publication.publicKey)
-        .raw(publication.whisper)
+        .raw(publication.ephemeral)
         .finish();
     case "split":
       return writer.raw(bytesOfId(publication.signer)).finish();
@@ -99,9 +103,9 @@ export function decodePublication(space: SpaceTag, bytes: Uint8Array): Publicati
     if (read !== version) throw new Malformed(`publication version ${read}`, "version");
     const kind = reader.u8();
     switch (kind) {
-      case kinds.branchRun:
-      case kinds.run: {
-        const branch = kind === kinds.branchRun ? readBranch(reader) : undefined;
+      case kinds.branchBatch:
+      case kinds.batch: {
+        const branch = kind === kinds.branchBatch ? readBranch(reader) : undefined;
         const replica = replicaId(reader.raw(idBytes.replica));
         const publicKey = reader.raw(publicKeyBytes).slice();
         const previous = reader.raw(hashBytes).slice();
@@ -111,8 +115,8 @@ export function decodePublication(space: SpaceTag, bytes: Uint8Array): Publicati
         const hashes = entries.map(() => reader.raw(hashBytes).slice());
         const signature = reader.raw(signatureBytes).slice();
         return {
-          kind: "run",
-          run: {
+          kind: "batch",
+          batch: {
             replica,
             publicKey,
             previous,
@@ -136,14 +140,14 @@ export function decodePublication(space: SpaceTag, bytes: Uint8Array): Publicati
           register: { replica, publicKey, name, number, bodyHash, bytes },
         };
       }
-      case kinds.whisper: {
+      case kinds.ephemeral: {
         const to = reader.raw(idBytes.replica);
         const publicKey = reader.raw(publicKeyBytes).slice();
         return {
-          kind: "whisper",
+          kind: "ephemeral",
           to: to.every((byte) => byte === 0) ? "all" : replicaId(to),
           publicKey,
-          whisper: reader.rest().slice(),
+          ephemeral: reader.rest().slice(),
         };
       }
       case kinds.split:

@@ -1,7 +1,7 @@
 import { describe, expect, test, vi } from "vitest";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import { ana, ben, names, register, spaceA, TestLog } from "@skein/shared/log/test-log.contract.ts";
-import type { LogHead, VerifiedRun } from "@skein/shared/log/store.ts";
+import type { LogHead, VerifiedBatch } from "@skein/shared/log/store.ts";
 import { Effects } from "@skein/shared/sync/effects.ts";
 import { Exchange, type ExchangeHost } from "@skein/shared/sync/exchange.ts";
 import { StorePoller } from "./store-poller.ts";
@@ -51,7 +51,7 @@ async function room(store: MemoryRelayStore, turn = turns(), lookedAt = store) {
     forwards: "verified",
     shelf: { keep: async () => [], get: async () => undefined, put: async () => 0 },
     store: {
-      append: (runs) => store.append(spaceA, runs),
+      append: (batches) => store.append(spaceA, batches),
       read: (replica, first, bytesMax) => store.read(spaceA, replica, first, bytesMax),
       split: (split) => store.split(spaceA, split),
       heads: () => store.heads(spaceA),
@@ -59,11 +59,11 @@ async function room(store: MemoryRelayStore, turn = turns(), lookedAt = store) {
       putRegisters: (registers) => store.putRegisters(spaceA, registers),
     },
   });
-  const heard: VerifiedRun[] = [];
+  const heard: VerifiedBatch[] = [];
   const heldElsewhere = exchange.heldElsewhere.bind(exchange);
-  exchange.heldElsewhere = (run) => {
-    heard.push(run);
-    heldElsewhere(run);
+  exchange.heldElsewhere = (batch) => {
+    heard.push(batch);
+    heldElsewhere(batch);
   };
   const catchingUp = new StorePoller({
     ...{ tag: spaceA, store: lookedAt, exchange, turns: turn },
@@ -80,17 +80,17 @@ describe("polling the store", () => {
   test("loads newly appended log entries unchanged", async () => {
     const store = new MemoryRelayStore();
     const [logA, logB] = [new TestLog(ana), new TestLog(ben)];
-    await store.append(spaceA, [logA.run(2), logB.run(1)]);
+    await store.append(spaceA, [logA.batch(2), logB.batch(1)]);
     const { exchange, heard, look, failures } = await room(store);
-    const runs = [logA.run(3), logA.run(1)];
-    await store.append(spaceA, runs);
+    const batches = [logA.batch(3), logA.batch(1)];
+    await store.append(spaceA, batches);
     await look();
     expect(exchange.holdings.head(ana)).toEqual(logA.head);
-    expect(heard.flatMap(({ hashes }) => hashes)).toEqual(runs.flatMap(({ hashes }) => hashes));
+    expect(heard.flatMap(({ hashes }) => hashes)).toEqual(batches.flatMap(({ hashes }) => hashes));
     expect(heard[0]).toMatchObject({
       first: 3,
       publicKey: logA.publicKey,
-      previous: runs[0]?.previous,
+      previous: batches[0]?.previous,
     });
     expect(heard.every(({ replica }) => replica === ana)).toBe(true);
     expect(failures).toEqual([]);
@@ -100,7 +100,7 @@ describe("polling the store", () => {
     const store = new MemoryRelayStore();
     const { exchange, look } = await room(store);
     const log = new TestLog(ana);
-    await store.append(spaceA, [log.run(5)]);
+    await store.append(spaceA, [log.batch(5)]);
     await store.begin(spaceA, [new TestLog(ben).base(0), { ...log.base(2), replica: ben }]);
     const kept = register(ben, names[0], 1);
     await store.putRegisters(spaceA, [kept]);
@@ -113,11 +113,11 @@ describe("polling the store", () => {
   test("forwards at most 16 of 20 large new log entries to clients, but records the position of the last one", async () => {
     const store = new MemoryRelayStore();
     const log = new TestLog(ana);
-    await store.append(spaceA, [log.run(1)]);
+    await store.append(spaceA, [log.batch(1)]);
     const { exchange, heard, look } = await room(store);
-    const bodyBytes = limits.runBytesMax / 2 + 1;
+    const bodyBytes = limits.batchBytesMax / 2 + 1;
     for (let count = 0; count < 20; count++)
-      await store.append(spaceA, [log.run(1, { bodyBytes })]);
+      await store.append(spaceA, [log.batch(1, { bodyBytes })]);
     await look();
     expect(heard).toHaveLength(16);
     expect(exchange.holdings.head(ana)).toEqual(log.head);
@@ -126,22 +126,22 @@ describe("polling the store", () => {
   test("detects that a log was pruned and has grown since", async () => {
     const store = new MemoryRelayStore();
     const log = new TestLog(ana);
-    await store.append(spaceA, [log.run(4)]);
+    await store.append(spaceA, [log.batch(4)]);
     const { exchange, look } = await room(store);
     await store.begin(spaceA, [log.base(3)]);
     await look();
     expect(exchange.holdings.head(ana)).toEqual({ ...log.head, from: 4 });
-    await store.append(spaceA, [log.run(2)]);
+    await store.append(spaceA, [log.batch(2)]);
     await store.begin(spaceA, [log.base(6)]);
     await look();
     expect(exchange.holdings.head(ana)).toEqual({ ...log.head, from: 7 });
   });
 
   test("corrects the cached end of a log when the store has different entries or none", async () => {
-    for (const rival of [new TestLog(ana).run(3), new TestLog(ana).run(5), undefined]) {
+    for (const rival of [new TestLog(ana).batch(3), new TestLog(ana).batch(5), undefined]) {
       const before = new MemoryRelayStore();
       const log = new TestLog(ana);
-      await before.append(spaceA, [log.run(3)]);
+      await before.append(spaceA, [log.batch(3)]);
       const store = new MemoryRelayStore();
       if (rival !== undefined) await store.append(spaceA, [rival]);
       const { exchange, heard, look } = await room(store);
@@ -166,9 +166,9 @@ describe("polling the store", () => {
   test("marks the relay as out of date from a failed poll until a successful one", async () => {
     const store = new MemoryRelayStore();
     const log = new TestLog(ana);
-    await store.append(spaceA, [log.run(1)]);
+    await store.append(spaceA, [log.batch(1)]);
     const { exchange, look, failures, catchingUp } = await room(store);
-    await store.append(spaceA, [log.run(1)]);
+    await store.append(spaceA, [log.batch(1)]);
     const reading = vi.spyOn(store, "read").mockRejectedValueOnce(new Error("out of reach"));
     await look();
     expect(failures).toEqual([new Error("out of reach")]);
@@ -185,7 +185,7 @@ describe("polling the store", () => {
   test("keeps the relay's cache consistent with the store when a forked log is split in two during a poll", async () => {
     const store = new MemoryRelayStore();
     const log = new TestLog(ana);
-    await store.append(spaceA, [log.run(4)]);
+    await store.append(spaceA, [log.batch(4)]);
     const { held, letGo } = holding(store, "registers");
     const { exchange, catchingUp, look } = await room(store, turns(), held);
     await look();
@@ -202,14 +202,14 @@ describe("polling the store", () => {
   test("keeps the relay's cache consistent with the store when a forked log is split in two while its hashes are being read", async () => {
     const store = new MemoryRelayStore();
     const log = new TestLog(ana);
-    await store.append(spaceA, [log.run(1)]);
+    await store.append(spaceA, [log.batch(1)]);
     const theirs = log.fork();
-    await store.append(spaceA, [log.run(1)]);
+    await store.append(spaceA, [log.batch(1)]);
     const { held, letGo } = holding(store, "hashes");
     const { exchange, catchingUp, look } = await room(store, turns(), held);
-    await store.append(spaceA, [log.run(2)]);
+    await store.append(spaceA, [log.batch(2)]);
     await look();
-    theirs.run(2);
+    theirs.batch(2);
     const branch = { signer: ana, seq: 2, hash: log.hashAt(2) };
     const proof = theirs.slice(2, 3);
     const off = await store.split(spaceA, { replica: ana, branch, into: ben, proof });
@@ -227,7 +227,7 @@ describe("polling the store", () => {
   test("loads nothing after close", async () => {
     const store = new MemoryRelayStore();
     const { exchange, catchingUp } = await room(store);
-    await store.append(spaceA, [new TestLog(ana).run(1)]);
+    await store.append(spaceA, [new TestLog(ana).batch(1)]);
     catchingUp.look();
     catchingUp.close();
     catchingUp.look();

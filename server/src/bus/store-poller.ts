@@ -18,7 +18,7 @@ import type { RelayStore } from "../store/store.ts";
 import type { TaskSemaphore } from "../limits/task-semaphore.ts";
 
 /** The most runs that one poll reads from a log (3 MB in total), one at a time. */
-const runsMax = 16;
+const batchesMax = 16;
 
 /** The delay until a room's next unprompted poll of the store. */
 export function nextPollMs(
@@ -129,21 +129,21 @@ export class StorePoller {
   async #follow(head: LogHead): Promise<"whole" | "apart" | "moved"> {
     const { exchange, store, tag } = this.#options;
     const { replica, publicKey } = head;
-    for (let runs = 0; runs < runsMax; runs++) {
+    for (let batches = 0; batches < batchesMax; batches++) {
       const held = exchange.holdings.head(replica);
       if (this.#closed || held === undefined || held.to >= head.to) return "whole";
-      const run = await store.read(tag, replica, held.to + 1, limits.runBytesMax);
-      if (run === undefined) return "moved";
+      const batch = await store.read(tag, replica, held.to + 1, limits.batchBytesMax);
+      if (batch === undefined) return "moved";
       const from = Math.max(1, held.to);
-      const stored = await store.hashes(tag, replica, from, lastSeq(run));
+      const stored = await store.hashes(tag, replica, from, lastSeq(batch));
       if (this.#closed) return "whole";
       if (exchange.holdings.head(replica) !== held) return "moved";
       const previous = held.to === 0 ? zeroHash : stored[0];
       const hashes = held.to === 0 ? stored : stored.slice(1);
-      if (previous === undefined || hashes.length !== run.entries.length) return "moved";
+      if (previous === undefined || hashes.length !== batch.entries.length) return "moved";
       if (held.to > 0 && !equalBytes(previous, held.hash)) return "apart";
       exchange.heldElsewhere({
-        ...run,
+        ...batch,
         ...ifBranch(head.branch),
         publicKey,
         previous,

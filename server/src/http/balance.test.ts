@@ -12,7 +12,7 @@ const sameAgain: Choice = (counts, person) => person % counts.length;
 /**
  * Simulates rounds on relays with the given client counts, while clients connect and disconnect.
  */
-class Fleet {
+class Cluster {
   readonly counts: number[];
   /** The number of clients disconnected in each round. */
   readonly moved: number[] = [];
@@ -69,45 +69,45 @@ describe("rebalancing after a relay was down", () => {
     [[12_000, 10_000, 8_000, 0, 0]],
     [Array.from({ length: 50 }, (_, relay) => (relay === 0 ? 0 : 5_000))],
   ])("evens out client counts of %j within two minutes, and then stops", (counts) => {
-    const fleet = new Fleet(counts);
-    const surplus = counts.reduce((sum, count) => sum + Math.max(0, count - fleet.mean), 0);
-    fleet.pass(twoMinutes);
-    const { mean } = fleet;
-    for (const count of fleet.counts)
+    const cluster = new Cluster(counts);
+    const surplus = counts.reduce((sum, count) => sum + Math.max(0, count - cluster.mean), 0);
+    cluster.pass(twoMinutes);
+    const { mean } = cluster;
+    for (const count of cluster.counts)
       expect(count).toBeLessThanOrEqual(Math.max(mean * 1.25, mean + 50));
-    const moved = fleet.moved.reduce((sum, count) => sum + count, 0);
+    const moved = cluster.moved.reduce((sum, count) => sum + count, 0);
     expect(moved).toBeLessThanOrEqual(surplus * 1.05);
-    fleet.pass(1_000);
-    expect(fleet.moved.slice(twoMinutes).every((count) => count === 0)).toBe(true);
+    cluster.pass(1_000);
+    expect(cluster.moved.slice(twoMinutes).every((count) => count === 0)).toBe(true);
   });
 
   test("disconnects at most a twentieth of the clients per round", () => {
-    const fleet = new Fleet([10_000, 0]);
-    fleet.pass(twoMinutes);
-    expect(Math.max(...fleet.moved)).toBeLessThanOrEqual(500);
-    expect(fleet.moved[0]).toBe(100);
+    const cluster = new Cluster([10_000, 0]);
+    cluster.pass(twoMinutes);
+    expect(Math.max(...cluster.moved)).toBeLessThanOrEqual(500);
+    expect(cluster.moved[0]).toBe(100);
   });
 
   test("evens out the load while clients connect and disconnect", () => {
-    const fleet = new Fleet([7_500, 7_500, 0]);
-    fleet.pass(twoMinutes, 50);
-    for (const count of fleet.counts) expect(count).toBeLessThan(fleet.mean * 1.25);
+    const cluster = new Cluster([7_500, 7_500, 0]);
+    cluster.pass(twoMinutes, 50);
+    for (const count of cluster.counts) expect(count).toBeLessThan(cluster.mean * 1.25);
   });
 });
 
 test("rebalancing disconnects no client if loads are similar or there is only one relay", () => {
   for (const counts of [[1_200, 1_000, 900], [90, 20, 20], [5_000], [0, 0]]) {
-    const fleet = new Fleet(counts);
-    fleet.pass(100);
-    expect(fleet.moved.every((count) => count === 0)).toBe(true);
+    const cluster = new Cluster(counts);
+    cluster.pass(100);
+    expect(cluster.moved.every((count) => count === 0)).toBe(true);
   }
 });
 
 test("rebalancing backs off when the load balancer sends clients back to the same relay", () => {
-  const fleet = new Fleet([8_000, 1_000, 1_000], sameAgain);
-  fleet.pass(1_000);
-  const rounds = fleet.moved.flatMap((count, round) => (count > 0 ? [round] : []));
-  expect(Math.max(...fleet.moved)).toBe(80);
+  const cluster = new Cluster([8_000, 1_000, 1_000], sameAgain);
+  cluster.pass(1_000);
+  const rounds = cluster.moved.flatMap((count, round) => (count > 0 ? [round] : []));
+  expect(Math.max(...cluster.moved)).toBe(80);
   const between = rounds.slice(1, 8).map((round, index) => round - (rounds[index] ?? 0));
   expect(between).toEqual([6, 10, 18, 34, 66, 130, 130]);
 });

@@ -31,7 +31,7 @@ import type { NewRate } from "../limits/rate.ts";
 import type { RelayOptions } from "../sync/relay.ts";
 import type { RelayStore } from "../store/store.ts";
 import type { VisitorOf } from "../net/visitor.ts";
-import { PassVerifier } from "./passes.ts";
+import { AccessTokenVerifier } from "./access-tokens.ts";
 import type { SpaceStorage } from "./space-storage.ts";
 
 export interface BlobRoutesOptions {
@@ -65,13 +65,13 @@ const methods: Readonly<Record<Target["kind"], readonly string[]>> = {
 
 export class BlobRoutes {
   readonly #options: BlobRoutesOptions;
-  readonly #passes: PassVerifier;
+  readonly #accessTokens: AccessTokenVerifier;
   readonly #requests: Attempts;
   readonly #slots: BlobSlots;
 
   constructor(options: BlobRoutesOptions) {
     this.#options = options;
-    this.#passes = new PassVerifier(options);
+    this.#accessTokens = new AccessTokenVerifier(options);
     this.#requests = new Attempts(
       options,
       "blobs",
@@ -124,7 +124,7 @@ export class BlobRoutes {
       );
     try {
       const place = { origin, space: target.space };
-      const admission = await this.#passes.admit(place, request.headers.authorization, now());
+      const admission = await this.#accessTokens.admit(place, request.headers.authorization, now());
       if (admission.kind === "refused") {
         response.setHeader("WWW-Authenticate", "Skein");
         // Lets a client with a wrong clock correct the expiry time of its access token.
@@ -214,13 +214,13 @@ export class BlobRoutes {
     return answerBytes(response, writeBlobIds(new Writer(), missing).finish());
   }
 
-  async #drop(space: SpaceTag, order: Uint8Array, response: ServerResponse): Promise<void> {
+  async #drop(space: SpaceTag, command: Uint8Array, response: ServerResponse): Promise<void> {
     const { suite, store } = this.#options;
     const certificate = await store.certificate(space);
     const newest = certificate && parseAccessCertificate(certificate.bytes);
     if (newest === undefined || isMalformed(newest))
       throw new Error("the space has no valid access certificate");
-    const blobs = await verifyBlobDrop(suite, space, newest.adminKey, order);
+    const blobs = await verifyBlobDrop(suite, space, newest.adminKey, command);
     if (isRefusal(blobs)) {
       const isOthers = blobs.fault === "forged" || blobs.fault === "foreign";
       return answerText(response, isOthers ? 403 : 400, `${capitalised(blobs.words)}.`);

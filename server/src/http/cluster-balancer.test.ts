@@ -23,16 +23,16 @@ function stage() {
     return {
       sockets,
       sentAway,
-      fleet: new ClusterBalancer({ bus: hub.connect(), sockets, env, limits }),
+      cluster: new ClusterBalancer({ bus: hub.connect(), sockets, env, limits }),
     };
   };
   /** Runs one round, in which each relay receives the others' reports. */
   const pass = async (...relays: readonly ReturnType<typeof relay>[]) => {
     for (let step = 0; step < stepsPerRound; step++) {
-      for (const { fleet } of relays) fleet.step();
+      for (const { cluster } of relays) cluster.step();
       await new Promise((resolve) => setImmediate(resolve));
     }
-    nowMs += limits.fleetRoundMs;
+    nowMs += limits.clusterRoundMs;
   };
   return { hub, relay, pass };
 }
@@ -41,15 +41,15 @@ test("relays track each other until one leaves or stops reporting", async () => 
   const { relay, pass } = stage();
   const [a, b, c] = [relay(10), relay(10), relay(10)];
   await pass(a, b, c);
-  expect([a, b, c].map(({ fleet }) => fleet.size)).toEqual([3, 3, 3]);
-  b.fleet.leave();
-  b.fleet.leave();
+  expect([a, b, c].map(({ cluster }) => cluster.size)).toEqual([3, 3, 3]);
+  b.cluster.leave();
+  b.cluster.leave();
   await pass(a, b, c);
-  expect([a, c].map(({ fleet }) => fleet.size)).toEqual([2, 2]);
+  expect([a, c].map(({ cluster }) => cluster.size)).toEqual([2, 2]);
   for (let round = 0; round < 3; round++) await pass(a);
-  expect(a.fleet.size).toBe(2);
+  expect(a.cluster.size).toBe(2);
   await pass(a);
-  expect(a.fleet.size).toBe(1);
+  expect(a.cluster.size).toBe(1);
 });
 
 test("the busiest relay disconnects a few clients in each rebalancing step", async () => {
@@ -61,7 +61,7 @@ test("the busiest relay disconnects a few clients in each rebalancing step", asy
   expect(full.sentAway).toEqual([4, 4, 4, 4, 4, 8, 8, 8, 8, 8]);
   expect(free.sentAway).toEqual([]);
   // The clients of a relay that shuts down move without rebalancing.
-  full.fleet.leave();
+  full.cluster.leave();
   await pass(full, free);
   expect(full.sentAway).toHaveLength(10);
 });
@@ -74,5 +74,5 @@ test("a malformed load report is ignored", async () => {
     speaker.publish(spaceTag(new Uint8Array(idBytes.space)), Uint8Array.from(bytes));
   }
   await pass(one);
-  expect(one.fleet.size).toBe(1);
+  expect(one.cluster.size).toBe(1);
 });

@@ -61,7 +61,7 @@ export class ClusterBalancer {
     return this.#neighbours.size + 1;
   }
 
-  /** Call this `stepsPerRound` times per `fleetRoundMs`. Returns the number of connections shed. */
+  /** Call this `stepsPerRound` times per `clusterRoundMs`. Returns the number of connections shed. */
   step(): number {
     if (this.#hasLeft) return 0;
     if (this.#stepsLeft === 0) this.#beginRound();
@@ -87,7 +87,7 @@ export class ClusterBalancer {
     bus.publish(channel, encodeReport(this.#id, own));
     const now = env.clock.now();
     for (const [id, { heardAtMs }] of this.#neighbours) {
-      if (now - heardAtMs > silentRoundsMax * limits.fleetRoundMs) this.#neighbours.delete(id);
+      if (now - heardAtMs > silentRoundsMax * limits.clusterRoundMs) this.#neighbours.delete(id);
     }
     const others = [...this.#neighbours.values()].map(({ connections }) => connections);
     this.#balance = nextRound(this.#balance, own, others);

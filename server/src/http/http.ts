@@ -295,8 +295,8 @@ class Routes {
     switch (found.kind) {
       case "open":
         response.setHeader("Content-Type", "application/octet-stream");
-        response.setHeader("Content-Length", found.sealed.length);
-        response.writeHead(200).end(found.sealed);
+        response.setHeader("Content-Length", found.encrypted.length);
+        response.writeHead(200).end(found.encrypted);
         return;
       case "spent":
         return answerText(response, 410, "This invite has expired or is used up.");

@@ -31,7 +31,7 @@ import { Vapid } from "../push/vapid.ts";
 import type { PushStore } from "../store/push-store.ts";
 import type { RelayStore } from "../store/store.ts";
 import { type BlobRoutesOptions, readBody } from "./blob-routes.ts";
-import { PassVerifier } from "./passes.ts";
+import { AccessTokenVerifier } from "./access-tokens.ts";
 import { type Reply, ScheduledPushRoutes, scheduleOwnerOf } from "./scheduled-push-routes.ts";
 
 export interface PushOptions extends PushConfig {
@@ -65,7 +65,7 @@ export class PushRoutes {
   readonly #scheduled: ScheduledPushRoutes;
   readonly #options: PushRoutesOptions;
   readonly #vapid: Vapid;
-  readonly #passes: PassVerifier;
+  readonly #accessTokens: AccessTokenVerifier;
   readonly #rates: Readonly<Record<"address" | "space" | "device" | "message", Rate>>;
   #waitingRequests = 0;
 
@@ -73,7 +73,7 @@ export class PushRoutes {
     const { push, log, now, newRate, limits, meter } = options;
     this.#options = options;
     this.#vapid = new Vapid(push.store, push.contact);
-    this.#passes = new PassVerifier(options);
+    this.#accessTokens = new AccessTokenVerifier(options);
     this.queue = new PushQueue({ ...push, vapid: this.#vapid, log, now });
     this.held = new HeldPushes(options.bus);
     this.#rates = {
@@ -150,7 +150,7 @@ export class PushRoutes {
       const origin = origins.reachedAt(visitor, now());
       if (origin === undefined)
         return [403, "This relay is not configured for this address. See SKEIN_ORIGIN."];
-      const admission = await this.#passes.admit(
+      const admission = await this.#accessTokens.admit(
         { origin, space },
         request.headers.authorization,
         now(),

@@ -113,7 +113,7 @@ export async function inviteReports(
     const found = await store.peekInvite(fromHex(code), nowMs);
     reports.push({
       state: found.kind,
-      ...(found.kind === "open" && { version: inviteVersion(found.sealed) }),
+      ...(found.kind === "open" && { version: inviteVersion(found.encrypted) }),
     });
   }
   return reports;

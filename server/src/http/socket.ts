@@ -371,7 +371,7 @@ class SyncHandler implements ProtocolHandler, Wire, HeartbeatTarget {
 
   send(frame: Uint8Array): void {
     const type = frame[0] ?? 0;
-    if (type === layouts.whisper.number) return this.#line.send(frame, paces.lossy);
+    if (type === layouts.ephemeral.number) return this.#line.send(frame, paces.lossy);
     if (isOfEntries(type)) this.#extendHeartbeats();
     else if (mayRefuse.has(type)) this.#countRefusal(frame);
     this.#line.send(frame, isNews(type) ? paces.news : paces.answer);

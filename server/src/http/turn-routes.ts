@@ -8,11 +8,11 @@ import type { Rate } from "../limits/rate.ts";
 import { answerJson, answerText, isRead, refuseMethod, setRetryAfter } from "../net/answers.ts";
 import { answeredCrossOrigin } from "../net/cross-origin.ts";
 import type { BlobRoutesOptions } from "./blob-routes.ts";
-import { PassVerifier, type PassVerifierOptions } from "./passes.ts";
+import { AccessTokenVerifier, type AccessTokenVerifierOptions } from "./access-tokens.ts";
 
 interface TurnRoutesOptions
   extends
-    PassVerifierOptions,
+    AccessTokenVerifierOptions,
     Pick<BlobRoutesOptions, "explain" | "limits" | "newRate" | "now" | "origins" | "visitorOf"> {
   /** Undefined if TURN is off. */
   readonly turn: TurnConfig | undefined;
@@ -20,13 +20,13 @@ interface TurnRoutesOptions
 
 export class TurnRoutes {
   readonly #options: TurnRoutesOptions;
-  readonly #passes: PassVerifier;
+  readonly #accessTokens: AccessTokenVerifier;
   readonly #rate: Rate;
 
   constructor(options: TurnRoutesOptions) {
     const { turnRequestsPerMinute } = options.limits;
     this.#options = options;
-    this.#passes = new PassVerifier(options);
+    this.#accessTokens = new AccessTokenVerifier(options);
     this.#rate = options.newRate("turn-requests", turnRequestsPerMinute);
   }
 
@@ -67,7 +67,7 @@ export class TurnRoutes {
       return answerText(response, 403, text);
     }
     const { authorization } = request.headers;
-    const admission = await this.#passes.admit({ origin, space }, authorization, now());
+    const admission = await this.#accessTokens.admit({ origin, space }, authorization, now());
     if (admission.kind === "refused") {
       response.setHeader("WWW-Authenticate", "Skein");
       return answerText(response, 401, admission.words);

@@ -34,8 +34,8 @@ export const relayLimits = {
   /** Bytes written to one space by all its members. */
   spaceBytesPerMinute: 536_870_912,
   /** Ephemeral messages per space, counted once per recipient. The excess is dropped. */
-  whispersPerSecond: 100_000,
-  whispersBurst: 200_000,
+  ephemeralsPerSecond: 100_000,
+  ephemeralsBurst: 200_000,
   /** Held in memory. This fits a thousand version vectors of a thousand devices each. */
   spaceRegisterBytesMax: 67_108_864,
 
@@ -79,7 +79,7 @@ export const relayLimits = {
   // Outgoing traffic
 
   /** A client with this many unread bytes gets no ephemeral messages. */
-  outWhisperBytes: 262_144,
+  outEphemeralBytes: 262_144,
   /** A client with this many unread bytes is disconnected if it reads nothing for `outStallMs`. */
   outStallBytes: 1_048_576,
   outStallMs: 10_000,
@@ -138,7 +138,7 @@ export const relayLimits = {
   /** Blobs per slice: at most 12 MB, or about 20 ms of the store's thread. */
   sweepBlobsMax: 64,
   /** Pruning commands per slice. Pruning a log of a million entries is slow. */
-  sweepOrdersMax: 1,
+  sweepCommandsMax: 1,
 
   // Polling the store for other relays' writes
 
@@ -247,7 +247,7 @@ export const relayLimits = {
   // The cluster
 
   /** How often relays exchange connection counts and rebalance. */
-  fleetRoundMs: 5_000,
+  clusterRoundMs: 5_000,
 
   // Shutdown
 
@@ -282,8 +282,8 @@ const rates = [
   "addressMessagesPerMinute",
   "addressBytesPerMinute",
   "spaceBytesPerMinute",
-  "whispersPerSecond",
-  "whispersBurst",
+  "ephemeralsPerSecond",
+  "ephemeralsBurst",
   "blobRequestsPerMinute",
   "blobRequestsPerAddressMax",
   "httpConnectionsPerAddressMax",

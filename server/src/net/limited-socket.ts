@@ -142,8 +142,8 @@ export class LimitedSocket {
    */
   send(message: Uint8Array, pace: Pace = paces.answer): void {
     if (this.#isSlow) return;
-    if (pace === paces.lossy && this.#outlet.isBehindBy(this.#options.limits.outWhisperBytes)) {
-      return this.#meter.whispersLost.add("slow_reader");
+    if (pace === paces.lossy && this.#outlet.isBehindBy(this.#options.limits.outEphemeralBytes)) {
+      return this.#meter.ephemeralsLost.add("slow_reader");
     }
     if (this.#outlet.isBehindBy(this.#allowedBytes)) return this.tooSlow();
     this.isBusy = true;

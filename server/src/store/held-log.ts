@@ -1,5 +1,5 @@
 /**
- * The SQL stores' rules for pruning a log and appending a run (a batch of consecutive entries).
+ * The SQL stores' rules for pruning a log and appending a batch of consecutive entries.
  * Entries are hash-chained, so comparing the last entry in common compares all of them.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
@@ -7,7 +7,7 @@ import { beginsAfter } from "@skein/shared/log/branch.ts";
 import { zeroHash } from "@skein/shared/log/chain.ts";
 import { bodyBytes, type EntryBody, hashBytes } from "@skein/shared/log/entry.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
-import { type PackedEntries, packEntries, type RunRow, unpackEntries } from "./packing.ts";
+import { type PackedEntries, packEntries, type BatchRow, unpackEntries } from "./packing.ts";
 import type { BodyChange } from "./store.ts";
 
 /** Entries `from`..`to`, and the hashes at both ends. */
@@ -22,38 +22,38 @@ export interface HeldLog {
 /** Returns the hash of a log's entry, for `seq` from `from` − 1 to `to`. */
 type HashAt<Log> = (log: Log, seq: number) => Uint8Array;
 
-export type JudgedRun<Log> =
+export type JudgedBatch<Log> =
   | { readonly kind: "gap"; readonly to: number }
   | { readonly kind: "fork" | "held"; readonly log: Log }
-  /** The run's new entries, and the log after appending them. */
-  | { readonly kind: "news"; readonly fresh: RunRow; readonly log: HeldLog };
+  /** The batch's new entries, and the log after appending them. */
+  | { readonly kind: "news"; readonly fresh: BatchRow; readonly log: HeldLog };
 
 /** @param log undefined if the log is not stored yet. */
-export function judgeRun<Log extends HeldLog>(
+export function judgeBatch<Log extends HeldLog>(
   log: Log | undefined,
-  run: RunRow,
+  batch: BatchRow,
   hashAt: HashAt<Log>,
-): JudgedRun<Log> {
-  const to = log?.to ?? beginsAfter(run);
-  if (run.first > to + 1) return { kind: "gap", to };
+): JudgedBatch<Log> {
+  const to = log?.to ?? beginsAfter(batch);
+  if (batch.first > to + 1) return { kind: "gap", to };
   if (log === undefined) {
-    if (to === 0 && !equalBytes(run.previous, zeroHash)) {
-      throw new Error(`a run from seq ${run.first} has a previous hash, but starts its log`);
+    if (to === 0 && !equalBytes(batch.previous, zeroHash)) {
+      throw new Error(`a batch from seq ${batch.first} has a previous hash, but starts its log`);
     }
-  } else if (!continues(log, run, hashAt)) return { kind: "fork", log };
-  else if (run.last <= to) return { kind: "held", log };
-  const fresh = to + 1 === run.first ? run : afterSeq(run, to);
-  const { from, base } = log ?? { from: to + 1, base: run.previous };
-  const hash = run.hashes.subarray(-hashBytes);
-  return { kind: "news", fresh, log: { from, to: run.last, hash, base } };
+  } else if (!continues(log, batch, hashAt)) return { kind: "fork", log };
+  else if (batch.last <= to) return { kind: "held", log };
+  const fresh = to + 1 === batch.first ? batch : afterSeq(batch, to);
+  const { from, base } = log ?? { from: to + 1, base: batch.previous };
+  const hash = batch.hashes.subarray(-hashBytes);
+  return { kind: "news", fresh, log: { from, to: batch.last, hash, base } };
 }
 
-function continues<Log extends HeldLog>(log: Log, run: RunRow, hashAt: HashAt<Log>): boolean {
-  if (run.first === log.to + 1) return equalBytes(run.previous, log.hash);
-  const common = Math.min(log.to, run.last);
+function continues<Log extends HeldLog>(log: Log, batch: BatchRow, hashAt: HashAt<Log>): boolean {
+  if (batch.first === log.to + 1) return equalBytes(batch.previous, log.hash);
+  const common = Math.min(log.to, batch.last);
   // Pruned entries cannot be compared, and are not written again.
   if (common < log.from - 1) return true;
-  return equalBytes(hashIn(run.hashes, common - run.first), hashAt(log, common));
+  return equalBytes(hashIn(batch.hashes, common - batch.first), hashAt(log, common));
 }
 
 const emptyLog: HeldLog = { from: 1, to: 0, hash: zeroHash, base: zeroHash };
@@ -77,15 +77,15 @@ export function judgeBase<Log extends HeldLog>(
   };
 }
 
-/** Returns the hash at either end of the log. Other hashes must be read from its runs. */
+/** Returns the hash at either end of the log. Other hashes must be read from its batches. */
 export function hashAtEnd(log: HeldLog, seq: number): Uint8Array | undefined {
   if (seq === log.to) return log.hash;
   return seq === log.from - 1 ? log.base : undefined;
 }
 
-/** The run's entries with the given bodies erased or restored, or undefined if none changes. */
+/** The batch's entries with the given bodies erased or restored, or undefined if none changes. */
 export function withoutBodies(
-  { first, items, hashes }: Pick<RunRow, "first" | "items" | "hashes">,
+  { first, items, hashes }: Pick<BatchRow, "first" | "items" | "hashes">,
   bodies: readonly BodyChange[],
 ): PackedEntries | undefined {
   const entries = unpackEntries(first, items);
@@ -97,30 +97,31 @@ export function withoutBodies(
     const body = bodyAfter(entry.body, change);
     if (body === undefined) continue;
     entries[seq - first] = { ...entry, body };
-    // A run is sent in one frame.
-    if (body.kind === "sealed" && bodyBytes({ entries }) > limits.runBytesMax) return undefined;
+    // A batch is sent in one frame.
+    if (body.kind === "encrypted" && bodyBytes({ entries }) > limits.batchBytesMax)
+      return undefined;
     isChanged = true;
   }
   return isChanged ? packEntries(first, entries) : undefined;
 }
 
 function bodyAfter(body: EntryBody, change: BodyChange): EntryBody | undefined {
-  if ("sealed" in change)
-    return body.kind === "hollow" ? { kind: "sealed", sealed: change.sealed } : undefined;
-  if (body.kind === "hollow") return undefined;
-  return { kind: "hollow", hash: change.bodyHash, length: body.sealed.length };
+  if ("encrypted" in change)
+    return body.kind === "erased" ? { kind: "encrypted", encrypted: change.encrypted } : undefined;
+  if (body.kind === "erased") return undefined;
+  return { kind: "erased", hash: change.bodyHash, length: body.encrypted.length };
 }
 
 /** One hash from a concatenation of hashes. */
 export const hashIn = (hashes: Uint8Array, index: number): Uint8Array =>
   hashes.subarray(index * hashBytes, (index + 1) * hashBytes);
 
-/** The part of a run after `seq`. */
-export function afterSeq<Part extends Pick<RunRow, "first" | "items" | "hashes">>(
-  run: Part,
+/** The part of a batch after `seq`. */
+export function afterSeq<Part extends Pick<BatchRow, "first" | "items" | "hashes">>(
+  batch: Part,
   seq: number,
-): Part & Pick<RunRow, "first" | "items" | "hashes" | "bodyBytes"> {
-  const skip = seq + 1 - run.first;
-  const packed = packEntries(seq + 1, unpackEntries(run.first, run.items).slice(skip));
-  return { ...run, ...packed, first: seq + 1, hashes: run.hashes.slice(skip * hashBytes) };
+): Part & Pick<BatchRow, "first" | "items" | "hashes" | "bodyBytes"> {
+  const skip = seq + 1 - batch.first;
+  const packed = packEntries(seq + 1, unpackEntries(batch.first, batch.items).slice(skip));
+  return { ...batch, ...packed, first: seq + 1, hashes: batch.hashes.slice(skip * hashBytes) };
 }

@@ -2,7 +2,7 @@
 import { compareBytes, equalBytes, toHex } from "@skein/shared/bytes/bytes.ts";
 import type { BlobId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import { beginsAfter } from "@skein/shared/log/branch.ts";
-import { bodyBytes, lastSeq, type Run } from "@skein/shared/log/entry.ts";
+import { bodyBytes, lastSeq, type Batch } from "@skein/shared/log/entry.ts";
 import { MemoryLogStore } from "@skein/shared/log/memory-store.ts";
 import { newerRegister } from "@skein/shared/log/register.ts";
 import type {
@@ -13,10 +13,10 @@ import type {
   Split,
   SplitOff,
   StoredRegister,
-  VerifiedRun,
+  VerifiedBatch,
 } from "@skein/shared/log/store.ts";
 import type { ListedBlob, ReclaimScope } from "../blobs/leased-blobs.ts";
-import { isFinalOrder } from "./final-order.ts";
+import { isFinalCommand } from "./final-command.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import { type PutBlob } from "../blobs/blob-bytes.ts";
 import { QuotaExceeded, StoreUnavailable } from "../base/store-errors.ts";
@@ -24,7 +24,7 @@ import {
   blobCost,
   type DroppedBody,
   entryCost,
-  type DueOrder,
+  type DueCommand,
   type OrderPlace,
   type FoundInvite,
   type Invite,
@@ -43,7 +43,7 @@ import {
   rotationBytesPerSpaceMax,
   type SpaceBounds,
   type StoredCertificate,
-  type StoredOrder,
+  type StoredCommand,
   type KeyChange,
   type StoredRotation,
   type Usage,
@@ -69,8 +69,8 @@ interface Space {
   readonly blobs: Map<BlobId, KeptBlob>;
   rotations: readonly StoredRotation[];
   readonly markers: Set<string>;
-  order: StoredOrder | undefined;
-  isOrderDone: boolean;
+  command: StoredCommand | undefined;
+  isCommandDone: boolean;
 }
 
 interface KeptBlob {
@@ -112,20 +112,20 @@ export class MemoryRelayStore implements RelayStore {
     return this.#logs.heads(space);
   }
 
-  append(space: SpaceTag, runs: readonly VerifiedRun[]): Promise<readonly Appended[]> {
+  append(space: SpaceTag, batches: readonly VerifiedBatch[]): Promise<readonly Appended[]> {
     return this.#inOrder(async () => {
       const counters = this.#space(space);
       const outcomes: Appended[] = [];
-      for (const run of runs) {
-        const before = counters.to.get(run.replica) ?? beginsAfter(run);
-        const news = run.first > before + 1 ? 0 : Math.max(0, lastSeq(run) - before);
-        const fresh = { entries: run.entries.slice(run.entries.length - news) };
+      for (const batch of batches) {
+        const before = counters.to.get(batch.replica) ?? beginsAfter(batch);
+        const news = batch.first > before + 1 ? 0 : Math.max(0, lastSeq(batch) - before);
+        const fresh = { entries: batch.entries.slice(batch.entries.length - news) };
         const bytes = entryCost(news, bodyBytes(fresh));
         if (!mayGrow(this.#bounds, counters, bytes, 0)) throw new QuotaExceeded();
-        for (const outcome of await this.#logs.append(space, [run])) {
+        for (const outcome of await this.#logs.append(space, [batch])) {
           outcomes.push(outcome);
           if (outcome.kind !== "held" || news === 0) continue;
-          counters.to.set(run.replica, outcome.head.to);
+          counters.to.set(batch.replica, outcome.head.to);
           counters.entries += news;
           counters.bytes += bytes;
         }
@@ -176,11 +176,11 @@ export class MemoryRelayStore implements RelayStore {
     });
   }
 
-  /** Appends the run that proves the fork, if it fits the quota. */
+  /** Appends the batch that proves the fork, if it fits the quota. */
   async #withProof(
     space: SpaceTag,
     off: Extract<SplitOff, { kind: "split" }>,
-    proof: VerifiedRun | undefined,
+    proof: VerifiedBatch | undefined,
   ): Promise<SplitOff> {
     if (proof === undefined) return off;
     const news = lastSeq(proof) - (off.rest?.to ?? beginsAfter(proof));
@@ -196,7 +196,7 @@ export class MemoryRelayStore implements RelayStore {
       const counters = this.#space(space);
       if (!mayGrow(this.#bounds, counters, restoredBytes(bodies), 0)) throw new QuotaExceeded();
       for (const body of bodies)
-        counters.bytes += this.#logs.restoreBody(space, log, body, limits.runBytesMax);
+        counters.bytes += this.#logs.restoreBody(space, log, body, limits.batchBytesMax);
     });
   }
 
@@ -235,7 +235,7 @@ export class MemoryRelayStore implements RelayStore {
     replica: ReplicaId,
     first: number,
     bytesMax: number,
-  ): Promise<Run | undefined> {
+  ): Promise<Batch | undefined> {
     this.#assertOpen();
     return this.#logs.read(space, replica, first, bytesMax);
   }
@@ -398,7 +398,9 @@ export class MemoryRelayStore implements RelayStore {
           if (scope !== "released") return scope === "all" || space === this.#spaces.get(scope);
           return (
             bytes === undefined ||
-            (space.isOrderDone && space.order !== undefined && isFinalOrder(space.order.bytes))
+            (space.isCommandDone &&
+              space.command !== undefined &&
+              isFinalCommand(space.command.bytes))
           );
         })
         .sort((a, b) => a.untilMs - b.untilMs)
@@ -457,42 +459,45 @@ export class MemoryRelayStore implements RelayStore {
     for (const key of keys) this.#space(space).markers.add(toHex(key));
   }
 
-  async putOrder(space: SpaceTag, { number, bytes, dueMs }: StoredOrder): Promise<StoredOrder> {
+  async putCommand(
+    space: SpaceTag,
+    { number, bytes, dueMs }: StoredCommand,
+  ): Promise<StoredCommand> {
     this.#assertOpen();
     const kept = this.#space(space);
-    if (kept.order !== undefined && (!kept.isOrderDone || number <= kept.order.number)) {
-      return kept.order;
+    if (kept.command !== undefined && (!kept.isCommandDone || number <= kept.command.number)) {
+      return kept.command;
     }
-    kept.order = { number, bytes: bytes.slice(), dueMs };
-    kept.isOrderDone = false;
-    return kept.order;
+    kept.command = { number, bytes: bytes.slice(), dueMs };
+    kept.isCommandDone = false;
+    return kept.command;
   }
 
-  async order(space: SpaceTag): Promise<StoredOrder | undefined> {
+  async command(space: SpaceTag): Promise<StoredCommand | undefined> {
     this.#assertOpen();
-    return this.#spaces.get(space)?.order;
+    return this.#spaces.get(space)?.command;
   }
 
-  async dueOrders(
+  async dueCommands(
     nowMs: number,
     countMax: number,
     after?: OrderPlace,
-  ): Promise<readonly DueOrder[]> {
+  ): Promise<readonly DueCommand[]> {
     this.#assertOpen();
-    const due: { readonly place: OrderPlace; readonly order: StoredOrder }[] = [];
-    for (const [space, { order, isOrderDone }] of this.#spaces) {
-      if (order === undefined || isOrderDone || order.dueMs > nowMs) continue;
-      const place = { space, dueMs: order.dueMs };
-      if (after === undefined || comparePlaces(place, after) > 0) due.push({ place, order });
+    const due: { readonly place: OrderPlace; readonly command: StoredCommand }[] = [];
+    for (const [space, { command, isCommandDone }] of this.#spaces) {
+      if (command === undefined || isCommandDone || command.dueMs > nowMs) continue;
+      const place = { space, dueMs: command.dueMs };
+      if (after === undefined || comparePlaces(place, after) > 0) due.push({ place, command });
     }
     due.sort((a, b) => comparePlaces(a.place, b.place));
-    return due.slice(0, countMax).map(({ place, order }) => ({ space: place.space, order }));
+    return due.slice(0, countMax).map(({ place, command }) => ({ space: place.space, command }));
   }
 
-  async orderDone(space: SpaceTag, number: number): Promise<void> {
+  async commandDone(space: SpaceTag, number: number): Promise<void> {
     this.#assertOpen();
     const kept = this.#spaces.get(space);
-    if (kept?.order?.number === number) kept.isOrderDone = true;
+    if (kept?.command?.number === number) kept.isCommandDone = true;
   }
 
   async putInvite(space: SpaceTag, invite: Invite, nowMs: number): Promise<PutInvite> {
@@ -578,9 +583,9 @@ export class MemoryRelayStore implements RelayStore {
     const last = Math.min(seq, head?.to ?? 0);
     const held = { entries: 0, bytes: 0 };
     for (let next = head?.from ?? 1; next <= last;) {
-      const run = await this.#logs.read(space, replica, next, Number.POSITIVE_INFINITY);
-      if (run === undefined) throw new Error(`${replica}:${next} is stored but cannot be read`);
-      const entries = run.entries.slice(0, last - next + 1);
+      const batch = await this.#logs.read(space, replica, next, Number.POSITIVE_INFINITY);
+      if (batch === undefined) throw new Error(`${replica}:${next} is stored but cannot be read`);
+      const entries = batch.entries.slice(0, last - next + 1);
       held.entries += entries.length;
       held.bytes += bodyBytes({ entries });
       next += entries.length;
@@ -610,8 +615,8 @@ export class MemoryRelayStore implements RelayStore {
       blobs: new Map(),
       rotations: [],
       markers: new Set(),
-      order: undefined,
-      isOrderDone: false,
+      command: undefined,
+      isCommandDone: false,
     };
     this.#spaces.set(tag, made);
     return made;
@@ -654,5 +659,5 @@ function openInvite(
   if (held === undefined || held.revoked) return { kind: "unknown" };
   const usedUp = held.uses > 0 && held.used >= held.uses;
   if (held.expiresMs <= nowMs || usedUp) return { kind: "spent" };
-  return { kind: "open", sealed: part(held) };
+  return { kind: "open", encrypted: part(held) };
 }

@@ -21,13 +21,13 @@ test("rejects writes above a space's rate limit with a retry delay, without affe
   const inner = new MemoryRelayStore();
   const store = pacedStore(inner, memoryRate("space-bytes", entryCost(3, 300)));
   const log = new TestLog(replicaId(new Uint8Array(16).fill(1)));
-  const run = log.run(3, { bodyBytes: 100 });
-  await store.append(spaceA, [run]);
-  const refused = await store.append(spaceA, [log.run(1)]).catch((error: unknown) => error);
+  const batch = log.batch(3, { bodyBytes: 100 });
+  await store.append(spaceA, [batch]);
+  const refused = await store.append(spaceA, [log.batch(1)]).catch((error: unknown) => error);
   expect(refused).toMatchObject({ name: "SpaceTooFast" });
   const { retryAfterMs } = refused as { retryAfterMs: number };
   expect(retryAfterMs).toBeGreaterThan(0);
   expect(retryAfterMs).toBeLessThanOrEqual(60_000);
   expect((await inner.usage(spaceA)).entries).toBe(3);
-  expect(await store.append(spaceB, [run])).toMatchObject([{ kind: "held" }]);
+  expect(await store.append(spaceB, [batch])).toMatchObject([{ kind: "held" }]);
 });

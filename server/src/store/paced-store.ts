@@ -29,11 +29,11 @@ export function pacedStore(
   };
   return {
     heads: (space) => store.heads(space),
-    async append(space, runs) {
+    async append(space, batches) {
       let bytes = 0;
-      for (const run of runs) bytes += entryCost(run.entries.length, bodyBytes(run));
+      for (const batch of batches) bytes += entryCost(batch.entries.length, bodyBytes(batch));
       await admit(space, bytes);
-      return store.append(space, runs);
+      return store.append(space, batches);
     },
     begin: (space, bases) => store.begin(space, bases),
     async split(space, { proof, ...split }) {
@@ -85,10 +85,10 @@ export function pacedStore(
       await admit(space, restoredBytes(bodies));
       await store.restoreBodies(space, log, bodies);
     },
-    putOrder: (space, order) => store.putOrder(space, order),
-    order: (space) => store.order(space),
-    dueOrders: (nowMs, countMax, after) => store.dueOrders(nowMs, countMax, after),
-    orderDone: (space, number) => store.orderDone(space, number),
+    putCommand: (space, command) => store.putCommand(space, command),
+    command: (space) => store.command(space),
+    dueCommands: (nowMs, countMax, after) => store.dueCommands(nowMs, countMax, after),
+    commandDone: (space, number) => store.commandDone(space, number),
     putInvite: (space, invite, nowMs) => store.putInvite(space, invite, nowMs),
     revokeInvite: (space, codeHash) => store.revokeInvite(space, codeHash),
     peekInvite: (codeHash, nowMs) => store.peekInvite(codeHash, nowMs),

@@ -9,7 +9,7 @@ import { Writer } from "@skein/shared/bytes/writer.ts";
 import { bytesOfId, type ReplicaId, replicaId } from "@skein/shared/id/id.ts";
 import { type Branch, ifHeldBranch } from "@skein/shared/log/branch.ts";
 import { bodyBytes, type Entry, hashBytes } from "@skein/shared/log/entry.ts";
-import type { LogHead, VerifiedRun } from "@skein/shared/log/store.ts";
+import type { LogHead, VerifiedBatch } from "@skein/shared/log/store.ts";
 import {
   entriesLength,
   entriesOfItems,
@@ -17,7 +17,7 @@ import {
   writeEntries,
 } from "@skein/shared/protocol/items.ts";
 
-export interface RunRow {
+export interface BatchRow {
   readonly replica: Uint8Array;
   readonly publicKey: Uint8Array;
   readonly first: number;
@@ -73,8 +73,8 @@ export const branchRowOf = (branch: Branch): BranchRow => ({
 });
 
 /** Copies every field, because posting a view to a worker would copy its whole buffer. */
-export function packRun(run: VerifiedRun): RunRow {
-  const row = viewRun(run);
+export function packBatch(batch: VerifiedBatch): BatchRow {
+  const row = viewBatch(batch);
   return {
     ...row,
     publicKey: row.publicKey.slice(),
@@ -85,19 +85,19 @@ export function packRun(run: VerifiedRun): RunRow {
 }
 
 /**
- * Shares most of its bytes with the run. Use it only if the row is copied soon and not retained.
+ * Shares most of its bytes with the batch. Use it only if the row is copied soon and not retained.
  */
-export const viewRun = (run: VerifiedRun): RunRow => rowOf(run, undefined);
+export const viewBatch = (batch: VerifiedBatch): BatchRow => rowOf(batch, undefined);
 
-/** `viewRun` with `items` in Node's shared buffer pool: cheaper, but not for posting to a worker. */
-export const pooledRun = (run: VerifiedRun): RunRow => rowOf(run, fromPool);
+/** `viewBatch` with `items` in Node's shared buffer pool: cheaper, but not for posting to a worker. */
+export const pooledBatch = (batch: VerifiedBatch): BatchRow => rowOf(batch, fromPool);
 
 const fromPool: Allocate = (length) => Buffer.allocUnsafe(length);
 
 function rowOf(
-  { replica, publicKey, first, entries, signature, previous, hashes, branch }: VerifiedRun,
+  { replica, publicKey, first, entries, signature, previous, hashes, branch }: VerifiedBatch,
   allocate: Allocate | undefined,
-): RunRow {
+): BatchRow {
   const [hash] = hashes;
   const { items, bodyBytes: size } = packEntries(first, entries, allocate);
   return {
@@ -138,7 +138,7 @@ export function packEntries(
 export function unpackEntries(first: number, items: Uint8Array): Entry[] {
   const decoded = decode(items, (reader) => readItems(reader, first));
   const entries = isMalformed(decoded) ? decoded : entriesOfItems(decoded, undefined);
-  if (isMalformed(entries)) throw new Error(`a stored run is damaged: ${entries.message}`);
+  if (isMalformed(entries)) throw new Error(`a stored batch is damaged: ${entries.message}`);
   return entries;
 }
 

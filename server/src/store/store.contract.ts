@@ -18,7 +18,7 @@ import { relaySuite } from "../base/suite.ts";
 import { QuotaExceeded } from "../base/store-errors.ts";
 import {
   blobCost,
-  type DueOrder,
+  type DueCommand,
   entryCost,
   type Invite,
   inviteMemoryMs,
@@ -29,7 +29,7 @@ import {
   rotationBytesPerSpaceMax,
   type SpaceBounds,
   type StoredCertificate,
-  type StoredOrder,
+  type StoredCommand,
   type StoredRotation,
 } from "./store.ts";
 import type { Registry } from "./registry.ts";
@@ -141,7 +141,7 @@ export function relayStoreContract(
       test("are undefined until one is stored", async () => {
         const store = await freshStore();
         expect(await store.certificate(spaceA)).toBeUndefined();
-        await store.append(spaceA, [new TestLog(ana).run(1)]);
+        await store.append(spaceA, [new TestLog(ana).batch(1)]);
         expect(await store.certificate(spaceA)).toBeUndefined();
       });
 
@@ -273,12 +273,12 @@ export function relayStoreContract(
       test("counts each entry once, even if it is repeated in different batches", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
-        await store.append(spaceA, [log.run(3, { bodyBytes: 100 })]);
+        await store.append(spaceA, [log.batch(3, { bodyBytes: 100 })]);
         const three = { ...nothing, bytes: entryCost(3, 300), entries: 3 };
         expect(await store.usage(spaceA)).toEqual(three);
         await store.append(spaceA, [log.slice(1, 3), log.slice(2, 2)]);
         expect(await store.usage(spaceA)).toEqual(three);
-        log.run(2, { bodyBytes: 50 });
+        log.batch(2, { bodyBytes: 50 });
         await store.append(spaceA, [log.slice(2, 5)]);
         expect(await store.usage(spaceA)).toEqual({
           ...nothing,
@@ -290,16 +290,19 @@ export function relayStoreContract(
       test("does not count rejected writes", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
-        log.run(1);
-        await store.append(spaceA, [log.run(1)]);
+        log.batch(1);
+        await store.append(spaceA, [log.batch(1)]);
         expect(await store.usage(spaceA)).toEqual(nothing);
       });
 
       test("no longer counts entries pruned from the start of a log", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
-        await store.append(spaceA, [log.run(3, { bodyBytes: 100 }), log.run(3, { bodyBytes: 50 })]);
-        await store.append(spaceA, [new TestLog(ben).run(1, { bodyBytes: 20 })]);
+        await store.append(spaceA, [
+          log.batch(3, { bodyBytes: 100 }),
+          log.batch(3, { bodyBytes: 50 }),
+        ]);
+        await store.append(spaceA, [new TestLog(ben).batch(1, { bodyBytes: 20 })]);
         const bens = entryCost(1, 20);
         const used = (entries: number, bytes: number) => ({
           ...nothing,
@@ -316,7 +319,7 @@ export function relayStoreContract(
           await store.begin(spaceA, [log.base(seq)]);
           expect(await store.usage(spaceA)).toEqual(used(entries, bytes));
         }
-        await store.append(spaceA, [log.run(2, { bodyBytes: 10 })]);
+        await store.append(spaceA, [log.batch(2, { bodyBytes: 10 })]);
         expect(await store.usage(spaceA)).toEqual(used(2, 20));
         const other = { ...log.base(7), hash: filled(32, 9) };
         await store.begin(spaceA, [other]);
@@ -325,7 +328,7 @@ export function relayStoreContract(
         expect(await store.usage(spaceA)).toEqual(used(0, 0));
         await store.begin(spaceB, [log.base(8)]);
         expect(await store.usage(spaceB)).toEqual(nothing);
-        await store.append(spaceB, [log.run(2, { bodyBytes: 10 })]);
+        await store.append(spaceB, [log.batch(2, { bodyBytes: 10 })]);
         expect(await store.usage(spaceB)).toMatchObject({ bytes: entryCost(2, 20), entries: 2 });
       });
 
@@ -356,8 +359,8 @@ export function relayStoreContract(
       test("allow entries up to the exact byte limit, and reject the rest", async () => {
         const store = await freshStore({ bytesMax: entryCost(3, 300) });
         const log = new TestLog(ana);
-        await store.append(spaceA, [log.run(3, { bodyBytes: 100 })]);
-        const beyond = log.run(1, { bodyBytes: 0 });
+        await store.append(spaceA, [log.batch(3, { bodyBytes: 100 })]);
+        const beyond = log.batch(1, { bodyBytes: 0 });
         await expect(store.append(spaceA, [beyond])).rejects.toMatchObject(quotaExceeded);
         expect(await store.usage(spaceA)).toMatchObject({ bytes: entryCost(3, 300), entries: 3 });
         expect(await store.read(spaceA, ana, 4, 1_000)).toBeUndefined();
@@ -366,9 +369,9 @@ export function relayStoreContract(
       test("do not reject entries that are already stored", async () => {
         const store = await freshStore({ bytesMax: entryCost(3, 300) });
         const log = new TestLog(ana);
-        const run = log.run(3, { bodyBytes: 100 });
-        await store.append(spaceA, [run]);
-        expect(await store.append(spaceA, [run, log.slice(2, 3)])).toMatchObject([
+        const batch = log.batch(3, { bodyBytes: 100 });
+        await store.append(spaceA, [batch]);
+        expect(await store.append(spaceA, [batch, log.slice(2, 3)])).toMatchObject([
           { kind: "held", news: false },
           { kind: "held", news: false },
         ]);
@@ -377,8 +380,8 @@ export function relayStoreContract(
       test("apply to each space separately", async () => {
         const store = await freshStore({ bytesMax: entryCost(1, 100) });
         for (const space of [spaceA, spaceB]) {
-          const run = new TestLog(ana).run(1, { bodyBytes: 100 });
-          expect(await store.append(space, [run])).toMatchObject([{ kind: "held" }]);
+          const batch = new TestLog(ana).batch(1, { bodyBytes: 100 });
+          expect(await store.append(space, [batch])).toMatchObject([{ kind: "held" }]);
         }
       });
 
@@ -468,14 +471,14 @@ export function relayStoreContract(
         const { id, bytes } = blob(1, 100);
         const pruning = new Uint8Array(130).fill(1);
         for (const space of [spaceA, spaceB]) await store.putBlob(space, id, bytes, now);
-        await store.putOrder(spaceA, {
+        await store.putCommand(spaceA, {
           number: 1,
           dueMs: now,
           bytes: pruning.slice().fill(0, 26, 58),
         });
-        await store.putOrder(spaceB, { number: 1, dueMs: now, bytes: pruning });
+        await store.putCommand(spaceB, { number: 1, dueMs: now, bytes: pruning });
         expect(await store.reclaimBlobs("released", now, 9)).toBe(0);
-        for (const space of [spaceA, spaceB]) await store.orderDone(space, 1);
+        for (const space of [spaceA, spaceB]) await store.commandDone(space, 1);
         expect(await store.reclaimBlobs("released", now - 1, 9)).toBe(0);
         expect(await store.reclaimBlobs("released", now, 9)).toBe(1);
         expect(await store.blob(spaceA, id)).toBeUndefined();
@@ -543,13 +546,13 @@ export function relayStoreContract(
         const store = await freshStore(bounds);
         const log = new TestLog(ana);
         await store.putBlob(spaceA, first.id, first.bytes, now);
-        await store.append(spaceA, [log.run(1, { bodyBytes: 50 })]);
+        await store.append(spaceA, [log.batch(1, { bodyBytes: 50 })]);
         const full = { entries: 1, bytes: entryCost(1, 50), blobBytes: blobCost(400) };
         expect(await store.usage(spaceA)).toMatchObject(full);
         const putSecond = () => store.putBlob(spaceA, second.id, second.bytes, now + 9);
         await expect(putSecond()).rejects.toMatchObject(quotaExceeded);
         expect(await store.blob(spaceA, second.id)).toBeUndefined();
-        const more = store.append(spaceA, [log.run(1, { bodyBytes: 0 })]);
+        const more = store.append(spaceA, [log.batch(1, { bodyBytes: 0 })]);
         await expect(more).rejects.toMatchObject(quotaExceeded);
         // A blob that is already stored uses no more space.
         expect(await store.putBlob(spaceA, first.id, first.bytes, now + 1)).toBe("kept");
@@ -615,15 +618,15 @@ export function relayStoreContract(
         }));
       };
       const read = async (store: RelayStore, first = 1) => {
-        const run = await store.read(spaceA, ana, first, 100_000);
-        return run?.entries.map(({ body }) =>
-          body.kind === "sealed" ? body.sealed.length : [body.length, body.hash[0]],
+        const batch = await store.read(spaceA, ana, first, 100_000);
+        return batch?.entries.map(({ body }) =>
+          body.kind === "encrypted" ? body.encrypted.length : [body.length, body.hash[0]],
         );
       };
 
       test("include those whose scheduled time has come, also after a restart", async () => {
         const { store, reopen } = await fresh();
-        await store.append(spaceA, [new TestLog(ana).run(3, { bodyBytes: 40 })]);
+        await store.append(spaceA, [new TestLog(ana).batch(3, { bodyBytes: 40 })]);
         await store.putExpiries(spaceA, ana, await named(store, [1, 3]), now + 10);
         await store.putExpiries(spaceA, ana, await named(store, [2, 3]), now + 20);
         expect(await store.eraseExpired(now + 9, 9)).toBe(0);
@@ -639,8 +642,8 @@ export function relayStoreContract(
       test("no longer count as used storage, while the log keeps its length and its entries' hashes", async () => {
         const { store, reopen } = await fresh();
         const log = new TestLog(ana);
-        const runs = [3, 1, 2].map((count) => log.run(count, { bodyBytes: 40 }));
-        for (const run of runs) await store.append(spaceA, [run]);
+        const batches = [3, 1, 2].map((count) => log.batch(count, { bodyBytes: 40 }));
+        for (const batch of batches) await store.append(spaceA, [batch]);
         const [hashes, heads] = [await store.hashes(spaceA, ana, 1, 6), await store.heads(spaceA)];
         await store.dropBodies(spaceA, ana, await named(store, [2, 4, 6]));
         const left = [40, [40, 2], 40, [40, 4], 40, [40, 6]];
@@ -649,7 +652,7 @@ export function relayStoreContract(
         expect(await store.usage(spaceA)).toMatchObject({ entries: 6, bytes: entryCost(6, 120) });
         expect(await store.hashes(spaceA, ana, 1, 6)).toEqual(hashes);
         expect(await store.heads(spaceA)).toEqual(heads);
-        await store.append(spaceA, [log.run(1, { bodyBytes: 40 })]);
+        await store.append(spaceA, [log.batch(1, { bodyBytes: 40 })]);
         const again = reopen === undefined ? store : await reopen("crash");
         expect(await read(again)).toEqual([...left, 40]);
       });
@@ -658,13 +661,14 @@ export function relayStoreContract(
         const { store, reopen } = await fresh();
         if (store.restoreBodies === undefined) return;
         const log = new TestLog(ana);
-        for (const count of [2, 2]) await store.append(spaceA, [log.run(count, { bodyBytes: 40 })]);
+        for (const count of [2, 2])
+          await store.append(spaceA, [log.batch(count, { bodyBytes: 40 })]);
         const erased = await named(store, [1, 2, 4]);
         await store.dropBodies(spaceA, ana, erased);
         const bodies = erased.map(({ seq, hash }) => ({
           seq,
           hash: seq === 2 ? new Uint8Array(32) : hash,
-          sealed: new Uint8Array(40),
+          encrypted: new Uint8Array(40),
         }));
         await store.restoreBodies(spaceA, ana, bodies);
         await store.restoreBodies(spaceA, ana, bodies);
@@ -676,11 +680,11 @@ export function relayStoreContract(
       test("are not restored above the quota or the batch size limit", async () => {
         const store = await freshStore({ bytesMax: 300_000 });
         if (store.restoreBodies === undefined) return;
-        await store.append(spaceA, [new TestLog(ana).run(1, { bodyBytes: 40 })]);
+        await store.append(spaceA, [new TestLog(ana).batch(1, { bodyBytes: 40 })]);
         const erased = await named(store, [1]);
         await store.dropBodies(spaceA, ana, erased);
         const sized = (bytes: number) =>
-          erased.map(({ seq, hash }) => ({ seq, hash, sealed: new Uint8Array(bytes) }));
+          erased.map(({ seq, hash }) => ({ seq, hash, encrypted: new Uint8Array(bytes) }));
         await expect(store.restoreBodies(spaceA, ana, sized(300_000))).rejects.toMatchObject(
           quotaExceeded,
         );
@@ -690,7 +694,7 @@ export function relayStoreContract(
 
       test("are removed only from the specified entries, and only once", async () => {
         const store = await freshStore();
-        await store.append(spaceA, [new TestLog(ana).run(3, { bodyBytes: 40 })]);
+        await store.append(spaceA, [new TestLog(ana).batch(3, { bodyBytes: 40 })]);
         const [first, second] = await named(store, [1, 2]);
         if (first === undefined || second === undefined) throw new Error("two were named");
         // That entry belongs to another branch, and the others are not stored.
@@ -709,40 +713,42 @@ export function relayStoreContract(
     describe("scheduled commands to delete a space's history", () => {
       test("are stored one per space, and can be replaced only after they have run, by a command with a higher number", async () => {
         const store = await freshStore();
-        expect(await store.order(spaceA)).toBeUndefined();
-        expect(plainOrder(await store.putOrder(spaceA, order(3)))).toEqual(order(3));
-        expect(plainOrder(await store.putOrder(spaceA, order(2)))).toEqual(order(3));
-        expect(plainOrder(await store.order(spaceA))).toEqual(order(3));
-        expect(plainOrder(await store.putOrder(spaceA, order(4)))).toEqual(order(3));
-        await store.orderDone(spaceA, 3);
-        expect(plainOrder(await store.putOrder(spaceA, order(2)))).toEqual(order(3));
-        expect(plainOrder(await store.putOrder(spaceA, order(4)))).toEqual(order(4));
-        expect(plainOrder(await store.order(spaceA))).toEqual(order(4));
-        expect(await store.order(spaceB)).toBeUndefined();
+        expect(await store.command(spaceA)).toBeUndefined();
+        expect(plainCommand(await store.putCommand(spaceA, command(3)))).toEqual(command(3));
+        expect(plainCommand(await store.putCommand(spaceA, command(2)))).toEqual(command(3));
+        expect(plainCommand(await store.command(spaceA))).toEqual(command(3));
+        expect(plainCommand(await store.putCommand(spaceA, command(4)))).toEqual(command(3));
+        await store.commandDone(spaceA, 3);
+        expect(plainCommand(await store.putCommand(spaceA, command(2)))).toEqual(command(3));
+        expect(plainCommand(await store.putCommand(spaceA, command(4)))).toEqual(command(4));
+        expect(plainCommand(await store.command(spaceA))).toEqual(command(4));
+        expect(await store.command(spaceB)).toBeUndefined();
       });
 
       test("keep their due time when stored again", async () => {
         const store = await freshStore();
-        await store.putOrder(spaceA, order(1, now + 1_000));
+        await store.putCommand(spaceA, command(1, now + 1_000));
         for (const dueMs of [now, now + 5_000]) {
-          const again = { ...order(1, dueMs), bytes: filled(9, 9) };
-          expect(plainOrder(await store.putOrder(spaceA, again))).toEqual(order(1, now + 1_000));
+          const again = { ...command(1, dueMs), bytes: filled(9, 9) };
+          expect(plainCommand(await store.putCommand(spaceA, again))).toEqual(
+            command(1, now + 1_000),
+          );
         }
-        expect(await store.dueOrders(now + 999, 9)).toEqual([]);
-        const due = await store.dueOrders(now + 1_000, 9);
-        expect(due.map(plainDue)).toEqual([{ space: spaceA, order: order(1, now + 1_000) }]);
+        expect(await store.dueCommands(now + 999, 9)).toEqual([]);
+        const due = await store.dueCommands(now + 1_000, 9);
+        expect(due.map(plainDue)).toEqual([{ space: spaceA, command: command(1, now + 1_000) }]);
       });
 
       test("that are due are listed by time, up to the requested count", async () => {
         const store = await freshStore();
         const spaces = [0xa1, 0xa2, 0xa3, 0xa4].map((byte) => spaceTag(filled(16, byte)));
         for (const [index, space] of spaces.entries()) {
-          await store.putOrder(space, order(5, now + 40 - 10 * index));
+          await store.putCommand(space, command(5, now + 40 - 10 * index));
         }
-        const due = (await store.dueOrders(now + 30, 2)).map(({ space }) => space);
+        const due = (await store.dueCommands(now + 30, 2)).map(({ space }) => space);
         expect(due).toEqual([spaces[3], spaces[2]]);
-        expect(await store.dueOrders(now + 30, 9)).toHaveLength(3);
-        expect(await store.dueOrders(now + 99, 9)).toHaveLength(4);
+        expect(await store.dueCommands(now + 30, 9)).toHaveLength(3);
+        expect(await store.dueCommands(now + 99, 9)).toHaveLength(4);
       });
 
       test("that are due can be paginated, even if the command used as the cursor has run since", async () => {
@@ -751,50 +757,50 @@ export function relayStoreContract(
         // Three are due at once.
         const dues = [now + 20, now + 10, now + 20, now + 20, now + 30];
         for (const [index, space] of spaces.entries()) {
-          await store.putOrder(space, order(5, dues[index]));
+          await store.putCommand(space, command(5, dues[index]));
         }
-        const placeOf = ({ space, order: { dueMs } }: DueOrder) => ({ space, dueMs });
-        const all = (await store.dueOrders(now + 30, 9)).map(placeOf);
+        const placeOf = ({ space, command: { dueMs } }: DueCommand) => ({ space, dueMs });
+        const all = (await store.dueCommands(now + 30, 9)).map(placeOf);
         expect(all.map(({ dueMs }) => dueMs)).toEqual(dues.toSorted((a, b) => a - b));
         for (const [index, place] of all.entries()) {
-          const next = await store.dueOrders(now + 30, 2, place);
+          const next = await store.dueCommands(now + 30, 2, place);
           expect(next.map(placeOf)).toEqual(all.slice(index + 1, index + 3));
-          await store.orderDone(place.space, 5);
-          expect(await store.dueOrders(now + 30, 2, place)).toEqual(next);
+          await store.commandDone(place.space, 5);
+          expect(await store.dueCommands(now + 30, 2, place)).toEqual(next);
         }
       });
 
       test("stay stored after execution, but are not due again", async () => {
         const store = await freshStore();
-        await store.putOrder(spaceA, order(1));
-        await store.putOrder(spaceB, order(1));
-        await store.orderDone(spaceA, 1);
-        expect((await store.dueOrders(now, 9)).map(({ space }) => space)).toEqual([spaceB]);
-        await store.putOrder(spaceA, order(1));
-        expect((await store.dueOrders(now, 9)).map(({ space }) => space)).toEqual([spaceB]);
-        expect(plainOrder(await store.order(spaceA))).toEqual(order(1));
+        await store.putCommand(spaceA, command(1));
+        await store.putCommand(spaceB, command(1));
+        await store.commandDone(spaceA, 1);
+        expect((await store.dueCommands(now, 9)).map(({ space }) => space)).toEqual([spaceB]);
+        await store.putCommand(spaceA, command(1));
+        expect((await store.dueCommands(now, 9)).map(({ space }) => space)).toEqual([spaceB]);
+        expect(plainCommand(await store.command(spaceA))).toEqual(command(1));
         // The next command stays due, even if a relay is still executing the previous one.
-        await store.putOrder(spaceA, order(2));
-        await store.orderDone(spaceA, 1);
-        expect(await store.dueOrders(now, 9)).toHaveLength(2);
-        await store.orderDone(spaceA, 2);
-        await store.orderDone(spaceB, 1);
-        expect(await store.dueOrders(now, 9)).toEqual([]);
-        await store.orderDone(spaceTag(filled(16, 0xc0)), 1);
+        await store.putCommand(spaceA, command(2));
+        await store.commandDone(spaceA, 1);
+        expect(await store.dueCommands(now, 9)).toHaveLength(2);
+        await store.commandDone(spaceA, 2);
+        await store.commandDone(spaceB, 1);
+        expect(await store.dueCommands(now, 9)).toEqual([]);
+        await store.commandDone(spaceTag(filled(16, 0xc0)), 1);
       });
 
       test("are accepted from a space that has used up its quota", async () => {
         const store = await freshStore({ bytesMax: 0 });
-        expect(plainOrder(await store.putOrder(spaceA, order(1)))).toEqual(order(1));
+        expect(plainCommand(await store.putCommand(spaceA, command(1)))).toEqual(command(1));
         expect(await store.usage(spaceA)).toEqual(nothing);
       });
 
       test("are copied from the caller's buffer", async () => {
         const store = await freshStore();
-        const given = order(1);
-        await store.putOrder(spaceA, given);
+        const given = command(1);
+        await store.putCommand(spaceA, given);
         given.bytes.fill(0xee);
-        expect(plainOrder(await store.order(spaceA))).toEqual(order(1));
+        expect(plainCommand(await store.command(spaceA))).toEqual(command(1));
       });
     });
 
@@ -950,7 +956,7 @@ export function relayStoreContract(
         const { store, reopen } = await fresh();
         if (reopen === undefined) throw new Error(`${name} is durable but cannot be opened again`);
         const [kept, used, revoked] = [invite(1), invite(2, { uses: 1 }), invite(3)];
-        await store.append(spaceA, [new TestLog(ana).run(2, { bodyBytes: 30 })]);
+        await store.append(spaceA, [new TestLog(ana).batch(2, { bodyBytes: 30 })]);
         await store.putCertificate(spaceA, certificate(4));
         for (const each of [kept, used, revoked]) await store.putInvite(spaceA, each, now);
         await store.useInvite(used.codeHash, now);
@@ -961,9 +967,9 @@ export function relayStoreContract(
         const gone = blob(2, 50);
         await store.putBlob(spaceB, gone.id, gone.bytes, now);
         await store.dropBlobs(spaceB, [gone.id], now + 3_000);
-        await store.putOrder(spaceA, order(6));
-        await store.putOrder(spaceB, order(7));
-        await store.orderDone(spaceB, 7);
+        await store.putCommand(spaceA, command(6));
+        await store.putCommand(spaceB, command(7));
+        await store.commandDone(spaceB, 7);
         if (after === "close") await store.close();
         const again = await reopen(after);
         expect(plain(await again.certificate(spaceA))).toEqual(plain(certificate(4)));
@@ -977,9 +983,9 @@ export function relayStoreContract(
         expect(await again.usage(spaceB)).toMatchObject({
           blobBytes: blobCost(1_000) + blobCost(0),
         });
-        const due = await again.dueOrders(now, 9);
-        expect(due.map(plainDue)).toEqual([{ space: spaceA, order: order(6) }]);
-        expect(plainOrder(await again.order(spaceB))).toEqual(order(7));
+        const due = await again.dueCommands(now, 9);
+        expect(due.map(plainDue)).toEqual([{ space: spaceA, command: command(6) }]);
+        expect(plainCommand(await again.command(spaceB))).toEqual(command(7));
       });
     }
   });
@@ -1017,18 +1023,18 @@ function blob(index: number, length: number): { id: BlobId; bytes: Uint8Array } 
   return { id: blobIdOf(suite, bytes), bytes };
 }
 
-const order = (number: number, dueMs = now): StoredOrder => ({
+const command = (number: number, dueMs = now): StoredCommand => ({
   number,
   bytes: filled(300, number),
   dueMs,
 });
 
-const plainOrder = (found: StoredOrder | undefined) =>
+const plainCommand = (found: StoredCommand | undefined) =>
   found && { ...found, bytes: Uint8Array.from(found.bytes) };
 
-const plainDue = ({ space, order: due }: DueOrder) => ({ space, order: plainOrder(due) });
+const plainDue = ({ space, command: due }: DueCommand) => ({ space, command: plainCommand(due) });
 
-const open_ = (sealed: Uint8Array) => ({ kind: "open", sealed });
+const open_ = (encrypted: Uint8Array) => ({ kind: "open", encrypted });
 
 const plain = (found: StoredCertificate | undefined) =>
   found && { n: found.n, bytes: Uint8Array.from(found.bytes), hash: Uint8Array.from(found.hash) };

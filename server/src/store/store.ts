@@ -34,8 +34,8 @@ export interface KeyChange extends StoredRotation {
   readonly certificate: StoredCertificate;
 }
 
-/** An order: an owner's signed command to prune a space's logs. `bytes` is opaque to the store. */
-export interface StoredOrder {
+/** A command: an owner's signed command to prune a space's logs. `bytes` is opaque to the store. */
+export interface StoredCommand {
   /** A greater number supersedes a smaller one. */
   readonly number: number;
   readonly bytes: Uint8Array;
@@ -43,15 +43,15 @@ export interface StoredOrder {
   readonly dueMs: number;
 }
 
-/** A cursor into the list of due orders. */
+/** A cursor into the list of due commands. */
 export interface OrderPlace {
   readonly space: SpaceTag;
   readonly dueMs: number;
 }
 
-export interface DueOrder {
+export interface DueCommand {
   readonly space: SpaceTag;
-  readonly order: StoredOrder;
+  readonly command: StoredCommand;
 }
 
 /** A space's storage usage, for its quota. */
@@ -98,13 +98,13 @@ export interface ExpiringBody {
 
 export interface RestoredBody extends Pick<DroppedBody, "seq" | "hash"> {
   /** The caller has checked it against the erased body's hash. */
-  readonly sealed: Uint8Array;
+  readonly encrypted: Uint8Array;
 }
 
 export type BodyChange = DroppedBody | RestoredBody;
 
 export const restoredBytes = (bodies: readonly RestoredBody[]): number =>
-  bodies.reduce((sum, { sealed }) => sum + sealed.length, 0);
+  bodies.reduce((sum, { encrypted }) => sum + encrypted.length, 0);
 
 /** An encrypted invite (docs/protocol/invites.md). */
 export interface Invite {
@@ -136,7 +136,7 @@ export type Sponsoring =
   | "full";
 
 export type FoundInvite =
-  | { readonly kind: "open"; readonly sealed: Uint8Array }
+  | { readonly kind: "open"; readonly encrypted: Uint8Array }
   /** Expired or used up. */
   | { readonly kind: "spent" }
   /** Never stored, or revoked. The two are indistinguishable on purpose. */
@@ -241,16 +241,16 @@ export interface RelayStore extends LogStore {
    * Returns the order that is stored afterwards. Orders are outside the quota, since a full space
    * needs them most.
    */
-  putOrder(space: SpaceTag, order: StoredOrder): Promise<StoredOrder>;
+  putCommand(space: SpaceTag, command: StoredCommand): Promise<StoredCommand>;
 
-  /** The newest order, executed or not. */
-  order(space: SpaceTag): Promise<StoredOrder | undefined>;
+  /** The newest command, executed or not. */
+  command(space: SpaceTag): Promise<StoredCommand | undefined>;
 
   /**
    * Pending orders of all spaces that are due by `nowMs`, earliest first, starting after `after`.
    * Ties have a stable order.
    */
-  dueOrders(nowMs: number, countMax: number, after?: OrderPlace): Promise<readonly DueOrder[]>;
+  dueCommands(nowMs: number, countMax: number, after?: OrderPlace): Promise<readonly DueCommand[]>;
 
   /** Erases these entries' bodies where stored, and frees their quota. Sort `bodies` by seq. */
   dropBodies(space: SpaceTag, log: ReplicaId, bodies: readonly DroppedBody[]): Promise<void>;
@@ -267,13 +267,13 @@ export interface RelayStore extends LogStore {
   eraseExpired(nowMs: number, countMax: number): Promise<number>;
 
   /**
-   * Undoes `dropBodies`, except in a run that would then exceed `limits.runBytesMax`. Sort `bodies` by
+   * Undoes `dropBodies`, except in a batch that would then exceed `limits.batchBytesMax`. Sort `bodies` by
    * seq. Rejects with `QuotaExceeded`.
    */
   restoreBodies(space: SpaceTag, log: ReplicaId, bodies: readonly RestoredBody[]): Promise<void>;
 
   /** Marks the order as executed, unless a newer one has replaced it. */
-  orderDone(space: SpaceTag, number: number): Promise<void>;
+  commandDone(space: SpaceTag, number: number): Promise<void>;
 
   /** Also deletes the space's invites that expired at least `inviteMemoryMs` ago. */
   putInvite(space: SpaceTag, invite: Invite, nowMs: number): Promise<PutInvite>;

@@ -9,12 +9,12 @@ import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { type NamedEntry, parseBodyDrop, refusalOfBodyDrop } from "@skein/shared/log/body-drop.ts";
 import { labels } from "@skein/shared/log/chain.ts";
-import { lastSeq, type Run } from "@skein/shared/log/entry.ts";
+import { lastSeq, type Batch } from "@skein/shared/log/entry.ts";
 import { type Refusal, refused } from "@skein/shared/log/refusal.ts";
 import { parseAccessCertificate } from "@skein/shared/protocol/access-certificate.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import type { DroppedBody } from "../store/store.ts";
-import type { OrderContext } from "./truncation.ts";
+import type { CommandContext } from "./commands.ts";
 
 /** The tolerated clock difference between a device and the relay. */
 const slackMs = 24 * 3_600_000;
@@ -24,7 +24,7 @@ const slackMs = 24 * 3_600_000;
  * with a fast clock cannot erase what others have not read.
  */
 export async function dropBodies(
-  { store, suite }: OrderContext,
+  { store, suite }: CommandContext,
   space: SpaceTag,
   bytes: Uint8Array,
   nowMs: number,
@@ -50,12 +50,12 @@ export async function dropBodies(
   const held = drop.entries.filter(({ seq }) => seq >= head.from && seq <= head.to);
   for (let at = 0; at < held.length;) {
     const first = held[at]?.seq ?? 0;
-    const run = await store.read(space, drop.log, first, limits.runBytesMax);
+    const batch = await store.read(space, drop.log, first, limits.batchBytesMax);
     // The log was pruned in the meantime.
-    if (run === undefined) return undefined;
-    const named = held.slice(at).filter(({ seq }) => seq <= lastSeq(run));
-    const hashes = await store.hashes(space, drop.log, first, lastSeq(run));
-    const bodies = named.flatMap((entry) => bodyOf(suite, run, hashes, entry) ?? []);
+    if (batch === undefined) return undefined;
+    const named = held.slice(at).filter(({ seq }) => seq <= lastSeq(batch));
+    const hashes = await store.hashes(space, drop.log, first, lastSeq(batch));
+    const bodies = named.flatMap((entry) => bodyOf(suite, batch, hashes, entry) ?? []);
     at += named.length;
     if (bodies.length === 0) continue;
     if (isScheduled) await store.putExpiries(space, drop.log, bodies, dueMs);
@@ -65,13 +65,13 @@ export async function dropBodies(
 }
 
 function bodyOf(
-  suite: OrderContext["suite"],
-  run: Run,
+  suite: CommandContext["suite"],
+  batch: Batch,
   hashes: readonly Uint8Array[],
   { seq, hash }: NamedEntry,
 ): DroppedBody | undefined {
-  const at = seq - run.first;
-  const [body, held] = [run.entries[at]?.body, hashes[at]];
-  if (body?.kind !== "sealed" || held === undefined || !equalBytes(held, hash)) return undefined;
-  return { seq, hash, bodyHash: suite.hash(labels.body, body.sealed) };
+  const at = seq - batch.first;
+  const [body, held] = [batch.entries[at]?.body, hashes[at]];
+  if (body?.kind !== "encrypted" || held === undefined || !equalBytes(held, hash)) return undefined;
+  return { seq, hash, bodyHash: suite.hash(labels.body, body.encrypted) };
 }

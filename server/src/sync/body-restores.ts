@@ -10,11 +10,11 @@ import { type Refusal, refused } from "@skein/shared/log/refusal.ts";
 import { parseAccessCertificate } from "@skein/shared/protocol/access-certificate.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import type { RestoredBody } from "../store/store.ts";
-import type { OrderContext } from "./truncation.ts";
+import type { CommandContext } from "./commands.ts";
 
 /** Returns undefined on success. Bodies that fit no erased entry are skipped. */
 export async function restoreBodies(
-  { store, suite }: OrderContext,
+  { store, suite }: CommandContext,
   space: SpaceTag,
   bytes: Uint8Array,
 ): Promise<Refusal | undefined> {
@@ -24,7 +24,7 @@ export async function restoreBodies(
   const certificate = await store.certificate(space);
   const owners = certificate && parseAccessCertificate(certificate.bytes);
   if (command.space !== space || owners === undefined || isMalformed(owners))
-    return refused("foreign", "an order for another space");
+    return refused("foreign", "a command for another space");
   const statement = bytes.subarray(0, -signatureBytes);
   if (!(await suite.verify(owners.adminKey, bodyRestoreLabel, statement, command.signature)))
     return refused("forged", "not signed by an owner");
@@ -32,13 +32,13 @@ export async function restoreBodies(
   let readTo = 0;
   for (const { seq: first } of command.bodies) {
     if (first <= readTo) continue;
-    const run = await store.read(space, command.log, first, limits.runBytesMax);
-    if (run === undefined) return undefined;
-    readTo = lastSeq(run);
+    const batch = await store.read(space, command.log, first, limits.batchBytesMax);
+    if (batch === undefined) return undefined;
+    readTo = lastSeq(batch);
     const hashes = await store.hashes(space, command.log, first, readTo);
-    const bodies = command.bodies.flatMap(({ seq, sealed }): RestoredBody[] => {
-      const [body, hash] = [run.entries[seq - first]?.body, hashes[seq - first]];
-      return body && hash && restores(suite, sealed, body) ? [{ seq, hash, sealed }] : [];
+    const bodies = command.bodies.flatMap(({ seq, encrypted }): RestoredBody[] => {
+      const [body, hash] = [batch.entries[seq - first]?.body, hashes[seq - first]];
+      return body && hash && restores(suite, encrypted, body) ? [{ seq, hash, encrypted }] : [];
     });
     if (bodies.length > 0) await store.restoreBodies(space, command.log, bodies);
   }

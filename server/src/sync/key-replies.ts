@@ -14,7 +14,7 @@ import {
   keyReplyStatement,
   parseKeyReply,
 } from "@skein/shared/protocol/key-reply.ts";
-import type { OrderContext } from "./truncation.ts";
+import type { CommandContext } from "./commands.ts";
 
 /** Replaces collected replies. An empty row would be a marker, which is never deleted. */
 const collected = Uint8Array.of(0);
@@ -24,7 +24,7 @@ const keyOf = (suite: VerifyingSuite, replica: ReplicaId): Uint8Array =>
 
 /** The recipient verifies the rotation inside. */
 export async function storeKeyReply(
-  { store, suite }: OrderContext,
+  { store, suite }: CommandContext,
   space: SpaceTag,
   bytes: Uint8Array,
 ): Promise<{ readonly news: false } | Refusal> {
@@ -53,7 +53,7 @@ export async function storeKeyReply(
 
 /** Returns the replica's replies and deletes them. If they get lost, it fetches the rotations. */
 export async function collectKeyReplies(
-  { store, suite }: OrderContext,
+  { store, suite }: CommandContext,
   space: SpaceTag,
   certificate: KnownCertificate,
   replica: ReplicaId,

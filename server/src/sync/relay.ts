@@ -17,7 +17,7 @@ import {
 } from "@skein/shared/protocol/access.ts";
 import { helloLimitDetail, type Code, codes } from "@skein/shared/protocol/codes.ts";
 import type { Frame, Hello } from "@skein/shared/protocol/messages.ts";
-import { parseWhisper } from "@skein/shared/protocol/whisper-intake.ts";
+import { parseEphemeral } from "@skein/shared/protocol/ephemeral-intake.ts";
 import {
   Connection,
   type ConnectionHost,
@@ -36,7 +36,7 @@ import { rememberCertificates } from "./certificate-history.ts";
 import { type Earlier, readEarlier } from "./rotations.ts";
 import type { RelayStore } from "../store/store.ts";
 import { type Rate, TokenBucket } from "../limits/token-bucket.ts";
-import { OrderSweep } from "./truncation.ts";
+import { CommandSweep } from "./commands.ts";
 import { mayHaveRetired, readRetiredList } from "./retired-list.ts";
 
 export interface RelayOptions {
@@ -50,7 +50,7 @@ export interface RelayOptions {
     readonly detail: string;
   };
   /** Without it, ephemeral messages have no rate limit. */
-  readonly mayWhisper?: RoomOptions["mayWhisper"];
+  readonly maySendEphemeral?: RoomOptions["maySendEphemeral"];
   /** Throttles signature checks that can wait. Without it, they run immediately. */
   readonly turnToCheck?: RoomOptions["turnToCheck"];
   /** Limits the signatures in one connection's hello frames. Unlimited by default. */
@@ -101,14 +101,14 @@ export class Relay implements ConnectionHost {
   readonly #rooms = new Map<SpaceTag, Room>();
   /** Rooms that are being loaded from the store. */
   readonly #opening = new Map<SpaceTag, Promise<Room>>();
-  readonly #orders: OrderSweep;
+  readonly #commands: CommandSweep;
   readonly #pollSlots = new TaskSemaphore(relayLimits.looksAtOnceMax);
 
   constructor(options: RelayOptions) {
     this.#options = options;
     this.#effects = new Effects(options.onBug);
     const { store, suite, explain } = options;
-    this.#orders = new OrderSweep({
+    this.#commands = new CommandSweep({
       store,
       suite,
       began: (space, heads) => this.#onPruned(space, heads),
@@ -154,8 +154,8 @@ export class Relay implements ConnectionHost {
    * Executes pruning orders whose retention period has ended, and returns how many it attempted. A
    * failed order is retried after all others.
    */
-  carryOutOrders(countMax: number): Promise<number> {
-    return this.#orders.slice(this.#options.env.clock.now(), countMax);
+  carryOutCommands(countMax: number): Promise<number> {
+    return this.#commands.slice(this.#options.env.clock.now(), countMax);
   }
 
   /**
@@ -238,23 +238,23 @@ export class Relay implements ConnectionHost {
    * Forwards the one ephemeral message allowed to a device with outdated keys, which it uses to
    * report that a key rotation left it out.
    */
-  onOutsideWhisper(
+  onOutsideEphemeral(
     connection: Connection,
-    { space, publicKey, whisper }: Extract<Frame, { type: "whisper" }>,
+    { space, publicKey, ephemeral }: Extract<Frame, { type: "ephemeral" }>,
   ): boolean {
     const outside = this.#connections.get(connection)?.outside;
     const outsider = outside?.get(space);
     if (outsider === undefined) return false;
     outside?.delete(space);
-    const parts = parseWhisper(whisper);
+    const parts = parseEphemeral(ephemeral);
     const { tag, replicas } = outsider;
     if (isMalformed(parts) || parts.space !== tag || !replicas.has(parts.from)) {
-      connection.end(codes.forbidden, "whisper in another's name");
+      connection.end(codes.forbidden, "ephemeral message in another's name");
       return true;
     }
     const to = parts.to ?? "all";
-    this.#rooms.get(tag)?.whisper(to, publicKey, whisper);
-    const publication = { kind: "whisper", to, publicKey, whisper } as const;
+    this.#rooms.get(tag)?.sendEphemeral(to, publicKey, ephemeral);
+    const publication = { kind: "ephemeral", to, publicKey, ephemeral } as const;
     this.#options.bus.publish(tag, encodePublication(publication));
     return true;
   }
@@ -381,7 +381,7 @@ export class Relay implements ConnectionHost {
         explain,
         retentionMs: retentionMs ?? relayLimits.retentionMs,
         leaseMs: leaseMs ?? relayLimits.leaseMs,
-        mayWhisper: this.#options.mayWhisper ?? (() => true),
+        maySendEphemeral: this.#options.maySendEphemeral ?? (() => true),
         turnToCheck: this.#options.turnToCheck ?? (() => undefined),
         onEmpty: (empty) => this.#forget(tag, empty),
       });

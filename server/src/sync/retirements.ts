@@ -10,7 +10,7 @@ import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import type { ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import { signerOf } from "@skein/shared/log/branch.ts";
-import { type Run, signatureBytes } from "@skein/shared/log/entry.ts";
+import { type Batch, signatureBytes } from "@skein/shared/log/entry.ts";
 import { isRefusal, type Refusal, refused } from "@skein/shared/log/refusal.ts";
 import { newerRegister } from "@skein/shared/log/register.ts";
 import {
@@ -27,9 +27,9 @@ import type { RegisterView, RetirementRules } from "@skein/shared/sync/retiremen
 import type { Session } from "@skein/shared/sync/session.ts";
 import { DecliningView } from "./declining-view.ts";
 import { decodeRetiredList, encodeRetiredList, readRetiredList } from "./retired-list.ts";
-import type { OrderContext } from "./truncation.ts";
+import type { CommandContext } from "./commands.ts";
 
-interface RetirementsOptions extends OrderContext {
+interface RetirementsOptions extends CommandContext {
   readonly tag: SpaceTag;
   readonly retiredList?: StoredRegister | undefined;
   /** Reports a failure of the store to the operator. */
@@ -69,8 +69,8 @@ export class Retirements implements RetirementRules {
     return this.#retired.covers(register);
   }
 
-  hasRoomFor(run: Run, arriving: Iterable<ReplicaId>): boolean {
-    if (this.#retired.has(signerOf(run))) return true;
+  hasRoomFor(batch: Batch, arriving: Iterable<ReplicaId>): boolean {
+    if (this.#retired.has(signerOf(batch))) return true;
     const signers = [...Array.from(this.#exchange.holdings.logs.values(), signerOf), ...arriving];
     return signers.filter((each) => !this.#retired.has(each)).length < limits.logsMax;
   }

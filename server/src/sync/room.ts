@@ -1,6 +1,6 @@
 /**
  * A room is the in-memory state of one space on this relay: its sessions, log heads and registers.
- * It forwards verified data to all other sessions, routes ephemeral messages ("whispers") to their
+ * It forwards verified data to all other sessions, routes ephemeral messages to their
  * recipients, and stores invites and signed commands from writers. The store is the source of
  * truth, so a room is discarded after its last session leaves.
  */
@@ -14,7 +14,7 @@ import { bodyDropVersion } from "@skein/shared/log/body-drop.ts";
 import { bodyRestoreVersion } from "@skein/shared/log/body-restore.ts";
 import { isRefusal, type Refusal } from "@skein/shared/log/refusal.ts";
 import { lastSeq } from "@skein/shared/log/entry.ts";
-import type { LogHead, StoredRegister, VerifiedRun } from "@skein/shared/log/store.ts";
+import type { LogHead, StoredRegister, VerifiedBatch } from "@skein/shared/log/store.ts";
 import type { VerifyingSuite } from "@skein/shared/log/suite.ts";
 import { encodeFrame } from "@skein/shared/protocol/codec.ts";
 import { type Code, codeOfFault, codes, inviteRevoked } from "@skein/shared/protocol/codes.ts";
@@ -22,7 +22,7 @@ import { limits } from "@skein/shared/protocol/limits.ts";
 import { keyReplyVersion } from "@skein/shared/protocol/key-reply.ts";
 import { rotationVersion } from "@skein/shared/protocol/rotation.ts";
 import type { Frame, Hello, Mode } from "@skein/shared/protocol/messages.ts";
-import { parseWhisper } from "@skein/shared/protocol/whisper-intake.ts";
+import { parseEphemeral } from "@skein/shared/protocol/ephemeral-intake.ts";
 import type { Connection, LogNumbers } from "@skein/shared/sync/connection.ts";
 import type { Effects } from "@skein/shared/sync/effects.ts";
 import { Exchange, type ExchangeHost, type LogsSplit } from "@skein/shared/sync/exchange.ts";
@@ -37,7 +37,7 @@ import { relayLimits } from "../limits/limits.ts";
 import { takeRotation } from "./rotations.ts";
 import { QuotaExceeded } from "../base/store-errors.ts";
 import { type PutInvite, type RelayStore, type StoredCertificate } from "../store/store.ts";
-import { begin, takeOrder, unheldOf } from "./truncation.ts";
+import { begin, takeCommand, unheldOf } from "./commands.ts";
 import type { TaskSemaphore } from "../limits/task-semaphore.ts";
 import { isAddressed } from "@skein/shared/log/addressed.ts";
 import { Inboxes } from "./inboxes.ts";
@@ -79,7 +79,7 @@ export interface RoomOptions {
     readonly detail: string;
   };
   /** Whether an ephemeral message may be sent to `copies` sessions now. If not, it is dropped. */
-  readonly mayWhisper: (space: SpaceTag, copies: number) => boolean;
+  readonly maySendEphemeral: (space: SpaceTag, copies: number) => boolean;
   /** How long entries are retained after an owner prunes them. */
   readonly retentionMs: number;
   /** How long an upload or renewal protects a blob. */
@@ -137,7 +137,7 @@ export class Room implements ExchangeHost {
       turnToCheck: options.turnToCheck,
       shelf: blobStoreOf(options),
       store: {
-        append: (runs) => store.append(tag, runs),
+        append: (batches) => store.append(tag, batches),
         read: (replica, first, bytesMax) => store.read(tag, replica, first, bytesMax),
         split: (split) => store.split(tag, split),
         heads: () => store.heads(tag),
@@ -227,9 +227,9 @@ export class Room implements ExchangeHost {
   }
 
   /** Delivers an ephemeral message from a device that has no session. */
-  whisper(to: ReplicaId | "all", publicKey: Uint8Array, whisper: Uint8Array): void {
-    if (!this.#options.mayWhisper(this.#options.tag, this.#copies(to))) return;
-    this.#deliverWhisper(undefined, to, publicKey, whisper);
+  sendEphemeral(to: ReplicaId | "all", publicKey: Uint8Array, ephemeral: Uint8Array): void {
+    if (!this.#options.maySendEphemeral(this.#options.tag, this.#copies(to))) return;
+    this.#deliverEphemeral(undefined, to, publicKey, ephemeral);
   }
 
   /** Polls the store if it is due, which is sooner after a failure. Returns whether it did. */
@@ -248,10 +248,10 @@ export class Room implements ExchangeHost {
 
   // ExchangeHost
 
-  onVerified(_run: VerifiedRun): void {}
+  onVerified(_batch: VerifiedBatch): void {}
 
-  onHeld(run: VerifiedRun): void {
-    this.#publish({ kind: "run", run });
+  onHeld(batch: VerifiedBatch): void {
+    this.#publish({ kind: "batch", batch });
   }
 
   onRegister(register: StoredRegister): void {
@@ -263,19 +263,19 @@ export class Room implements ExchangeHost {
     this.onRegister(register);
   }
 
-  onWhisper(session: Session, publicKey: Uint8Array, whisper: Uint8Array): void {
-    const parts = parseWhisper(whisper);
+  onEphemeral(session: Session, publicKey: Uint8Array, ephemeral: Uint8Array): void {
+    const parts = parseEphemeral(ephemeral);
     if (isMalformed(parts)) {
       return session.connection.end(codeOfFault(parts.fault), parts.message);
     }
     // The hello proved the sender's replica key, so only recipients check the signature.
     if (parts.space !== this.#options.tag || !session.proven.has(parts.from)) {
-      return session.connection.end(codes.forbidden, "whisper in another's name");
+      return session.connection.end(codes.forbidden, "ephemeral message in another's name");
     }
     const to = parts.to ?? "all";
-    if (!this.#options.mayWhisper(this.#options.tag, this.#copies(to))) return;
-    this.#deliverWhisper(session, to, publicKey, whisper);
-    this.#publish({ kind: "whisper", to, publicKey, whisper });
+    if (!this.#options.maySendEphemeral(this.#options.tag, this.#copies(to))) return;
+    this.#deliverEphemeral(session, to, publicKey, ephemeral);
+    this.#publish({ kind: "ephemeral", to, publicKey, ephemeral });
   }
 
   onStored(): void {}
@@ -291,7 +291,7 @@ export class Room implements ExchangeHost {
   onHole(): void {}
   onMended(): void {}
 
-  onTruncate(session: Session, frame: Extract<Frame, { type: "truncate" }>): void {
+  onCommand(session: Session, frame: Extract<Frame, { type: "command" }>): void {
     const { store, suite, effects, tag, env, retentionMs, explain } = this.#options;
     const answer = (code: Code | 0, detail: string): void => {
       session.connection.send({ type: "done", request: frame.request, code, detail });
@@ -302,15 +302,18 @@ export class Room implements ExchangeHost {
       const { code, detail } = explain(error);
       answer(code, detail);
     };
-    if (frame.order[0] === bodyDropVersion || frame.order[0] === bodyRestoreVersion) {
+    if (frame.command[0] === bodyDropVersion || frame.command[0] === bodyRestoreVersion) {
       if (this.#dropping.has(session)) {
         return answer(codes.unavailable, "the previous command is still running");
       }
       this.#dropping.add(session);
-      const execute = frame.order[0] === bodyDropVersion ? dropBodies : restoreBodies;
-      const dropped = execute({ store, suite }, tag, frame.order.slice(), env.clock.now()).finally(
-        () => this.#dropping.delete(session),
-      );
+      const execute = frame.command[0] === bodyDropVersion ? dropBodies : restoreBodies;
+      const dropped = execute(
+        { store, suite },
+        tag,
+        frame.command.slice(),
+        env.clock.now(),
+      ).finally(() => this.#dropping.delete(session));
       const done = (outcome: Refusal | "early" | undefined): void => {
         if (outcome === undefined) answer(0, "");
         else if (outcome === "early")
@@ -319,12 +322,12 @@ export class Room implements ExchangeHost {
       };
       return effects.start(dropped, done, failed);
     }
-    if (frame.order[0] === retirementVersion) {
+    if (frame.command[0] === retirementVersion) {
       if (this.#retiring.has(session)) {
         return answer(codes.unavailable, "the previous command is still running");
       }
       this.#retiring.add(session);
-      const taken = this.#retirements.take(frame.order.slice()).finally(() => {
+      const taken = this.#retirements.take(frame.command.slice()).finally(() => {
         this.#retiring.delete(session);
         this.#notifyIfEmpty();
       });
@@ -332,8 +335,8 @@ export class Room implements ExchangeHost {
         refusal ? answer(codeOfFault(refusal.fault), refusal.words) : answer(0, "");
       return effects.start(taken, done, failed);
     }
-    if (frame.order[0] === rotationVersion || frame.order[0] === keyReplyVersion) {
-      const taken = takeRotation({ store, suite }, tag, frame.order.slice());
+    if (frame.command[0] === rotationVersion || frame.command[0] === keyReplyVersion) {
+      const taken = takeRotation({ store, suite }, tag, frame.command.slice());
       const done = (outcome: Refusal | { readonly news: boolean }): void => {
         if (isRefusal(outcome)) return answer(codeOfFault(outcome.fault), outcome.words);
         answer(0, "");
@@ -344,7 +347,7 @@ export class Room implements ExchangeHost {
       return effects.start(taken, done, failed);
     }
     const dueMs = env.clock.now() + retentionMs;
-    const taken = takeOrder({ store, suite }, tag, frame.order.slice(), dueMs).then(
+    const taken = takeCommand({ store, suite }, tag, frame.command.slice(), dueMs).then(
       async (bases) => {
         if (isRefusal(bases)) return bases;
         // Logs that are not stored here get their base immediately. Nothing is lost, and devices
@@ -429,15 +432,15 @@ export class Room implements ExchangeHost {
     return to === "all" ? this.#exchange.sessions.size : 1;
   }
 
-  #deliverWhisper(
+  #deliverEphemeral(
     source: Session | undefined,
     to: ReplicaId | "all",
     publicKey: Uint8Array,
-    whisper: Uint8Array,
+    ephemeral: Uint8Array,
   ): void {
     // The space has the same number on all connections, so one frame serves them all.
     const space = this.#options.number;
-    const frame = encodeFrame({ type: "whisper", space, publicKey, whisper });
+    const frame = encodeFrame({ type: "ephemeral", space, publicKey, ephemeral });
     for (const session of this.#exchange.sessions) {
       if (session !== source && (to === "all" || session.proven.has(to))) {
         session.connection.sendEncoded(frame);
@@ -456,11 +459,11 @@ export class Room implements ExchangeHost {
     // A later poll of the store finds whatever an unreadable message announced.
     if (isMalformed(publication)) return;
     switch (publication.kind) {
-      case "run": {
-        const { run } = publication;
-        this.#exchange.heldElsewhere(run);
-        // The run did not apply: an earlier one was lost, or the log has forked.
-        if (this.#exchange.holdings.to(run.replica) < lastSeq(run)) this.#pollStore();
+      case "batch": {
+        const { batch } = publication;
+        this.#exchange.heldElsewhere(batch);
+        // The batch did not apply: an earlier one was lost, or the log has forked.
+        if (this.#exchange.holdings.to(batch.replica) < lastSeq(batch)) this.#pollStore();
         return;
       }
       case "register":
@@ -482,12 +485,12 @@ export class Room implements ExchangeHost {
         return this.#refreshRetired();
       case "split":
         return this.#exchange.splitElsewhere(publication.signer);
-      case "whisper":
-        return this.#deliverWhisper(
+      case "ephemeral":
+        return this.#deliverEphemeral(
           undefined,
           publication.to,
           publication.publicKey,
-          publication.whisper,
+          publication.ephemeral,
         );
     }
   }

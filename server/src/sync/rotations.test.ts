@@ -5,7 +5,7 @@ import { nobleSuite } from "@skein/shared/crypto/noble-suite.contract.ts";
 import { parseAccessCertificate } from "@skein/shared/protocol/access-certificate.ts";
 import { certificateHash } from "@skein/shared/protocol/access.ts";
 import { newSpace } from "@skein/shared/space/new-space.ts";
-import { newKeys, sealRotation } from "@skein/shared/space/rotation.ts";
+import { newKeys, encryptRotation } from "@skein/shared/space/rotation.ts";
 import { takeRotation } from "./rotations.ts";
 import { MemoryRelayStore } from "../store/memory.ts";
 
@@ -29,17 +29,17 @@ it("the relay accepts the first of two concurrent key rotations, and rejects the
       const keys = await newKeys(suite, random, { certificate, admin: seeds.admin }, false);
       const by = { certificates: keys.certificates, admin: keys.seeds.admin };
       const handed = { grants: [], gone: [], older: [] };
-      const [order] = await sealRotation(suite, random, tag, contentKey, by, handed);
-      if (order === undefined) throw new Error("no order");
-      return { order, newest: keys.certificates.at(-1) };
+      const [command] = await encryptRotation(suite, random, tag, contentKey, by, handed);
+      if (command === undefined) throw new Error("no order");
+      return { command, newest: keys.certificates.at(-1) };
     }),
   );
   const taken = await Promise.all(
-    changes.map(({ order }) => takeRotation({ store, suite }, tag, order)),
+    changes.map(({ command }) => takeRotation({ store, suite }, tag, command)),
   );
   expect(taken).toMatchObject([{ news: true }, { fault: "foreign" }]);
   const [first] = changes;
   expect((await store.certificate(tag))?.bytes).toEqual(first?.newest);
   const before = certificateHash(suite, founding);
-  expect(await store.rotations(tag, before)).toEqual([first?.order]);
+  expect(await store.rotations(tag, before)).toEqual([first?.command]);
 });

@@ -23,11 +23,11 @@ import { keyReplyVersion } from "@skein/shared/protocol/key-reply.ts";
 import { parseRotation, verifyRotation } from "@skein/shared/protocol/rotation.ts";
 import { isRemembered, rememberCertificates } from "./certificate-history.ts";
 import { collectKeyReplies, storeKeyReply } from "./key-replies.ts";
-import type { OrderContext } from "./truncation.ts";
+import type { CommandContext } from "./commands.ts";
 
 /** Verifies and stores a rotation. `news` is true if it changed the space's keys. */
 export async function takeRotation(
-  { store, suite }: OrderContext,
+  { store, suite }: CommandContext,
   space: SpaceTag,
   bytes: Uint8Array,
 ): Promise<{ readonly news: boolean } | Refusal> {
@@ -62,7 +62,7 @@ export interface Earlier extends EarlierHello {
 
 /** Finds the rotations that a device has missed. Undefined if its keys were never valid. */
 export async function readEarlier(
-  { store, suite }: OrderContext,
+  { store, suite }: CommandContext,
   context: HelloContext,
 ): Promise<Earlier | undefined> {
   const { tag } = context.hello;

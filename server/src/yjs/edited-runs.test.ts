@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import * as Y from "yjs";
-import { emptied, halves, runFrom } from "./edited-runs.ts";
+import { emptied, halves, batchFrom } from "./edited-runs.ts";
 import { encodeParts } from "./merged-updates.ts";
 import { documentOf, plainDocument, randomUpdates } from "./random-documents.contract.ts";
 import { readUpdate, type StructRun } from "./update.ts";
@@ -20,7 +20,7 @@ describe("a sequence of Yjs structs", () => {
       for (let clock = run.start; clock < run.end; clock++) {
         const vector = Y.encodeStateVector(new Map([...states, [run.client, clock]]));
         const [expected] = runsOf(Y.encodeStateAsUpdate(doc, vector));
-        expect(runFrom(run, clock)).toEqual({ ...expected, marks: [] });
+        expect(batchFrom(run, clock)).toEqual({ ...expected, marks: [] });
       }
     }
   });
@@ -32,11 +32,11 @@ describe("a sequence of Yjs structs", () => {
     if (run === undefined) throw new Error("somebody wrote");
     expect(run.marks.length).toBeGreaterThan(3);
     const clock = (run.marks[1]?.clock ?? 0) + 5;
-    const rest = runFrom(run, clock);
+    const rest = batchFrom(run, clock);
     const last = rest.marks.at(-1);
     expect(last?.clock).toBe(run.marks.at(-1)?.clock);
     // Reading from that mark gives the same result.
-    expect(runFrom(rest, last?.clock ?? 0).bytes).toEqual(runFrom(run, last?.clock ?? 0).bytes);
+    expect(batchFrom(rest, last?.clock ?? 0).bytes).toEqual(batchFrom(run, last?.clock ?? 0).bytes);
   });
 
   it("can be halved repeatedly, down to single structs", () => {

@@ -27,7 +27,7 @@ interface Struct {
 }
 
 /** The part of a run from `clock` on. `clock` must lie within the run. */
-export function runFrom(run: StructRun, clock: number): StructRun {
+export function batchFrom(run: StructRun, clock: number): StructRun {
   const mark = run.marks.findLast((each) => each.clock <= clock);
   const from = new Reader(run.bytes);
   from.raw(mark?.at ?? 0);

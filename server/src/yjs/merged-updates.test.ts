@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { Writer } from "@skein/shared/bytes/writer.ts";
 import * as Y from "yjs";
-import { encodeAsOne, MergedUpdates, runSince } from "./merged-updates.ts";
+import { encodeAsOne, MergedUpdates, batchSince } from "./merged-updates.ts";
 import {
   contentOf,
   diceOf,
@@ -125,7 +125,7 @@ describe("merged updates", () => {
     const held = documentOf(updates.slice(0, 2_900));
     const state = Y.decodeStateVector(Y.encodeStateVector(held));
     const all = merged(updates);
-    const rest = all.runs().flatMap((run) => runSince(run, state.get(run.client) ?? 0) ?? []);
+    const rest = all.runs().flatMap((run) => batchSince(run, state.get(run.client) ?? 0) ?? []);
     const answer = encodeAsOne(rest, all.deletions);
     expect(answer.length).toBeLessThan(12_000);
     Y.applyUpdate(held, answer);

@@ -4,12 +4,12 @@
  */
 import { varintLength, Writer } from "@skein/shared/bytes/writer.ts";
 import { Deletions } from "./deletions.ts";
-import { runFrom } from "./edited-runs.ts";
+import { batchFrom } from "./edited-runs.ts";
 import { GrowingRun } from "./growing-run.ts";
 import { gapStruct, type StructRun, type Update } from "./update.ts";
 
 /** The memory overhead of a run, whose encoding can be as short as three bytes. */
-export const runBytes = 512;
+export const batchBytes = 512;
 
 export class MergedUpdates {
   readonly deletions = new Deletions();
@@ -26,7 +26,7 @@ export class MergedUpdates {
   /** The approximate memory use. */
   get bytes(): number {
     const runs = this.#runs.size + this.#others.length;
-    return this.#bytes + runs * runBytes + this.deletions.bytes;
+    return this.#bytes + runs * batchBytes + this.deletions.bytes;
   }
 
   /** Copies the update's bytes. */
@@ -81,7 +81,7 @@ export function encodeAsOne(
   const byClient = new Map<number, ClientStructs>();
   for (const run of withoutRedundant(runs)) {
     const end = byClient.get(run.client)?.end ?? 0;
-    add(byClient, run.start < end ? runFrom(run, end) : run);
+    add(byClient, run.start < end ? batchFrom(run, end) : run);
   }
   return encode(byClient, deletions);
 }
@@ -114,7 +114,7 @@ interface Front {
 }
 
 /** The part of a run from `clock` on, plus at most `markEveryBytes` before it. */
-export function runSince(run: StructRun, clock: number): StructRun | undefined {
+export function batchSince(run: StructRun, clock: number): StructRun | undefined {
   if (clock >= run.end) return undefined;
   const mark = run.marks.findLast((each) => each.clock <= clock);
   if (mark === undefined) return run;

@@ -6,8 +6,8 @@
  */
 import type { CacheBudget, CacheHolder } from "./cache-budget.ts";
 import { coveredBy, Deletions } from "./deletions.ts";
-import { runFrom } from "./edited-runs.ts";
-import { encodeAsOne, MergedUpdates, runSince } from "./merged-updates.ts";
+import { batchFrom } from "./edited-runs.ts";
+import { encodeAsOne, MergedUpdates, batchSince } from "./merged-updates.ts";
 import { encodeStep1, encodeStep2, type StateVector } from "./protocol.ts";
 import { decodeSnapshot, type Snapshot } from "./snapshot.ts";
 import type { StoredSnapshot } from "../store/yjs-store.ts";
@@ -185,7 +185,7 @@ export class RoomDocument implements CacheHolder {
   #newsOf(run: StructRun): readonly StructRun[] {
     const known = this.#known.get(run.client) ?? 0;
     if (known >= run.end) return [];
-    return [known > run.start ? runFrom(run, known) : run];
+    return [known > run.start ? batchFrom(run, known) : run];
   }
 
   #note({ client, start, end }: StructRun): void {
@@ -233,7 +233,7 @@ export class RoomDocument implements CacheHolder {
 
   #compose(snapshot: Snapshot | undefined, state: StateVector): Answer {
     const runs = [snapshot?.runs ?? [], ...this.#tails.map((tail) => tail.runs())].flat();
-    const missing = runs.flatMap((run) => runSince(run, state.get(run.client) ?? 0) ?? []);
+    const missing = runs.flatMap((run) => batchSince(run, state.get(run.client) ?? 0) ?? []);
     const deletions = Deletions.union(
       ...(snapshot === undefined ? [] : [snapshot.deletions]),
       ...this.#tails.map((tail) => tail.deletions),

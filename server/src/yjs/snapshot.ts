@@ -15,7 +15,7 @@ import { Malformed } from "@skein/shared/bytes/malformed.ts";
 import { Reader } from "@skein/shared/bytes/reader.ts";
 import { Writer } from "@skein/shared/bytes/writer.ts";
 import { Deletions } from "./deletions.ts";
-import { runBytes } from "./merged-updates.ts";
+import { batchBytes } from "./merged-updates.ts";
 import { type Mark, readDeletions, type StructRun, type Update } from "./update.ts";
 
 export interface Snapshot {
@@ -68,5 +68,5 @@ export async function decodeSnapshot(stored: Uint8Array): Promise<Snapshot> {
   for (const each of readDeletions(from)) deletions.add(each);
   const runs = index.map(({ length, ...run }): StructRun => ({ ...run, bytes: from.raw(length) }));
   from.end();
-  return { runs, deletions, bytes: whole.length + runs.length * runBytes + deletions.bytes };
+  return { runs, deletions, bytes: whole.length + runs.length * batchBytes + deletions.bytes };
 }

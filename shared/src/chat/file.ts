@@ -1,7 +1,7 @@
 /**
  * Encodes file attachments (docs/protocol.md section 4.2, kind `0x38`). The message itself is an
  * ordinary post, so that versions without file support show something. The file is an encrypted
- * object (crypto/sealed-object.ts) that each device fetches on demand. No file type is sent: the
+ * object (crypto/encrypted-object.ts) that each device fetches on demand. No file type is sent: the
  * recipient detects it from the bytes.
  */
 import { isMalformed, Malformed } from "../bytes/malformed.ts";
@@ -13,14 +13,14 @@ import {
   objectChunkBytes,
   readObjectRef,
   writeObjectRef,
-} from "../crypto/sealed-object.ts";
+} from "../crypto/encrypted-object.ts";
 
 export const fileKind = 0x38;
 export const fileBytesMax = 250_000_000;
 const fileNameBytesMax = 255;
 /** As many files, and chunks in total, as fit in one log entry with the longest message. */
 export const filesMax = 10;
-export const filePiecesMax = 1_300;
+export const fileChunksMax = 1_300;
 
 /** A thumbnail, small enough to be fetched automatically. */
 export interface Preview {

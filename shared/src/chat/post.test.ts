@@ -70,6 +70,6 @@ describe("a post", () => {
 
   it("of an unknown operation kind is set aside for a future app version", () => {
     const raw = { kind: 0x3f, payload: Uint8Array.of(1) };
-    expect(understandChannel(raw)).toEqual({ kind: "parked", raw });
+    expect(understandChannel(raw)).toEqual({ kind: "deferred", raw });
   });
 });

@@ -28,7 +28,7 @@ export function draftPost(text: string, timeMs: number): PostDraft {
 /** Decodes any operation of a channel. */
 export function understandChannel(raw: RawOperation): Understood<ChannelOperation> {
   if (isAmendment(raw.kind)) return understandAmendment(raw);
-  if (raw.kind !== postKind) return { kind: "parked", raw };
+  if (raw.kind !== postKind) return { kind: "deferred", raw };
   const post = decode(raw.payload, (reader) => ({
     kind: "post" as const,
     timeMs: reader.varint(),

@@ -3,7 +3,7 @@ import { concatBytes, fromHex, toHex } from "../bytes/bytes.ts";
 import { isMalformed, Malformed } from "../bytes/malformed.ts";
 import { decode } from "../bytes/reader.ts";
 import { Writer } from "../bytes/writer.ts";
-import { openWithKey, sealToKey } from "../crypto/sealing-to-key.ts";
+import { decryptWithKey, encryptToKey } from "../crypto/encrypt-to-key.ts";
 import type { Suite } from "../crypto/suite.ts";
 import {
   bytesOfId,
@@ -38,7 +38,7 @@ export interface PushPreview {
 }
 
 /** Undefined if `publicKey` is not a usable X25519 key. */
-export async function sealPreview(
+export async function encryptPreview(
   suite: Suite,
   publicKey: Uint8Array,
   { space, channel, note, message, title, body, sender, notice }: PushPreview,
@@ -53,24 +53,24 @@ export async function sealPreview(
     .text(notice ? "" : clip(body));
   writer.u8(sender ? 1 : 0).raw(fromHex(sender ? sender.member + sender.filter : ""));
   if (notice && notice.length <= noticeBytesMax) writer.bytes(notice);
-  const box = await sealToKey(
+  const box = await encryptToKey(
     suite,
     publicKey,
     writer.zeros(previewBytes - writer.length).finish(),
     label,
   );
-  return box && concatBytes(box.ephemeral, box.sealed);
+  return box && concatBytes(box.ephemeral, box.encrypted);
 }
 
 /** Returns undefined if it was not encrypted to the key of `seed`, or is malformed. */
-export async function openPreview(
+export async function decryptPreview(
   suite: Suite,
   seed: Uint8Array,
   bytes: Uint8Array,
 ): Promise<PushPreview | undefined> {
   if (bytes.length <= ephemeralBytes + previewBytes) return undefined;
   const pair = await suite.agreementPairFromSeed(seed);
-  const plain = await openWithKey(
+  const plain = await decryptWithKey(
     suite,
     pair,
     bytes.subarray(0, ephemeralBytes),

@@ -86,11 +86,11 @@ export interface RawOperation {
  * The result of decoding a raw operation, which is the same on every device:
  *
  * - `known`: apply it.
- * - `parked`: this version does not know the kind. It is stored and decoded again after an upgrade,
+ * - `deferred`: this version does not know the kind. It is stored and decoded again after an upgrade,
  *   so new kinds must commute with all older kinds, even with causally later operations.
  * - `void`: the kind is known but the payload is malformed. It is ignored permanently.
  */
 export type Understood<Op> =
   | { readonly kind: "known"; readonly op: Op }
-  | { readonly kind: "parked"; readonly raw: RawOperation }
+  | { readonly kind: "deferred"; readonly raw: RawOperation }
   | { readonly kind: "void"; readonly reason: string };

@@ -4,11 +4,11 @@
  */
 import { beforeAll, describe, expect, test } from "vitest";
 import { documentId, spaceTag } from "../id/id.ts";
-import { chainHashes, checkRun, zeroHash } from "../log/chain.ts";
-import { type Entry, lastSeq, type Run, runEntriesMax } from "../log/entry.ts";
+import { chainHashes, checkBatch, zeroHash } from "../log/chain.ts";
+import { type Entry, lastSeq, type Batch, batchEntriesMax } from "../log/entry.ts";
 import { replicaIdOf } from "../log/replica-key.ts";
 import { Keyring } from "./keyring.ts";
-import { openRun, sealEntry } from "./seal.ts";
+import { decryptBatch, encryptEntry } from "./entry-cipher.ts";
 import type { Suite } from "./suite.ts";
 
 const space = spaceTag(new Uint8Array(16).fill(7));
@@ -16,14 +16,14 @@ const sessions = [1, 2].map((byte) => new Uint8Array(16).fill(byte)) as [Uint8Ar
 const first = 11;
 const previous = new Uint8Array(32).fill(9);
 
-interface SealedRun {
-  readonly run: Run;
+interface EncryptedBatch {
+  readonly batch: Batch;
   readonly publicKey: Uint8Array;
   readonly keyring: Keyring;
 }
 
 /** Two alternating writer sessions, both started before this batch. */
-async function sealedRun(suite: Suite, length: number): Promise<SealedRun> {
+async function encryptedBatch(suite: Suite, length: number): Promise<EncryptedBatch> {
   const pair = await suite.newSigningPair();
   const keyring = new Keyring(suite, space, new Uint8Array(32).fill(3));
   const replica = replicaIdOf(suite, pair.publicKey);
@@ -32,7 +32,7 @@ async function sealedRun(suite: Suite, length: number): Promise<SealedRun> {
   let signature: Uint8Array = new Uint8Array(64);
   for (let seq = first; seq < first + length; seq++) {
     const session = seq % 2;
-    const sealed = await sealEntry(
+    const encrypted = await encryptEntry(
       { keyring, space, replica, ...pair },
       {
         seq,
@@ -47,66 +47,76 @@ async function sealedRun(suite: Suite, length: number): Promise<SealedRun> {
         },
       },
     );
-    entries.push(sealed.entry);
-    hash = sealed.hash;
-    signature = sealed.signature;
+    entries.push(encrypted.entry);
+    hash = encrypted.hash;
+    signature = encrypted.signature;
   }
-  const run = { replica, first, entries, signature };
-  return { run, publicKey: pair.publicKey, keyring };
+  const batch = { replica, first, entries, signature };
+  return { batch, publicKey: pair.publicKey, keyring };
 }
 
 const nonceAt = (seq: number): Uint8Array | undefined => sessions[seq - 1];
 
 /** Another body of the same length at `index`. */
-function withBody(run: Run, index: number, change: (sealed: Uint8Array) => Entry["body"]): Run {
-  const entries = run.entries.map((entry, at): Entry =>
-    at === index && entry.body.kind === "sealed"
-      ? { ...entry, body: change(entry.body.sealed) }
+function withBody(
+  batch: Batch,
+  index: number,
+  change: (encrypted: Uint8Array) => Entry["body"],
+): Batch {
+  const entries = batch.entries.map((entry, at): Entry =>
+    at === index && entry.body.kind === "encrypted"
+      ? { ...entry, body: change(entry.body.encrypted) }
       : entry,
   );
-  return { ...run, entries };
+  return { ...batch, entries };
 }
 
 const flipped = (bytes: Uint8Array): Uint8Array =>
   bytes.map((byte, index) => (index === 3 ? byte ^ 1 : byte));
 
-export function bulkContract(name: string, open: () => Promise<Suite>): void {
+export function bulkContract(name: string, decrypt: () => Promise<Suite>): void {
   describe(`${name}, in bulk:`, () => {
     let suite: Suite;
-    let long: SealedRun;
+    let long: EncryptedBatch;
     beforeAll(async () => {
-      suite = await open();
-      long = await sealedRun(suite, 200);
+      suite = await decrypt();
+      long = await encryptedBatch(suite, 200);
     });
 
-    const check = (run: Run, publicKey: Uint8Array, before: Uint8Array = previous) =>
-      checkRun(suite, { space, run, previous: before }, publicKey);
+    const check = (batch: Batch, publicKey: Uint8Array, before: Uint8Array = previous) =>
+      checkBatch(suite, { space, batch, previous: before }, publicKey);
 
-    const opened = async ({ run, keyring }: SealedRun) =>
-      openRun(
+    const decrypted = async ({ batch, keyring }: EncryptedBatch) =>
+      decryptBatch(
         keyring,
-        { ...run, previous, hashes: chainHashes(suite, space, run, previous) },
+        { ...batch, previous, hashes: chainHashes(suite, space, batch, previous) },
         nonceAt,
       );
 
-    test.each([1, 31, 32, 33, runEntriesMax])("verifies a batch of %i entries", async (length) => {
-      const { run, publicKey } = await sealedRun(suite, length);
-      const { hashes, isSigned } = await check(run, publicKey);
-      expect(isSigned).toBe(true);
-      expect(hashes).toEqual(chainHashes(suite, space, run, previous));
-    });
+    test.each([1, 31, 32, 33, batchEntriesMax])(
+      "verifies a batch of %i entries",
+      async (length) => {
+        const { batch, publicKey } = await encryptedBatch(suite, length);
+        const { hashes, isSigned } = await check(batch, publicKey);
+        expect(isSigned).toBe(true);
+        expect(hashes).toEqual(chainHashes(suite, space, batch, previous));
+      },
+    );
 
     test("rejects a wrong body, signature, key or previous hash, and returns the actual hashes", async () => {
-      const { run, publicKey } = long;
+      const { batch, publicKey } = long;
       const other = await suite.newSigningPair();
-      const body = withBody(run, 77, (sealed) => ({ kind: "sealed", sealed: flipped(sealed) }));
-      const signature = { ...run, signature: flipped(run.signature) };
+      const body = withBody(batch, 77, (encrypted) => ({
+        kind: "encrypted",
+        encrypted: flipped(encrypted),
+      }));
+      const signature = { ...batch, signature: flipped(batch.signature) };
       for (const [bad, key, before] of [
         [body, publicKey, previous],
         [signature, publicKey, previous],
-        [run, other.publicKey, previous],
-        [run, publicKey, zeroHash],
-        [run, publicKey.subarray(1), previous],
+        [batch, other.publicKey, previous],
+        [batch, publicKey, zeroHash],
+        [batch, publicKey.subarray(1), previous],
       ] as const) {
         const { hashes, isSigned } = await check(bad, key, before);
         expect(isSigned).toBe(false);
@@ -115,63 +125,70 @@ export function bulkContract(name: string, open: () => Promise<Suite>): void {
     });
 
     test("verifies a hash chain that contains an erased entry", async () => {
-      const { run, publicKey } = long;
-      const hollow = withBody(run, 5, (sealed) => ({
-        kind: "hollow",
-        hash: suite.hash("skein/body/1", sealed),
-        length: sealed.length,
+      const { batch, publicKey } = long;
+      const erased = withBody(batch, 5, (encrypted) => ({
+        kind: "erased",
+        hash: suite.hash("skein/body/1", encrypted),
+        length: encrypted.length,
       }));
-      expect((await check(hollow, publicKey)).isSigned).toBe(true);
-      const plains = await opened({ ...long, run: hollow });
+      expect((await check(erased, publicKey)).isSigned).toBe(true);
+      const plains = await decrypted({ ...long, batch: erased });
       expect(plains[5]).toBe("void");
       expect(plains.filter((plain) => plain === "void").length).toBe(1);
     });
 
     test("decrypts entries in order, with the same results as one by one", async () => {
-      const { run, keyring } = long;
-      const hashes = chainHashes(suite, space, run, previous);
-      const plains = await opened(long);
-      expect(plains.length).toBe(run.entries.length);
-      for (const [index, entry] of run.entries.entries()) {
+      const { batch, keyring } = long;
+      const hashes = chainHashes(suite, space, batch, previous);
+      const plains = await decrypted(long);
+      expect(plains.length).toBe(batch.entries.length);
+      for (const [index, entry] of batch.entries.entries()) {
         const place = { first: first + index, previous: hashes[index - 1] ?? previous };
-        const one = { replica: run.replica, ...place, entries: [entry], hashes: [] };
-        const [alone] = await openRun(keyring, one, nonceAt);
+        const one = { replica: batch.replica, ...place, entries: [entry], hashes: [] };
+        const [alone] = await decryptBatch(keyring, one, nonceAt);
         expect(typeof alone).toBe("object");
         expect(plains[index]).toEqual(alone);
       }
     });
 
     test("invalidates only the entry whose authentication tag is wrong", async () => {
-      const run = withBody(long.run, 40, (sealed) => ({ kind: "sealed", sealed: flipped(sealed) }));
-      const plains = await opened({ ...long, run });
+      const batch = withBody(long.batch, 40, (encrypted) => ({
+        kind: "encrypted",
+        encrypted: flipped(encrypted),
+      }));
+      const plains = await decrypted({ ...long, batch });
       expect(plains[40]).toBe("void");
       // The next entry now has a different previous hash.
       expect(plains.slice(0, 40).every((plain) => typeof plain === "object")).toBe(true);
     });
 
     test("fails to decrypt an entry if the space's key or the entry's key derivation nonce is missing", async () => {
-      const { run } = long;
+      const { batch } = long;
       const stranger = new Keyring(suite, space, new Uint8Array(32).fill(4));
-      expect(new Set(await opened({ ...long, keyring: stranger }))).toEqual(
+      expect(new Set(await decrypted({ ...long, keyring: stranger }))).toEqual(
         new Set(["unknown epoch"]),
       );
-      const hashes = chainHashes(suite, space, run, previous);
-      const half = await openRun(long.keyring, { ...run, previous, hashes }, (seq) =>
+      const hashes = chainHashes(suite, space, batch, previous);
+      const half = await decryptBatch(long.keyring, { ...batch, previous, hashes }, (seq) =>
         seq === 1 ? nonceAt(seq) : undefined,
       );
       const voids = half.flatMap((plain, index) => (plain === "void" ? [first + index] : []));
-      expect(voids.length).toBe(run.entries.length / 2);
+      expect(voids.length).toBe(batch.entries.length / 2);
       expect(voids.every((seq) => seq % 2 === 1)).toBe(true);
     });
 
     test("verifies concurrent batches independently, and returns each batch's last hash in its own buffer", async () => {
-      const runs = await Promise.all([40, 50, 60].map((length) => sealedRun(suite, length)));
-      const results = await Promise.all(runs.map(({ run, publicKey }) => check(run, publicKey)));
+      const batches = await Promise.all(
+        [40, 50, 60].map((length) => encryptedBatch(suite, length)),
+      );
+      const results = await Promise.all(
+        batches.map(({ batch, publicKey }) => check(batch, publicKey)),
+      );
       for (const [index, { hashes, isSigned }] of results.entries()) {
-        const { run } = runs[index] as SealedRun;
+        const { batch } = batches[index] as EncryptedBatch;
         expect(isSigned).toBe(true);
-        expect(hashes).toEqual(chainHashes(suite, space, run, previous));
-        expect(hashes[lastSeq(run) - first]?.buffer.byteLength).toBe(32);
+        expect(hashes).toEqual(chainHashes(suite, space, batch, previous));
+        expect(hashes[lastSeq(batch) - first]?.buffer.byteLength).toBe(32);
       }
     });
   });

@@ -9,7 +9,7 @@ import { Writer } from "../bytes/writer.ts";
 import { bytesOfId, type SpaceTag } from "../id/id.ts";
 import { type AccessSeeds, numberOfRole, readRole, seedBytes } from "./access-keys.ts";
 import { contentKeyBytes } from "./keyring.ts";
-import { openWithKey, type SealedToKey, sealToKey } from "./sealing-to-key.ts";
+import { decryptWithKey, type EncryptedToKey, encryptToKey } from "./encrypt-to-key.ts";
 import type { AgreementPair, Suite } from "./suite.ts";
 
 export interface EpochGrant {
@@ -19,22 +19,22 @@ export interface EpochGrant {
 }
 
 /** Encrypts a grant. Returns undefined if the recipient's key is invalid. */
-export const sealGrant = (
+export const encryptGrant = (
   suite: Suite,
   space: SpaceTag,
   recipient: Uint8Array,
   grant: EpochGrant,
-): Promise<SealedToKey | undefined> =>
-  sealToKey(suite, recipient, encodeGrant(grant), bytesOfId(space));
+): Promise<EncryptedToKey | undefined> =>
+  encryptToKey(suite, recipient, encodeGrant(grant), bytesOfId(space));
 
 /** Decrypts a grant. Returns undefined if it is for another recipient or space, or is malformed. */
-export async function openGrant(
+export async function decryptGrant(
   suite: Suite,
   space: SpaceTag,
   recipient: AgreementPair,
-  { ephemeral, sealed }: Pick<SealedToKey, "ephemeral" | "sealed">,
+  { ephemeral, encrypted }: Pick<EncryptedToKey, "ephemeral" | "encrypted">,
 ): Promise<EpochGrant | undefined> {
-  const plain = await openWithKey(suite, recipient, ephemeral, sealed, bytesOfId(space));
+  const plain = await decryptWithKey(suite, recipient, ephemeral, encrypted, bytesOfId(space));
   if (plain === undefined) return undefined;
   const grant = decode(plain, readGrant);
   return isMalformed(grant) ? undefined : grant;

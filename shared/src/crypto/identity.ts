@@ -170,7 +170,7 @@ export const introductionPayload = (
 /**
  * Verifies the introduction in the first entry of `replica`'s log. The caller must have verified
  * the entry itself, which proves the replica's consent. A log with a refused introduction is
- * parked, because its writer is unknown.
+ * deferred, because its writer is unknown.
  */
 export async function verifyIntroduction(
   suite: VerifyingSuite,

@@ -3,7 +3,7 @@ import { fromHex, toHex } from "../bytes/bytes.ts";
 import { epochId, registerName, replicaId, spaceTag } from "../id/id.ts";
 import { epochIdOf, Keyring } from "./keyring.ts";
 import { nobleSuite } from "./noble-suite.contract.ts";
-import type { SealingKey, Suite } from "./suite.ts";
+import type { EncryptionKey, Suite } from "./suite.ts";
 
 const space = spaceTag(fromHex("11".repeat(16)));
 const replica = replicaId(fromHex("22".repeat(16)));
@@ -14,7 +14,7 @@ const firstKey = fromHex("55".repeat(32));
 const secondKey = fromHex("66".repeat(32));
 
 /** Identifies a key handle by encrypting zeros with it. */
-let print: (key: Promise<SealingKey> | undefined) => Promise<string>;
+let print: (key: Promise<EncryptionKey> | undefined) => Promise<string>;
 let suite: Suite;
 let derivations = 0;
 
@@ -30,7 +30,7 @@ beforeAll(() => {
   print = async (key) => {
     if (key === undefined) return "none";
     const zeros = new Uint8Array(16);
-    return toHex(await noble.seal(await key, zeros.subarray(0, 12), zeros, zeros));
+    return toHex(await noble.encrypt(await key, zeros.subarray(0, 12), zeros, zeros));
   };
 });
 
@@ -54,7 +54,7 @@ describe("a keyring", () => {
     expect(keyring.has(unknown)).toBe(false);
     expect(keyring.logKey(unknown, replica, nonce)).toBeUndefined();
     expect(keyring.registerKey(unknown, replica, name)).toBeUndefined();
-    expect(keyring.whisperKey(unknown, replica, nonce)).toBeUndefined();
+    expect(keyring.ephemeralKey(unknown, replica, nonce)).toBeUndefined();
     expect(() => keyring.use(unknown)).toThrow("is not known");
     keyring.add(secondKey);
     expect(keyring.has(unknown)).toBe(true);
@@ -69,7 +69,7 @@ describe("a keyring", () => {
       print(keyring.logKey(second, replica, nonce)),
       print(keyring.logKey(first, other, nonce)),
       print(keyring.logKey(first, replica, fromHex("45".repeat(16)))),
-      print(keyring.whisperKey(first, replica, nonce)),
+      print(keyring.ephemeralKey(first, replica, nonce)),
       print(keyring.registerKey(first, replica, name)),
       print(keyring.registerKey(first, replica, registerName(fromHex("34".repeat(16))))),
     ]);

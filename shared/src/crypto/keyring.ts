@@ -1,7 +1,7 @@
 /**
  * The keys of one space: the content key of every epoch (key generation) that this device has, and
  * the keys derived from them for logs, registers (values that a device publishes outside its log)
- * and ephemeral messages ("whispers"). Deriving costs twice as much as decrypting an entry, so
+ * and ephemeral messages. Deriving costs twice as much as decrypting an entry, so
  * derived keys are cached. The caches are bounded, because peers choose the nonces that fill them.
  */
 import { concatBytes, toHex } from "../bytes/bytes.ts";
@@ -18,7 +18,7 @@ import {
 } from "../id/id.ts";
 import { sessionNonceBytes } from "../log/entry.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
-import type { SealingKey, Suite } from "./suite.ts";
+import type { EncryptionKey, Suite } from "./suite.ts";
 
 export const contentKeyBytes = 32;
 
@@ -27,14 +27,14 @@ const keyLabels = {
   log: "skein/log/1",
   register: "skein/register/1",
   registerName: "skein/register-name/1",
-  whisper: "skein/whisper/1",
+  ephemeral: "skein/whisper/1",
 } as const;
 
 /** There is one key per writer session (a tab's lifetime). A catch-up uses them log by log. */
 const logKeysMax = 4_096;
 /** Each replica has two or three registers. */
 const registerKeysMax = 8_192;
-const whisperKeysMax = 2_048;
+const ephemeralKeysMax = 2_048;
 /** The names are `clock`, `profile`, and one for each document that was read. */
 const registerNamesMax = 8_192;
 
@@ -42,7 +42,7 @@ const registerNamesMax = 8_192;
 export const epochIdOf = (suite: VerifyingSuite, key: Uint8Array): EpochId =>
   epochId(suite.hash(keyLabels.epoch, key).subarray(0, idBytes.epoch));
 
-type Derived = RecentMap<string, Promise<SealingKey>>;
+type Derived = RecentMap<string, Promise<EncryptionKey>>;
 
 export class Keyring {
   readonly suite: Suite;
@@ -52,7 +52,7 @@ export class Keyring {
   #current: EpochId;
   readonly #logKeys: Derived = new RecentMap(logKeysMax);
   readonly #registerKeys: Derived = new RecentMap(registerKeysMax);
-  readonly #whisperKeys: Derived = new RecentMap(whisperKeysMax);
+  readonly #ephemeralKeys: Derived = new RecentMap(ephemeralKeysMax);
   readonly #registerNames = new RecentMap<string, Promise<RegisterName>>(registerNamesMax);
 
   /** @param firstKey `K_0`, the content key of the space's first epoch. It is current until `use`. */
@@ -97,7 +97,7 @@ export class Keyring {
     epoch: EpochId,
     replica: ReplicaId,
     sessionNonce: Uint8Array,
-  ): Promise<SealingKey> | undefined {
+  ): Promise<EncryptionKey> | undefined {
     if (sessionNonce.length !== sessionNonceBytes) {
       throw new RangeError(`a session nonce cannot have ${sessionNonce.length} bytes`);
     }
@@ -108,16 +108,16 @@ export class Keyring {
     epoch: EpochId,
     replica: ReplicaId,
     name: RegisterName,
-  ): Promise<SealingKey> | undefined {
+  ): Promise<EncryptionKey> | undefined {
     return this.#derived(this.#registerKeys, keyLabels.register, epoch, replica, bytesOfId(name));
   }
 
-  whisperKey(
+  ephemeralKey(
     epoch: EpochId,
     from: ReplicaId,
     sessionNonce: Uint8Array,
-  ): Promise<SealingKey> | undefined {
-    return this.#derived(this.#whisperKeys, keyLabels.whisper, epoch, from, sessionNonce);
+  ): Promise<EncryptionKey> | undefined {
+    return this.#derived(this.#ephemeralKeys, keyLabels.ephemeral, epoch, from, sessionNonce);
   }
 
   /** The opaque id that a relay sees instead of `name`. It is the same in every epoch. */
@@ -142,7 +142,7 @@ export class Keyring {
     epoch: EpochId,
     replica: ReplicaId,
     of: Uint8Array,
-  ): Promise<SealingKey> | undefined {
+  ): Promise<EncryptionKey> | undefined {
     const secret = this.#keys.get(epoch);
     if (secret === undefined) return undefined;
     const name = epoch + replica + toHex(of);

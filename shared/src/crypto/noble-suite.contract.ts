@@ -12,7 +12,7 @@ import * as curves from "./noble-curves.ts";
 import type {
   AgreementKey,
   AgreementPair,
-  SealingKey,
+  EncryptionKey,
   SigningKey,
   SigningPair,
   Suite,
@@ -22,7 +22,7 @@ const secretBytes = 32;
 const tagBytes = 16;
 
 /** In this suite a key handle is the raw secret. No other file may rely on that. */
-const bytesOf = (key: SigningKey | AgreementKey | SealingKey): Uint8Array =>
+const bytesOf = (key: SigningKey | AgreementKey | EncryptionKey): Uint8Array =>
   key as unknown as Uint8Array;
 
 export function nobleSuite(random: Random): Suite {
@@ -41,16 +41,16 @@ export function nobleSuite(random: Random): Suite {
     sign: async (key, label, message) => curves.signMessage(bytesOf(key), labelled(label, message)),
 
     deriveKey: async (secret, label, context) =>
-      derive(secret, label, context) as unknown as SealingKey,
+      derive(secret, label, context) as unknown as EncryptionKey,
     deriveBytes: async (secret, label, context) => derive(secret, label, context),
     agree: async (key, publicKey) => curves.agree(bytesOf(key), publicKey),
 
-    seal: async (key, nonce, plain, aad) => gcm(bytesOf(key), nonce, aad).encrypt(plain),
-    open: async (key, nonce, sealed, aad) => {
-      if (sealed.length < tagBytes) return undefined;
+    encrypt: async (key, nonce, plain, aad) => gcm(bytesOf(key), nonce, aad).encrypt(plain),
+    decrypt: async (key, nonce, encrypted, aad) => {
+      if (encrypted.length < tagBytes) return undefined;
       const cipher = gcm(bytesOf(key), nonce, aad);
       try {
-        return cipher.decrypt(sealed);
+        return cipher.decrypt(encrypted);
       } catch {
         // Creating the cipher validated the arguments, so authentication must have failed.
         return undefined;

@@ -1,8 +1,8 @@
-/** Encrypts and decrypts the chunks of an object (sealed-object.ts). */
+/** Encrypts and decrypts the chunks of an object (encrypted-object.ts). */
 import { Writer } from "../bytes/writer.ts";
 import type { BlobId } from "../id/id.ts";
 import { blobIdOf, framedBlobBytesMax, fileChunkIdOf } from "../log/blob.ts";
-import type { SealingKey, Suite } from "./suite.ts";
+import type { EncryptionKey, Suite } from "./suite.ts";
 import {
   type ObjectRef,
   type Blob,
@@ -11,7 +11,7 @@ import {
   objectChunkBytes,
   objectBytesMax,
   objectChunkCount,
-} from "./sealed-object.ts";
+} from "./encrypted-object.ts";
 
 const keyLabel = "skein/object/1";
 const tagBytes = 16;
@@ -31,7 +31,7 @@ export async function chunkEncryptor(
   const key = await suite.deriveKey(key32, keyLabel, noBytes);
   const count = objectChunkCount(size);
   return async (index, chunk) => {
-    const bytes = await suite.seal(key, nonceOf(index, count), chunk, noBytes);
+    const bytes = await suite.encrypt(key, nonceOf(index, count), chunk, noBytes);
     return { id: await fileChunkIdOf(suite, bytes), bytes };
   };
 }
@@ -40,24 +40,27 @@ export async function chunkEncryptor(
 export async function chunkDecryptor(
   suite: Suite,
   { key: key32, size }: ObjectRef,
-): Promise<(index: number, sealed: Uint8Array) => Promise<Uint8Array | undefined>> {
+): Promise<(index: number, encrypted: Uint8Array) => Promise<Uint8Array | undefined>> {
   const key = await suite.deriveKey(key32, keyLabel, noBytes);
-  return (index, sealed) => decryptChunk(suite, key, sealed, index, size);
+  return (index, encrypted) => decryptChunk(suite, key, encrypted, index, size);
 }
 
 /** @param key32 as for `chunkEncryptor`. */
-export async function sealObject(
+export async function encryptObject(
   suite: Suite,
   key32: Uint8Array,
   plain: Uint8Array,
 ): Promise<{ readonly ref: ObjectRef; readonly blobs: readonly Blob[] }> {
   if (plain.length > objectBytesMax)
     throw new RangeError(`an object of ${plain.length} bytes is too large`);
-  const seal = await chunkEncryptor(suite, key32, plain.length);
+  const encrypt = await chunkEncryptor(suite, key32, plain.length);
   const blobs: Blob[] = [];
   for (let index = 0; index < objectChunkCount(plain.length); index++) {
     blobs.push(
-      await seal(index, plain.subarray(index * objectChunkBytes, (index + 1) * objectChunkBytes)),
+      await encrypt(
+        index,
+        plain.subarray(index * objectChunkBytes, (index + 1) * objectChunkBytes),
+      ),
     );
   }
   const chunks = blobs.map(({ id }) => id);
@@ -69,7 +72,7 @@ export async function sealObject(
  * invalid and no other blobs would help.
  * @param blobs loads an encrypted chunk. The result is verified against the id's hash.
  */
-export async function openObject(
+export async function decryptObject(
   suite: Suite,
   { key: key32, size, chunks }: ObjectRef,
   blobs: (id: BlobId) => Promise<Uint8Array | undefined>,
@@ -81,18 +84,18 @@ export async function openObject(
   ) {
     return "void";
   }
-  const open = await chunkDecryptor(suite, { key: key32, size, chunks });
+  const decrypt = await chunkDecryptor(suite, { key: key32, size, chunks });
   const ids: BlobId[] = [];
   let plain: Uint8Array<ArrayBuffer> | undefined;
   for (const [index, id] of chunks.entries()) {
-    const sealed = await blobs(id);
-    if (sealed === undefined || !isBlob(suite, id, sealed)) {
+    const encrypted = await blobs(id);
+    if (encrypted === undefined || !isBlob(suite, id, encrypted)) {
       ids.push(id);
       continue;
     }
     // Once a blob is missing, only collect the ids of other missing ones.
     if (ids.length > 0) continue;
-    const chunk = await open(index, sealed);
+    const chunk = await decrypt(index, encrypted);
     if (chunk === undefined) return "void";
     plain ??= new Uint8Array(size);
     plain.set(chunk, index * objectChunkBytes);
@@ -106,14 +109,14 @@ const isBlob = (suite: Suite, id: BlobId, bytes: Uint8Array): boolean =>
 
 async function decryptChunk(
   suite: Suite,
-  key: SealingKey,
-  sealed: Uint8Array,
+  key: EncryptionKey,
+  encrypted: Uint8Array,
   index: number,
   size: number,
 ): Promise<Uint8Array | undefined> {
   const length = Math.min(objectChunkBytes, size - index * objectChunkBytes);
-  if (sealed.length !== length + tagBytes) return undefined;
-  return suite.open(key, nonceOf(index, objectChunkCount(size)), sealed, noBytes);
+  if (encrypted.length !== length + tagBytes) return undefined;
+  return suite.decrypt(key, nonceOf(index, objectChunkCount(size)), encrypted, noBytes);
 }
 
 /** `u32 0 ‖ u32 last? 1 : 0 ‖ u32 index`. */

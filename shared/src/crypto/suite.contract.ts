@@ -22,11 +22,11 @@ const context = ascending(32, 64);
 const aad = ascending(106);
 
 /** Rules of every suite. */
-export function suiteContract(name: string, open: () => Promise<Suite>): void {
+export function suiteContract(name: string, decrypt: () => Promise<Suite>): void {
   describe(`${name} as a cipher suite:`, () => {
     let suite: Suite;
     beforeAll(async () => {
-      suite = await open();
+      suite = await decrypt();
     });
 
     test("hashes the label and the concatenated parts to 32 bytes", async () => {
@@ -162,30 +162,32 @@ export function suiteContract(name: string, open: () => Promise<Suite>): void {
         const secret = seedOf(length);
         const key = await suite.deriveKey(secret, "skein/test/1", context);
         const plain = ascending(length, 7);
-        const sealed = await suite.seal(key, nonceOf(1), plain, aad);
-        expect(sealed.length).toBe(length + 16);
+        const encrypted = await suite.encrypt(key, nonceOf(1), plain, aad);
+        expect(encrypted.length).toBe(length + 16);
         const again = await suite.deriveKey(secret, "skein/test/1", context);
-        expect(await suite.open(again, nonceOf(1), sealed, aad)).toEqual(plain);
+        expect(await suite.decrypt(again, nonceOf(1), encrypted, aad)).toEqual(plain);
       }
     });
 
     test("decryption fails if a byte of the ciphertext, tag, nonce or additional data is wrong", async () => {
       const key = await suite.deriveKey(seedOf(3), "skein/test/1", context);
-      const sealed = await suite.seal(key, nonceOf(1), text("seen by members alone"), aad);
-      for (let at = 0; at < sealed.length; at++) {
-        expect(await suite.open(key, nonceOf(1), flipped(sealed, at), aad)).toBeUndefined();
+      const encrypted = await suite.encrypt(key, nonceOf(1), text("seen by members alone"), aad);
+      for (let at = 0; at < encrypted.length; at++) {
+        expect(await suite.decrypt(key, nonceOf(1), flipped(encrypted, at), aad)).toBeUndefined();
       }
       for (let at = 0; at < aad.length; at++) {
-        expect(await suite.open(key, nonceOf(1), sealed, flipped(aad, at))).toBeUndefined();
+        expect(await suite.decrypt(key, nonceOf(1), encrypted, flipped(aad, at))).toBeUndefined();
       }
       for (let at = 0; at < 12; at++) {
-        expect(await suite.open(key, flipped(nonceOf(1), at), sealed, aad)).toBeUndefined();
+        expect(await suite.decrypt(key, flipped(nonceOf(1), at), encrypted, aad)).toBeUndefined();
       }
-      for (const length of [0, 15, 16, sealed.length - 1]) {
-        expect(await suite.open(key, nonceOf(1), sealed.subarray(0, length), aad)).toBeUndefined();
+      for (const length of [0, 15, 16, encrypted.length - 1]) {
+        expect(
+          await suite.decrypt(key, nonceOf(1), encrypted.subarray(0, length), aad),
+        ).toBeUndefined();
       }
       const other = await suite.deriveKey(seedOf(4), "skein/test/1", context);
-      expect(await suite.open(other, nonceOf(1), sealed, aad)).toBeUndefined();
+      expect(await suite.decrypt(other, nonceOf(1), encrypted, aad)).toBeUndefined();
     });
 
     test("the nonce and additional data may be overwritten during decryption", async () => {
@@ -193,40 +195,48 @@ export function suiteContract(name: string, open: () => Promise<Suite>): void {
       const plains = [text("first"), text("second")];
       const nonce = nonceOf(0);
       const changing = aad.slice();
-      const sealed = [];
+      const encrypted = [];
       for (const [index, plain] of plains.entries()) {
         changing[0] = index;
-        sealed.push(await suite.seal(key, nonceOf(index), plain, changing));
+        encrypted.push(await suite.encrypt(key, nonceOf(index), plain, changing));
       }
-      const opening = sealed.map((each, index) => {
+      const decryption = encrypted.map((each, index) => {
         nonce.set(nonceOf(index));
         changing[0] = index;
-        return suite.open(key, nonce, each, changing);
+        return suite.decrypt(key, nonce, each, changing);
       });
       nonce.fill(0xff);
       changing.fill(0xff);
-      expect(await Promise.all(opening)).toEqual(plains);
+      expect(await Promise.all(decryption)).toEqual(plains);
     });
 
     test("reads only the viewed bytes of a larger buffer", async () => {
       const buffer = ascending(300);
       const part = (from: number, length: number) => buffer.subarray(from, from + length);
       const key = await suite.deriveKey(part(3, 32), "skein/test/1", part(5, 32));
-      const sealed = await suite.seal(key, part(1, 12), part(40, 100), part(141, 107));
+      const encrypted = await suite.encrypt(key, part(1, 12), part(40, 100), part(141, 107));
       const own = await suite.deriveKey(part(3, 32).slice(), "skein/test/1", part(5, 32).slice());
-      const around = concatBytes(Uint8Array.of(9), sealed, Uint8Array.of(9)).subarray(1, -1);
-      const opened = await suite.open(own, part(1, 12).slice(), around, part(141, 107).slice());
-      expect(opened).toEqual(part(40, 100));
+      const around = concatBytes(Uint8Array.of(9), encrypted, Uint8Array.of(9)).subarray(1, -1);
+      const decrypted = await suite.decrypt(
+        own,
+        part(1, 12).slice(),
+        around,
+        part(141, 107).slice(),
+      );
+      expect(decrypted).toEqual(part(40, 100));
     });
   });
 }
 
 /** Which signatures suite 1 accepts. This also applies to verifiers without secret keys. */
-export function verifyingSuite1Contract(name: string, open: () => Promise<VerifyingSuite>): void {
+export function verifyingSuite1Contract(
+  name: string,
+  decrypt: () => Promise<VerifyingSuite>,
+): void {
   describe(`${name} verifies as suite 1:`, () => {
     let suite: VerifyingSuite;
     beforeAll(async () => {
-      suite = await open();
+      suite = await decrypt();
     });
 
     test("has the suite id 1", () => {
@@ -277,13 +287,13 @@ export function verifyingSuite1Contract(name: string, open: () => Promise<Verify
 }
 
 /** The exact output of suite 1's secret-key operations. */
-export function suite1Contract(name: string, open: () => Promise<Suite>): void {
-  verifyingSuite1Contract(name, open);
+export function suite1Contract(name: string, decrypt: () => Promise<Suite>): void {
+  verifyingSuite1Contract(name, decrypt);
 
   describe(`${name} is suite 1:`, () => {
     let suite: Suite;
     beforeAll(async () => {
-      suite = await open();
+      suite = await decrypt();
     });
 
     test("signatures match RFC 8032, section 7.1, TEST 1024", async () => {
@@ -328,11 +338,12 @@ export function suite1Contract(name: string, open: () => Promise<Suite>): void {
       );
       const key = await suite.deriveKey(ascending(32), "skein/log/1", context);
       const words = text("seen by members alone");
-      const sealed = "7805a2a555194341977ca747c438cdb914407f8205bb70e4fb930b210ee13cd117df703475";
-      expect(toHex(await suite.seal(key, nonceOf(7), words, aad))).toBe(sealed);
-      expect(await suite.open(key, nonceOf(7), fromHex(sealed), aad)).toEqual(words);
+      const encrypted =
+        "7805a2a555194341977ca747c438cdb914407f8205bb70e4fb930b210ee13cd117df703475";
+      expect(toHex(await suite.encrypt(key, nonceOf(7), words, aad))).toBe(encrypted);
+      expect(await suite.decrypt(key, nonceOf(7), fromHex(encrypted), aad)).toEqual(words);
       const empty = "cd6cf9a3509770b0493495fc5073edd9";
-      expect(await suite.open(key, nonceOf(7), fromHex(empty), aad)).toEqual(new Uint8Array(0));
+      expect(await suite.decrypt(key, nonceOf(7), fromHex(empty), aad)).toEqual(new Uint8Array(0));
     });
   });
 }

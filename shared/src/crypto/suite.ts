@@ -4,7 +4,7 @@
  * an insecure fake (suite 0). Keys are opaque handles, so that a browser can keep them
  * non-extractable.
  */
-import type { BulkChecking, PlacedRun, SuiteId, VerifyingSuite } from "../log/suite.ts";
+import type { BulkChecking, PlacedBatch, SuiteId, VerifyingSuite } from "../log/suite.ts";
 
 declare const handle: unique symbol;
 export interface SigningKey {
@@ -13,8 +13,8 @@ export interface SigningKey {
 export interface AgreementKey {
   readonly [handle]: "agreement";
 }
-export interface SealingKey {
-  readonly [handle]: "sealing";
+export interface EncryptionKey {
+  readonly [handle]: "encryption";
 }
 
 export interface SigningPair {
@@ -42,8 +42,8 @@ export interface Suite extends VerifyingSuite {
   /** `S(key, label, x)`, 64 bytes. */
   sign(key: SigningKey, label: string, message: Uint8Array): Promise<Uint8Array<ArrayBuffer>>;
 
-  /** `KDF(secret, label, x)` as a key for `seal` and `open`. */
-  deriveKey(secret: Uint8Array, label: string, context: Uint8Array): Promise<SealingKey>;
+  /** `KDF(secret, label, x)` as a key for `encrypt` and `open`. */
+  deriveKey(secret: Uint8Array, label: string, context: Uint8Array): Promise<EncryptionKey>;
   /** `KDF(secret, label, x)` as 32 bytes, for names and nested secrets. */
   deriveBytes(
     secret: Uint8Array,
@@ -54,8 +54,8 @@ export interface Suite extends VerifyingSuite {
   agree(key: AgreementKey, publicKey: Uint8Array): Promise<Uint8Array<ArrayBuffer> | undefined>;
 
   /** Encrypts, and appends a 16-byte tag. `nonce` is 12 bytes and must never repeat under a key. */
-  seal(
-    key: SealingKey,
+  encrypt(
+    key: EncryptionKey,
     nonce: Uint8Array,
     plain: Uint8Array,
     aad: Uint8Array,
@@ -64,29 +64,29 @@ export interface Suite extends VerifyingSuite {
    * Decrypts, or returns undefined if authentication fails. `nonce` and `aad` are read
    * synchronously, so the caller may reuse their buffers immediately.
    */
-  open(
-    key: SealingKey,
+  decrypt(
+    key: EncryptionKey,
     nonce: Uint8Array,
-    sealed: Uint8Array,
+    encrypted: Uint8Array,
     aad: Uint8Array,
   ): Promise<Uint8Array<ArrayBuffer> | undefined>;
   readonly bulk?: Bulk;
 }
 
 /** Consecutive entries whose hash chain has been verified. */
-export interface HashedEntries extends Omit<PlacedRun, "run"> {
-  readonly run: Omit<PlacedRun["run"], "signature">;
+export interface HashedEntries extends Omit<PlacedBatch, "batch"> {
+  readonly batch: Omit<PlacedBatch["batch"], "signature">;
   /** The hash of each entry, in order. */
   readonly hashes: readonly Uint8Array[];
 }
 
 /** A decrypted body. Undefined if the body or key is missing, or authentication failed. */
-export type OpenedBody = Uint8Array | undefined;
+export type DecryptedBody = Uint8Array | undefined;
 
 export interface Bulk extends BulkChecking {
   /** Decrypts each body with the key at its index. Returns undefined when `check` would. */
-  open(
+  decrypt(
     entries: HashedEntries,
-    keys: readonly (SealingKey | undefined)[],
-  ): Promise<readonly OpenedBody[]> | undefined;
+    keys: readonly (EncryptionKey | undefined)[],
+  ): Promise<readonly DecryptedBody[]> | undefined;
 }

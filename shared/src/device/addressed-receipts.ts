@@ -7,8 +7,8 @@
 import { isMalformed } from "../bytes/malformed.ts";
 import type { Memo } from "../bytes/memo.ts";
 import type { Keyring } from "../crypto/keyring.ts";
-import type { EntrySealer } from "../crypto/seal.ts";
-import { sealRegister } from "../crypto/seal-register.ts";
+import type { EntryEncryptor } from "../crypto/entry-cipher.ts";
+import { encryptRegister } from "../crypto/encrypt-register.ts";
 import type { Env } from "../env.ts";
 import type { ReceiptPart } from "../gossip/receipt-part.ts";
 import type { EpochId, MemberId, RegisterName } from "../id/id.ts";
@@ -16,7 +16,7 @@ import { addressedPrefix } from "../log/addressed.ts";
 import { parseRegister } from "../log/register.ts";
 import type { StoredRegister } from "../log/store.ts";
 import { type InboxPage, pageName, placeRows } from "./inbox-pages.ts";
-import { openCached } from "./open-cached.ts";
+import { decryptCached } from "./decrypt-cached.ts";
 import { decodeReceipts, encodeReceipts } from "./register-values.ts";
 
 /** The most registers written per round, to stay within a relay's rate limit. */
@@ -29,7 +29,7 @@ interface Written {
   readonly number: number;
   readonly page: InboxPage;
   /** Its key, if this device can read it. */
-  readonly sealedUnder: EpochId | undefined;
+  readonly encryptedUnder: EpochId | undefined;
   /** A copy of this device wrote under the same number, and either version may have won. */
   readonly isContested?: boolean;
 }
@@ -41,15 +41,15 @@ export async function inboxNameOf(keyring: Keyring, member: MemberId): Promise<R
 
 export class AddressedReceipts {
   readonly #env: Env;
-  readonly #sealer: EntrySealer;
+  readonly #encryptor: EntryEncryptor;
   readonly #isCombined: (key: EpochId) => boolean;
   readonly #written = new Map<RegisterName, Written>();
-  readonly #sealed = new WeakSet<StoredRegister>();
+  readonly #encrypted = new WeakSet<StoredRegister>();
 
   /** @param isCombined whether this device derived a key from those of several rotations. */
-  constructor(env: Env, sealer: EntrySealer, isCombined: (key: EpochId) => boolean) {
+  constructor(env: Env, encryptor: EntryEncryptor, isCombined: (key: EpochId) => boolean) {
     this.#env = env;
-    this.#sealer = sealer;
+    this.#encryptor = encryptor;
     this.#isCombined = isCombined;
   }
 
@@ -63,9 +63,9 @@ export class AddressedReceipts {
     register: StoredRegister,
     memo?: Memo,
   ): Promise<readonly ReceiptPart[] | undefined> {
-    if (this.#sealed.has(register)) return undefined;
+    if (this.#encrypted.has(register)) return undefined;
     const { name, number, bytes } = register;
-    const plain = await openCached(this.#sealer.keyring, register, memo);
+    const plain = await decryptCached(this.#encryptor.keyring, register, memo);
     const decoded = plain === undefined ? [] : decodeReceipts(plain);
     const parts = isMalformed(decoded) ? [] : decoded;
     const parsed = parseRegister(bytes);
@@ -74,7 +74,7 @@ export class AddressedReceipts {
       this.#written.set(name, {
         number,
         page: new Map(parts.map(({ document, vector }) => [document, vector])),
-        sealedUnder: parts.length === 0 || isMalformed(parsed) ? undefined : parsed.epoch,
+        encryptedUnder: parts.length === 0 || isMalformed(parsed) ? undefined : parsed.epoch,
         isContested: number === before,
       });
     }
@@ -85,7 +85,7 @@ export class AddressedReceipts {
   write(
     inboxes: Inboxes | undefined,
     sharesReads: boolean,
-  ): { readonly sealing: readonly Promise<StoredRegister>[]; readonly isComplete: boolean } {
+  ): { readonly encrypting: readonly Promise<StoredRegister>[]; readonly isComplete: boolean } {
     const changed = new Map<RegisterName, InboxPage>();
     for (const [name, written] of this.#written) {
       const isWithdrawn = !sharesReads && hasMarks(written.page);
@@ -98,18 +98,19 @@ export class AddressedReceipts {
         if (page !== before[at]) changed.set(pageName(inbox, at), page);
       }
     }
-    const sealing = [...changed].slice(0, writesMax).map(([name, page]) => {
+    const encrypting = [...changed].slice(0, writesMax).map(([name, page]) => {
       const shared = [...page].filter(([document]) => sharesReads || document === undefined);
-      return this.#seal(name, new Map(shared));
+      return this.#encrypt(name, new Map(shared));
     });
-    return { sealing, isComplete: changed.size <= writesMax };
+    return { encrypting, isComplete: changed.size <= writesMax };
   }
 
   /** Nobody else may be able to derive a combined key, so such a register follows the write key. */
-  #isStale({ isContested, sealedUnder }: Written): boolean {
+  #isStale({ isContested, encryptedUnder }: Written): boolean {
     if (isContested === true) return true;
-    const isOlderKey = sealedUnder !== undefined && sealedUnder !== this.#sealer.keyring.current;
-    return isOlderKey && this.#isCombined(sealedUnder);
+    const isOlderKey =
+      encryptedUnder !== undefined && encryptedUnder !== this.#encryptor.keyring.current;
+    return isOlderKey && this.#isCombined(encryptedUnder);
   }
 
   #pagesOf(inbox: RegisterName): readonly InboxPage[] {
@@ -121,13 +122,13 @@ export class AddressedReceipts {
     }
   }
 
-  async #seal(name: RegisterName, page: InboxPage): Promise<StoredRegister> {
+  async #encrypt(name: RegisterName, page: InboxPage): Promise<StoredRegister> {
     const number = (this.#written.get(name)?.number ?? 0) + 1;
-    this.#written.set(name, { number, page, sealedUnder: this.#sealer.keyring.current });
+    this.#written.set(name, { number, page, encryptedUnder: this.#encryptor.keyring.current });
     const plain = encodeReceipts([...page].map(([document, vector]) => ({ document, vector })));
     const draft = { name, number, nonce: this.#env.random.bytes(12), plain };
-    const register = await sealRegister(this.#sealer, draft);
-    this.#sealed.add(register);
+    const register = await encryptRegister(this.#encryptor, draft);
+    this.#encrypted.add(register);
     return register;
   }
 }

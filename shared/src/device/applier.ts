@@ -8,7 +8,7 @@ import type { Keyring } from "../crypto/keyring.ts";
 import type { Env } from "../env.ts";
 import type { ReplicaId, SpaceTag } from "../id/id.ts";
 import { knownDocument } from "../log/known-document.ts";
-import type { VerifiedRun } from "../log/store.ts";
+import type { VerifiedBatch } from "../log/store.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
 import type { Effects } from "../sync/effects.ts";
 import type { Exchange } from "../sync/exchange.ts";
@@ -16,7 +16,7 @@ import { applyMax } from "./applying.ts";
 import { Delivery, readyOf } from "./delivery.ts";
 import type { Gate } from "./gate.ts";
 import { JointCommits } from "./joint-commits.ts";
-import { LogOpener } from "./log-opener.ts";
+import { LogDecryptor } from "./log-decryptor.ts";
 import { readReplicaBase, type ReplicaBase } from "./replica-base.ts";
 import type {
   Application as Outcome,
@@ -96,7 +96,7 @@ export class Applier {
   readonly #options: ApplierOptions;
   readonly #owner: Owner;
   /** Replaced after every snapshot installation. */
-  #opener: LogOpener;
+  #decryptor: LogDecryptor;
   /** For each log, the last entry that is shown but not yet applied. */
   readonly #arriving = new Map<ReplicaId, number>();
   #installing: { readonly fill: Fill; readonly done: (outcome: Outcome) => void } | undefined;
@@ -115,7 +115,7 @@ export class Applier {
     this.#owner = owner;
     this.#applied = applied;
     this.commits = this.#newCommits();
-    this.#opener = this.#newOpener(undefined);
+    this.#decryptor = this.#newDecryptor(undefined);
   }
 
   #newCommits(): JointCommits {
@@ -127,7 +127,7 @@ export class Applier {
       leaderEpoch,
       membership: knownDocument(suite, tag, "membership"),
       holdings: this.#owner.exchange.holdings,
-      opener: () => this.#opener,
+      decryptor: () => this.#decryptor,
       applied: () => this.#applied,
       untilCommitted: () => this.#committing?.promise,
       isInstalling: () => this.#installing !== undefined,
@@ -148,14 +148,14 @@ export class Applier {
     });
   }
 
-  #newOpener(before: LogOpener | undefined): LogOpener {
+  #newDecryptor(before: LogDecryptor | undefined): LogDecryptor {
     const { self, gate, store, tag, keyring, host, onBug, isOwnLogGated } = this.#options;
     const delivery = new Delivery(this.#applied, (entry) => {
       const isOwn = entry.replica === self || entry.replica === this.#owner.ownLog();
       if (isOwn && isOwnLogGated?.() !== true) return "through";
       return this.#awaitsRemovals ? "held back" : gate.passes(entry);
     });
-    return new LogOpener(
+    return new LogDecryptor(
       {
         delivery,
         exchange: this.#owner.exchange,
@@ -174,8 +174,8 @@ export class Applier {
     );
   }
 
-  get opener(): LogOpener {
-    return this.#opener;
+  get decryptor(): LogDecryptor {
+    return this.#decryptor;
   }
 
   get applied(): AppliedState {
@@ -187,7 +187,7 @@ export class Applier {
   }
 
   get #delivery(): Delivery {
-    return this.#opener.delivery;
+    return this.#decryptor.delivery;
   }
 
   /** The number of stored entries that are not applied: in progress, blocked or held back. */
@@ -211,7 +211,7 @@ export class Applier {
 
   /** Whether nothing is being read, decrypted or applied. */
   get isAtRest(): boolean {
-    return this.#opener.isIdle && this.#applying === undefined && this.#installing === undefined;
+    return this.#decryptor.isIdle && this.#applying === undefined && this.#installing === undefined;
   }
 
   /** Whether the rest of this log stays unapplied because its author is not authorised. */
@@ -225,24 +225,28 @@ export class Applier {
    */
   waitsForOthers(replica: ReplicaId): boolean {
     const isBusy = this.#applying !== undefined || this.#installing !== undefined;
-    return !isBusy && !this.#awaitsRemovals && this.#opener.standsStill(replica);
+    return !isBusy && !this.#awaitsRemovals && this.#decryptor.standsStill(replica);
   }
 
   /** Shows verified entries before they are stored (invariant 6). */
-  showEarly(run: VerifiedRun): void {
+  showEarly(batch: VerifiedBatch): void {
     const { host, env } = this.#options;
-    const { replica, first, entries, branch } = run;
-    if (host.onArriving === undefined || branch !== undefined || this.#opener.hasBranches(replica))
+    const { replica, first, entries, branch } = batch;
+    if (
+      host.onArriving === undefined ||
+      branch !== undefined ||
+      this.#decryptor.hasBranches(replica)
+    )
       return;
     if (entries.length > arrivingMax || first > this.#shownTo(replica) + 1) return;
     // Skip showing entries early while the user is typing in a note.
     if (this.#options.turnToStore?.() !== undefined) return;
-    const opener = this.#opener;
-    this.#owner.effects.start(opener.peek(run), (opened) => {
-      if (opener !== this.#opener) return;
+    const decryptor = this.#decryptor;
+    this.#owner.effects.start(decryptor.peek(batch), (decrypted) => {
+      if (decryptor !== this.#decryptor) return;
       const now = env.clock.now();
       // After a failed write, some entries arrive again that are already shown.
-      const news = opened.filter(({ seq }) => seq > this.#shownTo(replica));
+      const news = decrypted.filter(({ seq }) => seq > this.#shownTo(replica));
       for (const each of this.#delivery.foresee(news, (log) => this.#shownTo(log))) {
         if (host.onArriving?.(readyOf(each, now)) !== true) return;
         this.#arriving.set(replica, each.entry.seq);
@@ -260,14 +264,14 @@ export class Applier {
   }
 
   /** Call when received entries are stored. */
-  onHeld(run: VerifiedRun): void {
+  onHeld(batch: VerifiedBatch): void {
     if (!this.#awaitsRemovals && this.#options.isRotationUnread?.() === true)
       this.#removalsDueMs = this.#options.env.clock.now() + removalsWithinMs;
-    this.#opener.know(run);
-    this.#opener.keep(run);
-    this.#opener.loadKin(run.replica);
+    this.#decryptor.know(batch);
+    this.#decryptor.keep(batch);
+    this.#decryptor.loadKin(batch.replica);
     this.commits.onHeld();
-    this.#opener.scoutAtRest();
+    this.#decryptor.scoutAtRest();
     this.endWaitForRemovals();
   }
 
@@ -285,7 +289,7 @@ export class Applier {
 
   close(): void {
     this.#isClosed = true;
-    this.#opener.close();
+    this.#decryptor.close();
     this.commits.close();
     this.#endCommit();
     this.#installing?.done("fenced");
@@ -298,7 +302,7 @@ export class Applier {
   endWaitForRemovals(): void {
     if (!this.#awaitsRemovals) return;
     const isReading =
-      !this.#opener.isIdle ||
+      !this.#decryptor.isIdle ||
       [...this.#owner.exchange.sessions].some((each) => each.withRelay && each.missing > 0);
     if (isReading && this.#options.env.clock.now() < this.#removalsDueMs) return;
     this.#removalsDueMs = Number.POSITIVE_INFINITY;
@@ -316,7 +320,7 @@ export class Applier {
     for (const { to } of this.#owner.exchange.holdings.logs.values()) stored += to;
     this.#options.gate.cameOut(entriesWithin(this.#applied.vector), stored);
     const delivered = this.#delivery.take(applyMax);
-    if (delivered.length === 0) return this.#opener.scoutAtRest();
+    if (delivered.length === 0) return this.#decryptor.scoutAtRest();
     const now = this.#options.env.clock.now();
     const application: ApplyStep = {
       leaderEpoch: this.#options.leaderEpoch,
@@ -362,7 +366,7 @@ export class Applier {
       host.onApplied(entries, after);
       // Members may have been admitted by these very entries.
       for (const replica of new Set(entries.map((entry) => entry.replica))) {
-        this.#opener.loadKin(replica);
+        this.#decryptor.loadKin(replica);
       }
       this.#owner.onAdvanced();
     }
@@ -424,17 +428,17 @@ export class Applier {
   }
 
   #restartFrom(base: ReplicaBase): void {
-    this.#opener.close();
+    this.#decryptor.close();
     this.#arriving.clear();
     this.#applied = base.applied;
-    this.#opener = this.#newOpener(this.#opener);
+    this.#decryptor = this.#newDecryptor(this.#decryptor);
     this.#owner.onRestarting(base);
     // Include the logs that arrived since the base was read.
     const { logs } = this.#owner.exchange.holdings;
-    for (const head of logs.values()) this.#opener.know(head);
+    for (const head of logs.values()) this.#decryptor.know(head);
     // An empty list tells the host to reload whatever it caches from the read models.
     this.#options.host.onApplied([], base.applied);
-    this.#opener.loadAll();
+    this.#decryptor.loadAll();
     this.#owner.onRestarted();
     this.#options.host.onChanged();
   }

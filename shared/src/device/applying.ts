@@ -1,13 +1,13 @@
 /**
  * Applies log entries to the derived rows, in the caller's transaction. The engine stores the
- * updates of CRDT documents, raw operations, parked ones (of unknown kinds) and wall clocks. All
+ * updates of CRDT documents, raw operations, deferred ones (of unknown kinds) and wall clocks. All
  * other rows belong to a `Projection`.
  */
 import type { DocumentId, ReplicaId, SpaceTag } from "../id/id.ts";
 import { readSessionNonce } from "./device-log.ts";
 import { beginningWith, partOf } from "./key.ts";
 import type { Reading, Writing } from "./kv.ts";
-import { parkedOperations, putOperation, unpark } from "./operation-rows.ts";
+import { deferredOperations, putOperation, releaseDeferred } from "./operation-rows.ts";
 import {
   kept,
   openedBy,
@@ -27,7 +27,7 @@ import { appendUpdates } from "./tail-rows.ts";
 export interface Projection {
   /** The stores that it writes. Keys start with the space, so that the engine can clear them. */
   readonly stores: readonly string[];
-  /** Where its operations go. Other kinds are `parked`, unless the engine places them. */
+  /** Where its operations go. Other kinds are `deferred`, unless the engine places them. */
   readonly placementOf: PlacementOf;
   /** Stores the `projected` operations, which may lack `timeMs`. Returns the writes under way. */
   apply(tx: Writing, space: SpaceTag, operations: readonly PlacedOperation[]): Promise<void>[];
@@ -49,7 +49,7 @@ export const documentsOnly: Projection = { stores: [], placementOf, apply: () =>
 /** Gives each operation to the first projection that does not park its kind. */
 export function combineProjections(all: readonly Projection[]): Projection {
   const ownerOf = (kind: number): Projection | undefined =>
-    all.find((each) => each.placementOf(kind) !== "parked");
+    all.find((each) => each.placementOf(kind) !== "deferred");
   const restoring = all.find((each) => each.restoreMessages !== undefined);
   return {
     ...restoring,
@@ -69,7 +69,7 @@ export const appliedStores = (projection: Projection): readonly string[] => [
   stores.documents,
   stores.tails,
   stores.operations,
-  stores.parked,
+  stores.deferred,
 ];
 
 /** The most entries applied per transaction, so that views update and other tabs can write. */
@@ -90,20 +90,20 @@ export async function applyEntries(
 }
 
 /**
- * Applies the parked operations whose kind is known now, and returns their number. The transaction
+ * Applies the deferred operations whose kind is known now, and returns their number. The transaction
  * must include `appliedStores` and `sessions`.
  */
-export async function applyParked(
+export async function applyDeferred(
   projection: Projection,
   tx: Writing,
   space: SpaceTag,
 ): Promise<number> {
   const known = projection.placementOf;
-  const parked = await parkedOperations(tx, space);
-  const operations = parked.filter(({ kind }) => known(kind) !== "parked");
+  const deferred = await deferredOperations(tx, space);
+  const operations = deferred.filter(({ kind }) => known(kind) !== "deferred");
   const placed: PlacedOperation[] = [];
   for (const operation of operations) {
-    unpark(tx, space, operation);
+    releaseDeferred(tx, space, operation);
     const opened = known(operation.kind) === "tail" ? openedBy(operation) : undefined;
     const { replica } = operation.id;
     const nonce =
@@ -125,8 +125,8 @@ export async function applyOperations(
   for (const each of groups.get("whole") ?? []) {
     putOperation(tx, stores.operations, space, each.document, kept(each));
   }
-  for (const each of groups.get("parked") ?? []) {
-    putOperation(tx, stores.parked, space, each.document, kept(each));
+  for (const each of groups.get("deferred") ?? []) {
+    putOperation(tx, stores.deferred, space, each.document, kept(each));
   }
   const updates = rowsOf(groups.get("tail") ?? [], updateFrom);
   // These finish first, because a projection may append to the same tail.

@@ -6,7 +6,7 @@ import { describe, expect, it } from "vitest";
 import type { ReplicaId } from "../id/id.ts";
 import { staysInLog } from "../log/branch.ts";
 import { DamagedEntries } from "../log/damage.ts";
-import type { Run } from "../log/entry.ts";
+import type { Batch } from "../log/entry.ts";
 import { codes } from "../protocol/codes.ts";
 import {
   Author,
@@ -58,8 +58,8 @@ class Device extends TestParty {
     try {
       let count = 0;
       while (count < to) {
-        const run = await this.exchange.read(replica, count + 1, 10_000);
-        count += run?.entries.length ?? to;
+        const batch = await this.exchange.read(replica, count + 1, 10_000);
+        count += batch?.entries.length ?? to;
       }
       await this.exchange.hashes(replica, 1, to);
       return count;
@@ -201,17 +201,17 @@ describe("corrupted log entries", () => {
     const ana = await Author.make();
     const [relay, second] = [new TestParty("relay", env), new TestParty("relay", env)];
     const a = new Device(env, [ana.replica]);
-    const runs = [await ana.write(150), await ana.write(80)];
-    for (const run of runs) await ownAppend(a, run);
-    for (const run of runs) await ownAppend(second, run);
-    for (const run of runs.slice(0, 1)) await ownAppend(relay, run);
+    const batches = [await ana.write(150), await ana.write(80)];
+    for (const batch of batches) await ownAppend(a, batch);
+    for (const batch of batches) await ownAppend(second, batch);
+    for (const batch of batches.slice(0, 1)) await ownAppend(relay, batch);
     for (const first of await a.segmentsOf(ana.replica)) await a.spoil(ana.replica, first);
     // This relay sends no entries, and receives the rest from another party.
     relay.tap = (frame) => frame[0] !== 0x13 && frame[0] !== 0x14;
     a.connect(relay);
     const { session } = a;
     await settle();
-    for (const run of runs.slice(1)) await ownAppend(relay, run);
+    for (const batch of batches.slice(1)) await ownAppend(relay, batch);
     env.advance(6_000);
     relay.session?.compare();
     await settle();
@@ -233,9 +233,9 @@ describe("corrupted log entries", () => {
       const relay = new TestParty("relay", env);
       const a = new Device(env, [one.replica]);
       for (let each = 0; each < 230; each++) {
-        const run = await one.write(1);
-        await ownAppend(a, run);
-        await ownAppend(relay, run);
+        const batch = await one.write(1);
+        await ownAppend(a, batch);
+        await ownAppend(relay, batch);
       }
       [two.seq, two.hash] = [one.seq, one.hash];
       const parted = [[await one.write(1)], [await two.write(1)]];
@@ -245,8 +245,8 @@ describe("corrupted log entries", () => {
         parted[1]?.push(await two.write(1));
       }
       const [ours, theirs] = oneStays === (who === "this") ? parted.toReversed() : parted;
-      for (const run of ours ?? []) await ownAppend(a, run);
-      for (const run of theirs ?? []) await ownAppend(relay, run);
+      for (const batch of ours ?? []) await ownAppend(a, batch);
+      for (const batch of theirs ?? []) await ownAppend(relay, batch);
       await a.spoil(one.replica, 101);
       a.connect(relay);
       // Shorter than the idle time that triggers a comparison.
@@ -316,11 +316,11 @@ describe("corrupted log entries", () => {
     await settle();
     const read = relay.exchange.read.bind(relay.exchange);
     relay.exchange.read = async (...range) => {
-      const run = await read(...range);
-      const [first, ...rest] = run?.entries ?? [];
-      if (run === undefined || first?.body.kind !== "sealed") return run;
-      const sealed = Uint8Array.from(first.body.sealed, (byte) => byte ^ 1);
-      return { ...run, entries: [{ ...first, body: { kind: "sealed", sealed } }, ...rest] };
+      const batch = await read(...range);
+      const [first, ...rest] = batch?.entries ?? [];
+      if (batch === undefined || first?.body.kind !== "encrypted") return batch;
+      const encrypted = Uint8Array.from(first.body.encrypted, (byte) => byte ^ 1);
+      return { ...batch, entries: [{ ...first, body: { kind: "encrypted", encrypted } }, ...rest] };
     };
     await b.spoil(ana.replica, 1);
     expect(await b.readAll(ana.replica)).toBeInstanceOf(DamagedEntries);
@@ -345,9 +345,9 @@ describe("corrupted log entries", () => {
     const { store } = b;
     const repair = store.repair?.bind(store);
     // Responds out of order, as a disk does.
-    store.repair = async (...run) => {
-      await new Promise((done) => setTimeout(done, run[1].first % 3));
-      return (await repair?.(...run)) ?? "unfit";
+    store.repair = async (...batch) => {
+      await new Promise((done) => setTimeout(done, batch[1].first % 3));
+      return (await repair?.(...batch)) ?? "unfit";
     };
     await b.spoil(ana.replica, 1);
     const wants = sent(b, wantType);
@@ -365,8 +365,8 @@ describe("corrupted log entries", () => {
       new Device(env),
     ];
     for (let each = 0; each < 400; each++) {
-      const run = await ana.write(1);
-      for (const party of [a, b, relay]) await ownAppend(party, run);
+      const batch = await ana.write(1);
+      for (const party of [a, b, relay]) await ownAppend(party, batch);
     }
     a.connect(relay);
     b.connect(relay);
@@ -412,7 +412,7 @@ describe("corrupted log entries", () => {
     await settle();
     await b.spoil(ana.replica, 1);
     await wait(env, 1_000, [a, b, relay]);
-    relay.exchange.read = () => new Promise<Run>(() => {});
+    relay.exchange.read = () => new Promise<Batch>(() => {});
     const wants = sent(b, wantType);
     for (let turn = 0; turn < 5; turn++) {
       expect(await b.readAll(ana.replica)).toBeInstanceOf(DamagedEntries);
@@ -506,7 +506,7 @@ describe("corrupted log entries", () => {
     a.connect(relay);
     b.connect(relay);
     await settle();
-    relay.exchange.read = () => new Promise<Run>(() => {});
+    relay.exchange.read = () => new Promise<Batch>(() => {});
     await b.spoil(ana.replica, 1);
     expect(await b.readAll(ana.replica)).toBeInstanceOf(DamagedEntries);
     for (let turn = 0; turn < 80; turn++) await wait(env, 11_000, [a, b, relay]);
@@ -520,15 +520,15 @@ describe("corrupted log entries", () => {
     const [relay, b] = [new TestParty("relay", env), new Device(env)];
     b.connect(relay);
     await settle();
-    const run = await ana.write(1);
-    await relay.store.append(tag, [run]);
+    const batch = await ana.write(1);
+    await relay.store.append(tag, [batch]);
     let reads = 0;
     const read = relay.exchange.read.bind(relay.exchange);
     relay.exchange.read = (...range) => {
       reads++;
       return reads > 100 ? Promise.resolve(undefined) : read(...range);
     };
-    const { replica, hashes } = run;
+    const { replica, hashes } = batch;
     const hash = hashes[0] ?? new Uint8Array(32);
     const since = new Uint8Array(16);
     const heads = [{ replica, from: 1, to: 1, hash }];
@@ -550,7 +550,7 @@ describe("corrupted log entries", () => {
     b.connect(relay);
     b.connect(second);
     await settle();
-    for (const party of [relay, second]) party.exchange.read = () => new Promise<Run>(() => {});
+    for (const party of [relay, second]) party.exchange.read = () => new Promise<Batch>(() => {});
     await b.spoil(ana.replica, 1);
     expect(await b.readAll(ana.replica)).toBeInstanceOf(DamagedEntries);
     await settle();

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { documentId, prefixOf, type ReplicaId, replicaId } from "../id/id.ts";
 import { lamportLimitAfter, lamportMax } from "../log/plain.ts";
 import { stateForRedelivery } from "./redelivery.ts";
-import { Delivery, type OpenedEntry } from "./delivery.ts";
+import { Delivery, type DecryptedEntry } from "./delivery.ts";
 import type { AppliedState } from "./store.ts";
 
 const [log, branch, other] = [1, 2, 3].map((byte) => replicaId(new Uint8Array(16).fill(byte))) as [
@@ -23,7 +23,7 @@ const entry = (
   seq: number,
   lamport: number,
   after?: readonly [ReplicaId, number],
-): OpenedEntry => ({
+): DecryptedEntry => ({
   ...{ replica, seq, hash: new Uint8Array(32), nonces: new Map(), openedAt: 1 },
   plain: {
     deps: after === undefined ? [] : [{ replica: prefixOf(after[0]), seq: after[1] }],
@@ -117,7 +117,7 @@ describe("an entry with an impossibly high Lamport time", () => {
   });
 
   it("is applied if it depends on a removed member's entries that make that time plausible", () => {
-    const passes = ({ replica, seq }: Pick<OpenedEntry, "replica" | "seq">) =>
+    const passes = ({ replica, seq }: Pick<DecryptedEntry, "replica" | "seq">) =>
       replica === log && seq > 1 ? "built on" : "through";
     const delivery = new Delivery(nothing, passes);
     for (const each of [log, other]) delivery.know(each);
@@ -136,7 +136,7 @@ describe("an entry with an impossibly high Lamport time", () => {
     const order = fc.array(fc.nat(2), { maxLength: 24 });
     await fc.assert(
       fc.property(steps, order, order, (all, firstOrder, secondOrder) => {
-        const logs = [log, branch, other].map(() => [] as OpenedEntry[]);
+        const logs = [log, branch, other].map(() => [] as DecryptedEntry[]);
         const ids = [log, branch, other];
         for (const { from, leap, knows } of all) {
           const own = logs[from];
@@ -229,7 +229,7 @@ describe("the on-screen preview of entries that are not applied yet", () => {
     delivery.take(100);
     const before = delivery.state;
     const shown = new Map([[other, 1]]);
-    const foreseen = (...entries: readonly OpenedEntry[]) =>
+    const foreseen = (...entries: readonly DecryptedEntry[]) =>
       delivery.foresee(entries, (replica) => shown.get(replica) ?? 0).map((each) => each.entry.seq);
     const [one, two, three] = [
       entry(log, 1, 2, [other, 1]),

@@ -26,7 +26,7 @@ import type { Gate } from "./gate.ts";
 import type { AppliedState, Dependency, ReadyEntry, WriterNonces } from "./store.ts";
 
 /** A decrypted entry that waits for its dependencies. */
-export interface OpenedEntry {
+export interface DecryptedEntry {
   readonly replica: ReplicaId;
   readonly seq: number;
   readonly hash: Uint8Array;
@@ -41,7 +41,7 @@ export interface OpenedEntry {
 
 /** A delivered entry, with its dependencies resolved to full replica ids. */
 export interface DeliveredEntry {
-  readonly entry: OpenedEntry;
+  readonly entry: DecryptedEntry;
   readonly deps: readonly Dependency[];
   /** As the entry states them. In `deps`, another branch of a forked log may stand in for one. */
   readonly named: readonly Dependency[];
@@ -57,7 +57,7 @@ export class Delivery {
   #lamport: number;
   /** The sum of the applied vector. */
   #deliveredCount: number;
-  readonly #queues = new Map<ReplicaId, OpenedEntry[]>();
+  readonly #queues = new Map<ReplicaId, DecryptedEntry[]>();
   readonly #bytes = new Map<ReplicaId, number>();
   #totalBytes = 0;
   /** Known replicas by the prefix that dependencies use. */
@@ -143,7 +143,7 @@ export class Delivery {
   }
 
   /** Queues an entry, whose sequence number must be the log's `nextSeq`. */
-  add(entry: OpenedEntry): void {
+  add(entry: DecryptedEntry): void {
     this.know(entry.replica, entry.branch);
     if (entry.seq !== this.nextSeq(entry.replica)) {
       throw new Error(`expected entry ${this.nextSeq(entry.replica)}, but got ${entry.seq}`);
@@ -204,17 +204,17 @@ export class Delivery {
     return undefined;
   }
 
-  #hasPlausibleLamport({ plain }: OpenedEntry): boolean {
+  #hasPlausibleLamport({ plain }: DecryptedEntry): boolean {
     return (plain?.lamport ?? 0) <= lamportLimitAfter(this.#deliveredCount);
   }
 
-  #passes(entry: OpenedEntry): boolean {
+  #passes(entry: DecryptedEntry): boolean {
     const passage = this.#passageOf(entry);
     return passage === "built on" ? this.#isBuiltOn(entry) : passage !== "held back";
   }
 
   /** Whether this entry releases its dependencies from the gate (invariant 5). */
-  #releasesDependencies(entry: OpenedEntry): boolean {
+  #releasesDependencies(entry: DecryptedEntry): boolean {
     if (this.#passageOf(entry) === "through") return true;
     // After a fork, a dependency does not say which branch's entry it means.
     const branches = this.#branches.get(this.#signerOf(entry.replica)) ?? [];
@@ -222,7 +222,7 @@ export class Delivery {
     return this.#isBuiltOn(entry) && !isAmbiguous;
   }
 
-  #isBuiltOn({ replica, seq }: OpenedEntry): boolean {
+  #isBuiltOn({ replica, seq }: DecryptedEntry): boolean {
     return (this.#builtOn.get(this.#signerOf(replica)) ?? 0) >= seq;
   }
 
@@ -241,7 +241,7 @@ export class Delivery {
    * @param shownTo how far a log is displayed. An entry's dependencies must already be displayed.
    */
   foresee(
-    entries: readonly OpenedEntry[],
+    entries: readonly DecryptedEntry[],
     shownTo: (replica: ReplicaId) => number,
   ): DeliveredEntry[] {
     const predicted: DeliveredEntry[] = [];
@@ -283,7 +283,7 @@ export class Delivery {
    * @param waitsFor is called with the undelivered dependency.
    */
   #resolve(
-    entry: OpenedEntry,
+    entry: DecryptedEntry,
     waitsFor: (replica: ReplicaId, seq: number) => void,
   ): Resolved | ReplicaId | undefined {
     const deps: Dependency[] = [];
@@ -321,7 +321,7 @@ export class Delivery {
     return this.#signers.get(replica) ?? replica;
   }
 
-  #deliver(entry: OpenedEntry, { deps, named }: Resolved): DeliveredEntry {
+  #deliver(entry: DecryptedEntry, { deps, named }: Resolved): DeliveredEntry {
     const { replica, seq } = entry;
     this.#deliveredCount += seq - (this.#vector.get(replica) ?? 0);
     this.#vector.set(replica, seq);
@@ -341,7 +341,7 @@ export class Delivery {
   }
 }
 
-function bytesOf({ plain }: OpenedEntry): number {
+function bytesOf({ plain }: DecryptedEntry): number {
   let bytes = 0;
   for (const { payload } of plain?.operations ?? []) bytes += payload.length;
   return bytes;

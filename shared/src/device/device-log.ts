@@ -12,7 +12,7 @@ import type { RegisterName, ReplicaId, SpaceTag } from "../id/id.ts";
 import { beginsAfter, type Branch, ifBranch } from "../log/branch.ts";
 import { zeroHash } from "../log/chain.ts";
 import { DamagedEntries, type RepairableStore, type Repaired } from "../log/damage.ts";
-import { bodyBytes, type Entry, lastSeq, type Run, runEntriesMax } from "../log/entry.ts";
+import { bodyBytes, type Entry, lastSeq, type Batch, batchEntriesMax } from "../log/entry.ts";
 import { newerRegister } from "../log/register.ts";
 import type {
   Appended,
@@ -23,7 +23,7 @@ import type {
   Split,
   SplitOff,
   StoredRegister,
-  VerifiedRun,
+  VerifiedBatch,
 } from "../log/store.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
 import { beginningWith, partOf } from "./key.ts";
@@ -38,11 +38,11 @@ import {
   isWhole,
   joined,
   newSegment,
-  packRun,
+  packBatch,
   type Segment,
   segmentLimits,
   segmentHashes,
-  type StoredRun,
+  type StoredBatch,
 } from "./log-segments.ts";
 import {
   baseOf,
@@ -88,10 +88,10 @@ export class DeviceLog implements LogStore, RepairableStore {
     });
   }
 
-  async append(space: SpaceTag, runs: readonly VerifiedRun[]): Promise<readonly Appended[]> {
-    if (runs.length === 0) return [];
+  async append(space: SpaceTag, batches: readonly VerifiedBatch[]): Promise<readonly Appended[]> {
+    if (batches.length === 0) return [];
     return this.#kv.write(appendingStores, "strict", (tx) =>
-      appendRuns(tx, this.#suite, space, runs, this.tails),
+      appendBatches(tx, this.#suite, space, batches, this.tails),
     );
   }
 
@@ -118,16 +118,16 @@ export class DeviceLog implements LogStore, RepairableStore {
     replica: ReplicaId,
     first: number,
     bytesMax: number,
-  ): Promise<Run | undefined> {
+  ): Promise<Batch | undefined> {
     return this.#kv.read([stores.heads, stores.segments], async (tx) => {
       const head = await headRow(tx, space, replica);
       if (head === undefined || first < head.from || first > head.to) return undefined;
-      const collector = new RunCollector(first, bytesMax);
+      const collector = new BatchCollector(first, bytesMax);
       const log = { tx, suite: this.#suite, space, replica, head };
       try {
-        for await (const { runs } of segmentsFrom(log, first, head.to)) {
-          for (const run of runs)
-            if (!collector.take(run)) return collector.run(replica, head.branch);
+        for await (const { batches } of segmentsFrom(log, first, head.to)) {
+          for (const batch of batches)
+            if (!collector.take(batch)) return collector.run(replica, head.branch);
         }
       } catch (error) {
         // Entries before the corruption are still valid.
@@ -171,9 +171,9 @@ export class DeviceLog implements LogStore, RepairableStore {
     });
   }
 
-  async repair(space: SpaceTag, run: VerifiedRun): Promise<Repaired> {
+  async repair(space: SpaceTag, batch: VerifiedBatch): Promise<Repaired> {
     return this.#kv.write([stores.heads, stores.segments], "strict", (tx) =>
-      repairLog(tx, this.#suite, space, run),
+      repairLog(tx, this.#suite, space, batch),
     );
   }
 
@@ -257,14 +257,14 @@ export const readSessionNonce = async (
   (await tx.get(stores.sessions, [space, replica, seq])) as Uint8Array | undefined;
 
 /** Appends inside a transaction over `appendingStores`, by the rules of `LogStore.append`. */
-export async function appendRuns(
+export async function appendBatches(
   tx: Writing,
   suite: VerifyingSuite,
   space: SpaceTag,
-  runs: readonly VerifiedRun[],
+  batches: readonly VerifiedBatch[],
   tails?: WrittenTails,
 ): Promise<Appended[]> {
-  const replicas = [...new Set(runs.map(({ replica }) => replica))];
+  const replicas = [...new Set(batches.map(({ replica }) => replica))];
   const appenders = await Promise.all(
     replicas.map(async (replica) => {
       const log = await LogAppender.load(tx, suite, space, replica, tails?.get(replica));
@@ -273,10 +273,10 @@ export async function appendRuns(
   );
   const logs = new Map(appenders);
   const outcomes: Appended[] = [];
-  for (const run of runs) {
-    const log = logs.get(run.replica);
-    if (log === undefined) throw new Error(`log ${run.replica} was not loaded`);
-    outcomes.push(await log.append(run));
+  for (const batch of batches) {
+    const log = logs.get(batch.replica);
+    if (log === undefined) throw new Error(`log ${batch.replica} was not loaded`);
+    outcomes.push(await log.append(batch));
   }
   for (const [replica, log] of logs) {
     const tail = log.flush();
@@ -294,14 +294,14 @@ export async function putForkProof<Off extends SplitOff>(
   off: Off,
 ): Promise<Off> {
   if (proof === undefined) return off;
-  const [kept] = await appendRuns(tx, suite, space, [proof]);
+  const [kept] = await appendBatches(tx, suite, space, [proof]);
   return kept?.kind === "held" ? { ...off, proven: kept.head } : off;
 }
 
 /** The fields of a head row that appending never changes. */
 function baseAndBranch(
   head: HeadRow | undefined,
-  { first, previous, branch }: VerifiedRun,
+  { first, previous, branch }: VerifiedBatch,
 ): Pick<HeadRow, "base" | "branch"> {
   if (head !== undefined)
     return { ...(head.base && { base: head.base }), ...ifBranch(head.branch) };
@@ -345,7 +345,7 @@ class LogAppender {
     // A full tail takes no more entries, so skip the cost of reading and checking it.
     const isOpen = head && !isFull(head.tail, head.to);
     const row = isOpen ? await segmentRow(tx, space, replica, head.tail) : undefined;
-    const tail = row && row.ends.length < segmentLimits.reopenedRunsMax ? row : undefined;
+    const tail = row && row.ends.length < segmentLimits.redecryptedBatchesMax ? row : undefined;
     // Entries added to a corrupted or partly repaired tail would be unreadable too.
     const known = tail && written && isSameSegment(tail, written) ? written : undefined;
     const isIntact = tail !== undefined && (known !== undefined || isWhole(suite, tail));
@@ -353,19 +353,19 @@ class LogAppender {
     return new LogAppender(tx, suite, space, replica, head, whole);
   }
 
-  async append(run: VerifiedRun): Promise<Appended> {
-    const to = this.#head?.to ?? beginsAfter(run);
-    if (run.first > to + 1) return { kind: "gap", to };
+  async append(batch: VerifiedBatch): Promise<Appended> {
+    const to = this.#head?.to ?? beginsAfter(batch);
+    if (batch.first > to + 1) return { kind: "gap", to };
     if (this.#head === undefined) {
-      if (to === 0 && !equalBytes(run.previous, zeroHash)) {
-        throw new Error(`a first run, from seq ${run.first}, has a previous hash`);
+      if (to === 0 && !equalBytes(batch.previous, zeroHash)) {
+        throw new Error(`a first batch, from seq ${batch.first}, has a previous hash`);
       }
-    } else if (!(await this.#continuedBy(run, this.#head))) {
+    } else if (!(await this.#continuedBy(batch, this.#head))) {
       return { kind: "fork", head: headOf(this.#replica, this.#head) };
     }
-    const news = lastSeq(run) > to;
-    if (news) this.#add(run, to);
-    if (this.#head === undefined) throw new Error("the run has no entries");
+    const news = lastSeq(batch) > to;
+    if (news) this.#add(batch, to);
+    if (this.#head === undefined) throw new Error("the batch has no entries");
     return { kind: "held", head: headOf(this.#replica, this.#head), news };
   }
 
@@ -377,11 +377,11 @@ class LogAppender {
     return this.#tail;
   }
 
-  /** Compares the newest entry that the log and the run share. Its hash covers earlier ones. */
-  async #continuedBy(run: VerifiedRun, head: HeadRow): Promise<boolean> {
-    const common = Math.min(head.to, lastSeq(run));
-    const theirs = common < run.first ? run.previous : run.hashes[common - run.first];
-    if (theirs === undefined) throw new Error(`the run lacks the hash of seq ${common}`);
+  /** Compares the newest entry that the log and the batch share. Its hash covers earlier ones. */
+  async #continuedBy(batch: VerifiedBatch, head: HeadRow): Promise<boolean> {
+    const common = Math.min(head.to, lastSeq(batch));
+    const theirs = common < batch.first ? batch.previous : batch.hashes[common - batch.first];
+    if (theirs === undefined) throw new Error(`the batch lacks the hash of seq ${common}`);
     // Entries below the base cannot be compared, and are not needed.
     if (common < head.from - 1) return true;
     return equalBytes(theirs, await this.#hashAt(common, head));
@@ -395,28 +395,28 @@ class LogAppender {
     return hashAt({ ...log, head }, seq);
   }
 
-  /** Appends the entries of `run` after `to`. */
-  #add(run: VerifiedRun, to: number): void {
+  /** Appends the entries of `batch` after `to`. */
+  #add(batch: VerifiedBatch, to: number): void {
     const first = to + 1;
-    const entries = run.entries.slice(first - run.first);
-    const last = lastSeq(run);
-    const hash = run.hashes[run.hashes.length - 1];
-    if (hash === undefined) throw new Error("the run has no hashes");
-    const group = packRun({ first, entries, signature: run.signature });
+    const entries = batch.entries.slice(first - batch.first);
+    const last = lastSeq(batch);
+    const hash = batch.hashes[batch.hashes.length - 1];
+    if (hash === undefined) throw new Error("the batch has no hashes");
+    const group = packBatch({ first, entries, signature: batch.signature });
     const head = this.#head;
     const tail = this.#tail;
     const joins = head !== undefined && tail && hasRoom(head.tail, tail, group.length);
     if (head && tail && !joins && this.#changed) this.#putTail(head.tail, tail);
     this.#tail = joins
       ? joined(this.#suite, tail, group, last)
-      : newSegment(this.#suite, head?.hash ?? run.previous, group, last);
+      : newSegment(this.#suite, head?.hash ?? batch.previous, group, last);
     this.#head = {
-      publicKey: head?.publicKey ?? run.publicKey,
+      publicKey: head?.publicKey ?? batch.publicKey,
       from: head?.from ?? first,
       to: last,
       hash,
       tail: joins ? head.tail : first,
-      ...baseAndBranch(head, run),
+      ...baseAndBranch(head, batch),
     };
     this.#changed = true;
     this.#putSessions(first, entries);
@@ -434,8 +434,8 @@ class LogAppender {
   }
 }
 
-/** Collects stored runs into one that ends at a signed head and stays within the limits. */
-class RunCollector {
+/** Collects stored batches into one that ends at a signed head and stays within the limits. */
+class BatchCollector {
   readonly #first: number;
   readonly #bytesMax: number;
   readonly #entries: Entry[] = [];
@@ -451,22 +451,23 @@ class RunCollector {
     return this.#signature === undefined;
   }
 
-  /** Returns false if `run` does not fit. The first run is always accepted. */
-  take(run: StoredRun): boolean {
+  /** Returns false if `batch` does not fit. The first batch is always accepted. */
+  take(batch: StoredBatch): boolean {
     const next = this.#first + this.#entries.length;
-    const entries = run.entries.slice(Math.max(0, next - run.first));
+    const entries = batch.entries.slice(Math.max(0, next - batch.first));
     if (entries.length === 0) return true;
     const bytes = bodyBytes({ entries });
     const tooMuch =
-      this.#bytes + bytes > this.#bytesMax || this.#entries.length + entries.length > runEntriesMax;
+      this.#bytes + bytes > this.#bytesMax ||
+      this.#entries.length + entries.length > batchEntriesMax;
     if (tooMuch && this.#signature !== undefined) return false;
     this.#entries.push(...entries);
     this.#bytes += bytes;
-    this.#signature = run.signature;
+    this.#signature = batch.signature;
     return true;
   }
 
-  run(replica: ReplicaId, branch: Branch | undefined): Run {
+  run(replica: ReplicaId, branch: Branch | undefined): Batch {
     if (this.#signature === undefined) throw new Error(`no head at or after seq ${this.#first}`);
     const [first, entries, signature] = [this.#first, this.#entries, this.#signature];
     return { replica, first, entries, signature, ...ifBranch(branch) };

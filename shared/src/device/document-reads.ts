@@ -5,8 +5,8 @@ import type { Kv } from "./kv.ts";
 import {
   type KeptOperation,
   operationsOf,
-  type ParkedOperation,
-  parkedOperations,
+  type DeferredOperation,
+  deferredOperations,
 } from "./operation-rows.ts";
 import { allPending, type PendingPart } from "./snapshot/pending-rows.ts";
 import { stores } from "./stores.ts";
@@ -71,8 +71,8 @@ export class DocumentReads {
   }
 
   /** The operations of kinds that this version does not know. */
-  async parked(space: SpaceTag): Promise<readonly ParkedOperation[]> {
-    return this.#kv.read([stores.parked], (tx) => parkedOperations(tx, space));
+  async deferred(space: SpaceTag): Promise<readonly DeferredOperation[]> {
+    return this.#kv.read([stores.deferred], (tx) => deferredOperations(tx, space));
   }
 
   /** The last wall-clock time, in ms, that each replica reported. */

@@ -23,10 +23,10 @@ import { canonicalDigest } from "./snapshot/manifest.ts";
 import {
   Checkpointer,
   openAll,
-  SealedHistory,
+  EncryptedHistory,
   suite,
   writers,
-} from "./snapshot/sealed-history.contract.ts";
+} from "./snapshot/encrypted-history.contract.ts";
 import type { Operation } from "./store.ts";
 import { deviceStores } from "./stores.ts";
 
@@ -39,7 +39,7 @@ function written(...inChannel: Operation[]) {
 }
 
 async function appSnapshot(...inChannel: Operation[]) {
-  const history = await SealedHistory.of(written(...inChannel));
+  const history = await EncryptedHistory.of(written(...inChannel));
   const app = new Checkpointer(history);
   const manifest = await app.reach(history.vector);
   const given = await openAll(app, manifest);
@@ -56,13 +56,13 @@ it("a client without chat support stores note updates, and sets messages aside u
   const reads = new DocumentReads(kv);
   const { updates } = await reads.document(space, documents.note);
   expect(updates.map(({ payload }) => textOfUpdate(payload))).toEqual(["edit"]);
-  expect(await reads.parked(space)).toMatchObject([post("hello")]);
+  expect(await reads.deferred(space)).toMatchObject([post("hello")]);
 
-  await appStore(kv, suite).replayParked(space, epoch);
+  await appStore(kv, suite).replayDeferred(space, epoch);
   expect(await allMessages(new ReadModels(kv), documents.channel)).toMatchObject([
     { text: "hello" },
   ]);
-  expect(await reads.parked(space)).toEqual([]);
+  expect(await reads.deferred(space)).toEqual([]);
 });
 
 it("a client without chat support builds the same snapshot of notes and unknown operations as the full app", async () => {

@@ -1,6 +1,6 @@
 /** Reads a device's stored files. Every space serves them to peers, whereas file-store.ts can load later. */
-import { nameOfObject } from "../crypto/sealed-object.ts";
-import type { ObjectRef } from "../crypto/sealed-object.ts";
+import { nameOfObject } from "../crypto/encrypted-object.ts";
+import type { ObjectRef } from "../crypto/encrypted-object.ts";
 import type { BlobId, SpaceTag } from "../id/id.ts";
 import type { BlobShelf } from "../sync/blob-requests.ts";
 import type { Kv } from "./kv.ts";
@@ -30,16 +30,16 @@ export class FileReads {
     this.#space = space;
   }
 
-  piece(id: BlobId): Promise<Uint8Array | undefined> {
-    return this.#kv.read([stores.pieces], async (tx) => {
-      return (await tx.get(stores.pieces, [this.#space, id])) as Uint8Array | undefined;
+  chunk(id: BlobId): Promise<Uint8Array | undefined> {
+    return this.#kv.read([stores.chunks], async (tx) => {
+      return (await tx.get(stores.chunks, [this.#space, id])) as Uint8Array | undefined;
     });
   }
 
   /** Given all chunks of one file, returns none if the file is complete here, and otherwise all. */
-  async lacking(pieces: readonly BlobId[]): Promise<readonly BlobId[]> {
-    if (pieces.length === 0) return [];
-    return isWhole(await this.kept(nameOfObject({ chunks: pieces }))) ? [] : pieces;
+  async lacking(chunks: readonly BlobId[]): Promise<readonly BlobId[]> {
+    if (chunks.length === 0) return [];
+    return isWhole(await this.kept(nameOfObject({ chunks: chunks }))) ? [] : chunks;
   }
 
   async kept(name: BlobId): Promise<StoredFile | undefined> {
@@ -54,14 +54,14 @@ export class FileReads {
 export const withFileChunks = (
   snapshots: BlobShelf,
   files: FileReads,
-  onChunkRequested: (piece: BlobId) => void,
+  onChunkRequested: (chunk: BlobId) => void,
 ): BlobShelf => ({
   put: (bytes) => snapshots.put(bytes),
   get: async (blob) => {
     const held = await snapshots.get(blob);
     if (held !== undefined) return held;
     onChunkRequested(blob);
-    return files.piece(blob);
+    return files.chunk(blob);
   },
   keep: (blobs) => files.lacking(blobs),
 });

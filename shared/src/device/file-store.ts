@@ -1,12 +1,12 @@
 /**
- * Stores attached files on a device as encrypted chunks ("pieces"), in their wire form. This lets a
+ * Stores attached files on a device as encrypted chunks, in their wire form. This lets a
  * partial download resume, and lets the device serve chunks to other devices or to a relay that
  * lost them.
  *
  * Invariant: chunks are stored in order, so the device always has a prefix of a file.
  */
-import { nameOfObject } from "../crypto/sealed-object.ts";
-import type { Blob, ObjectRef } from "../crypto/sealed-object.ts";
+import { nameOfObject } from "../crypto/encrypted-object.ts";
+import type { Blob, ObjectRef } from "../crypto/encrypted-object.ts";
 import type { BlobId, SpaceTag } from "../id/id.ts";
 import { beginningWith, partOf } from "./key.ts";
 import type { Kv } from "./kv.ts";
@@ -29,9 +29,9 @@ export class DeviceFileStore extends FileReads {
   }
 
   /** Stores a file's next chunks in order. Durability is relaxed, as they can be fetched again. */
-  async put(pieces: readonly Blob[]): Promise<void> {
-    await this.#kv.write([stores.pieces], "relaxed", async (tx) => {
-      for (const { id, bytes } of pieces) tx.put(stores.pieces, [this.#space, id], bytes);
+  async put(fileChunks: readonly Blob[]): Promise<void> {
+    await this.#kv.write([stores.chunks], "relaxed", async (tx) => {
+      for (const { id, bytes } of fileChunks) tx.put(stores.chunks, [this.#space, id], bytes);
     });
   }
 
@@ -39,19 +39,19 @@ export class DeviceFileStore extends FileReads {
    * Stores the next `chunksPerPart` chunks of a file that is being attached. Each part has its own row
    * until the file is complete, so an abandoned file is cleaned up like any unsent attachment.
    */
-  async putPart(pieces: readonly Blob[], atMs: number): Promise<void> {
-    const chunks = pieces.map(({ id }) => id);
+  async putPart(fileChunks: readonly Blob[], atMs: number): Promise<void> {
+    const chunks = fileChunks.map(({ id }) => id);
     const part: StoredFile = { object: { ...emptyObject, chunks }, as: "chosen", atMs };
-    await this.#kv.write([stores.keptFiles, stores.pieces], "relaxed", async (tx) => {
-      for (const { id, bytes } of pieces) tx.put(stores.pieces, [this.#space, id], bytes);
+    await this.#kv.write([stores.keptFiles, stores.chunks], "relaxed", async (tx) => {
+      for (const { id, bytes } of fileChunks) tx.put(stores.chunks, [this.#space, id], bytes);
       tx.put(stores.keptFiles, [this.#space, nameOfObject(part.object)], part);
     });
   }
 
   /** Stores an attached file's last chunks and replaces its part rows, with strict durability. */
   async keepChosen(object: ObjectRef, last: readonly Blob[], atMs: number): Promise<void> {
-    await this.#kv.write([stores.keptFiles, stores.pieces], "strict", async (tx) => {
-      for (const { id, bytes } of last) tx.put(stores.pieces, [this.#space, id], bytes);
+    await this.#kv.write([stores.keptFiles, stores.chunks], "strict", async (tx) => {
+      for (const { id, bytes } of last) tx.put(stores.chunks, [this.#space, id], bytes);
       for (const part of partsOf(object)) {
         tx.delete(stores.keptFiles, [this.#space, nameOfObject(part)]);
       }
@@ -70,10 +70,10 @@ export class DeviceFileStore extends FileReads {
    * here only as part of another file.
    * @param known the count from an earlier call.
    */
-  async heldPieces({ chunks }: Pick<ObjectRef, "chunks">, known: number): Promise<number> {
+  async heldChunks({ chunks }: Pick<ObjectRef, "chunks">, known: number): Promise<number> {
     let held = known;
     for (const id of chunks.slice(known)) {
-      if ((await this.piece(id)) === undefined) break;
+      if ((await this.chunk(id)) === undefined) break;
       held++;
     }
     return held;
@@ -83,11 +83,11 @@ export class DeviceFileStore extends FileReads {
    * Deletes a missing or corrupted chunk and marks the file for download. Its other chunks are
    * kept, because other files may share them.
    */
-  async spoilt(object: ObjectRef, piece: BlobId, atMs: number): Promise<void> {
+  async spoilt(object: ObjectRef, chunk: BlobId, atMs: number): Promise<void> {
     const name = [this.#space, nameOfObject(object)];
-    const scope = [stores.keptFiles, stores.outgoing, stores.pieces];
+    const scope = [stores.keptFiles, stores.outgoing, stores.chunks];
     await this.#kv.write(scope, "relaxed", async (tx) => {
-      tx.delete(stores.pieces, [this.#space, piece]);
+      tx.delete(stores.chunks, [this.#space, chunk]);
       tx.delete(stores.outgoing, name);
       if ((await tx.get(stores.keptFiles, name)) === undefined) return;
       tx.put(stores.keptFiles, name, { object, as: "coming", atMs } satisfies StoredFile);
@@ -180,14 +180,14 @@ export class DeviceFileStore extends FileReads {
   ): Promise<void> {
     if (chunks.length === 0) return;
     const name = nameOfObject({ chunks });
-    const scope = [stores.keptFiles, stores.outgoing, stores.pieces];
+    const scope = [stores.keptFiles, stores.outgoing, stores.chunks];
     await this.#kv.write(scope, "relaxed", async (tx) => {
       const kept = (await tx.get(stores.keptFiles, [this.#space, name])) as StoredFile | undefined;
       if (only !== undefined && kept?.as !== only) return;
       tx.delete(stores.keptFiles, [this.#space, name]);
       tx.delete(stores.outgoing, [this.#space, name]);
       for (const id of chunks)
-        if (others?.has(id) !== true) tx.delete(stores.pieces, [this.#space, id]);
+        if (others?.has(id) !== true) tx.delete(stores.chunks, [this.#space, id]);
     });
   }
 
@@ -196,7 +196,7 @@ export class DeviceFileStore extends FileReads {
    * upload, and returns their names. Chunks that a remaining file shares are kept.
    */
   async dropSent(isSelected: (file: StoredFile) => boolean): Promise<BlobId[]> {
-    const scope = [stores.keptFiles, stores.outgoing, stores.pieces];
+    const scope = [stores.keptFiles, stores.outgoing, stores.chunks];
     return this.#kv.write(scope, "relaxed", async (tx) => {
       const [rows, outgoing] = await Promise.all([
         tx.range(stores.keptFiles, beginningWith(this.#space)),
@@ -214,7 +214,7 @@ export class DeviceFileStore extends FileReads {
       for (const { object } of going) {
         tx.delete(stores.keptFiles, [this.#space, nameOfObject(object)]);
         for (const id of object.chunks)
-          if (!shared.has(id)) tx.delete(stores.pieces, [this.#space, id]);
+          if (!shared.has(id)) tx.delete(stores.chunks, [this.#space, id]);
       }
       return going.map(({ object }) => nameOfObject(object));
     });

@@ -1,7 +1,7 @@
 import { expect, it, vi } from "vitest";
 import type { Clock } from "../env.ts";
 import { nobleSuite } from "../crypto/noble-suite.contract.ts";
-import { sealObject } from "../crypto/object-cipher.ts";
+import { encryptObject } from "../crypto/object-cipher.ts";
 import { blobId, spaceTag } from "../id/id.ts";
 import type { BlobAnswer, BlobRequest } from "../sync/blob-requests.ts";
 import { DeviceFileStore } from "./file-store.ts";
@@ -44,7 +44,7 @@ function open(
 }
 
 it("downloads a picture that is still being uploaded soon after the relay has it", async () => {
-  const { ref, blobs } = await sealObject(suite, random.bytes(32), random.bytes(1_000));
+  const { ref, blobs } = await encryptObject(suite, random.bytes(32), random.bytes(1_000));
   const bytes = blobs[0]?.bytes ?? new Uint8Array();
   let nowMs = 0;
   const relayHasItMs = 3_000;
@@ -82,7 +82,7 @@ const standing = (transfers: FileTransfers) => [...transfers.facts.values()][0]?
 const soon = { interval: 1 };
 
 it("keeps a failure reason during automatic retries, and clears it for a manual retry", async () => {
-  const { ref } = await sealObject(suite, random.bytes(32), random.bytes(10));
+  const { ref } = await encryptObject(suite, random.bytes(32), random.bytes(10));
   let nowMs = 0;
   const questions: ((answer: BlobAnswer) => void)[] = [];
   const { transfers } = open(
@@ -112,20 +112,20 @@ it.each([
 ] as const)(
   "does not report a connection problem while a %s connection exists (status: %s)",
   async (mode, stands) => {
-    const { ref } = await sealObject(suite, random.bytes(32), random.bytes(10));
+    const { ref } = await encryptObject(suite, random.bytes(32), random.bytes(10));
     const lacking = { type: "lacking", blobs: ref.chunks } as const;
     const { transfers, shelf } = open({ now: () => 0 }, async () => lacking, mode);
-    shelf.piece = () => Promise.reject(new KvFailure("closed", "it is gone"));
+    shelf.chunk = () => Promise.reject(new KvFailure("closed", "it is gone"));
     transfers.bringAgain(ref);
     await vi.waitFor(() => expect(standing(transfers)).toBe(stands), soon);
   },
 );
 
 it("a failed download that waits behind other downloads sets no retry timer, and its error is cleared on reconnecting", async () => {
-  const sealed = [40, 10, 20, 30].map((size) =>
-    sealObject(suite, random.bytes(32), random.bytes(size)),
+  const encrypted = [40, 10, 20, 30].map((size) =>
+    encryptObject(suite, random.bytes(32), random.bytes(size)),
   );
-  const [first, ...others] = (await Promise.all(sealed)).map(({ ref }) => ref);
+  const [first, ...others] = (await Promise.all(encrypted)).map(({ ref }) => ref);
   if (first === undefined) throw new Error("no file");
   let nowMs = 0;
   const { transfers } = open({ now: () => nowMs }, async (request) =>
@@ -147,7 +147,7 @@ it("a failed download that waits behind other downloads sets no retry timer, and
 });
 
 it("reports a disk error if the disk fails for one of many chunks", async () => {
-  const { ref, blobs } = await sealObject(suite, random.bytes(32), new Uint8Array(1_000_000));
+  const { ref, blobs } = await encryptObject(suite, random.bytes(32), new Uint8Array(1_000_000));
   const answers: (() => void)[] = [];
   const { transfers, shelf } = open({ now: () => 0 }, async (request) => {
     if (request.type === "keep") return { type: "lacking", blobs: ref.chunks };
@@ -155,9 +155,9 @@ it("reports a disk error if the disk fails for one of many chunks", async () => 
     return { type: "kept", code: 0 };
   });
   await shelf.put(blobs);
-  const piece = shelf.piece.bind(shelf);
-  shelf.piece = (id) =>
-    id === ref.chunks[0] ? Promise.reject(new KvFailure("failed", "")) : piece(id);
+  const chunk = shelf.chunk.bind(shelf);
+  shelf.chunk = (id) =>
+    id === ref.chunks[0] ? Promise.reject(new KvFailure("failed", "")) : chunk(id);
   transfers.bringAgain(ref);
   await vi.waitFor(() => expect(answers).toHaveLength(3), soon);
   for (const answer of answers) answer();

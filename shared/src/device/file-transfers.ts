@@ -1,14 +1,14 @@
 /**
  * Runs file transfers in the leader tab: uploads to a relay, and downloads from a relay or another
- * device. Files move a few chunks ("pieces") at a time. Any interrupted transfer resumes: an upload
+ * device. Files move a few chunks at a time. Any interrupted transfer resumes: an upload
  * asks the relay which chunks it lacks, and a download skips the stored ones.
  *
  *     waiting ──due──▶ running ──complete──▶ removed
  *        ▲               │
  *        └───failed──────┘   retried on a new connection, on request, or after a backoff
  */
-import { nameOfObject } from "../crypto/sealed-object.ts";
-import type { ObjectRef } from "../crypto/sealed-object.ts";
+import { nameOfObject } from "../crypto/encrypted-object.ts";
+import type { ObjectRef } from "../crypto/encrypted-object.ts";
 import type { Suite } from "../crypto/suite.ts";
 import type { Clock } from "../env.ts";
 import type { BlobId } from "../id/id.ts";
@@ -70,7 +70,7 @@ export interface FileTransfersOptions {
 interface Job {
   readonly object: ObjectRef;
   readonly way: Transfer["way"];
-  pieces: number;
+  chunks: number;
   /** Consecutive failures since a peer last connected. */
   failures: number;
   stands: StallReason | undefined;
@@ -116,7 +116,7 @@ export class FileTransfers {
   /** The status of the newest transfers. It is limited because every change is sent to all tabs. */
   get facts(): ReadonlyMap<BlobId, Transfer> {
     const facts = new Map<BlobId, Transfer>();
-    for (const { object, way, pieces, stands } of [...this.#jobs.values()].slice(
+    for (const { object, way, chunks: fileChunks, stands } of [...this.#jobs.values()].slice(
       -reportedTransfersMax,
     )) {
       const { size, chunks } = object;
@@ -124,7 +124,7 @@ export class FileTransfers {
         way,
         size,
         stands,
-        bytes: Math.floor((size * pieces) / chunks.length),
+        bytes: Math.floor((size * fileChunks) / chunks.length),
       });
     }
     return facts;
@@ -185,10 +185,10 @@ export class FileTransfers {
    * Called when a chunk was served to another device. After a file's last chunk, it soon checks
    * whether that device has a full copy.
    */
-  lent(piece: BlobId): void {
+  lent(chunk: BlobId): void {
     const { clock, onChanged } = this.#options;
     for (const job of this.#jobs.values()) {
-      if (job.way !== "out" || job.isShared || job.object.chunks.at(-1) !== piece) continue;
+      if (job.way !== "out" || job.isShared || job.object.chunks.at(-1) !== chunk) continue;
       job.againAtMs = Math.min(job.againAtMs, clock.now() + peerStoreDelayMs);
       onChanged();
     }
@@ -235,7 +235,7 @@ export class FileTransfers {
       if (!known.isMoving) known.againAtMs = Number.NEGATIVE_INFINITY;
     } else {
       const againAtMs = Number.NEGATIVE_INFINITY;
-      const fresh = { pieces: 0, failures: 0, stands: undefined, source: undefined, againAtMs };
+      const fresh = { chunks: 0, failures: 0, stands: undefined, source: undefined, againAtMs };
       const still = { isMoving: false, isLeft: false, isShared: false };
       this.#jobs.set(key, { object, way, isPrefetch, ...fresh, ...still });
       this.#options.onChanged();
@@ -332,7 +332,7 @@ export class FileTransfers {
           lacking.length = 0;
           return stands;
         }
-        this.#setProgress(job, job.pieces + 1);
+        this.#setProgress(job, job.chunks + 1);
       }
       return undefined;
     };
@@ -348,7 +348,7 @@ export class FileTransfers {
 
   async #uploadChunk(relay: TransferPeer, id: BlobId): Promise<StallReason | undefined> {
     const { shelf, suite } = this.#options;
-    const bytes = await shelf.piece(id);
+    const bytes = await shelf.chunk(id);
     if (bytes === undefined || (await fileChunkIdOf(suite, bytes)) !== id) return "damaged";
     const reply = await relay.askForBlob({ type: "blob", bytes });
     if (reply.type !== "kept") return "offline";
@@ -362,10 +362,10 @@ export class FileTransfers {
     const { shelf, clock } = this.#options;
     const { object } = job;
     const { chunks } = object;
-    this.#setProgress(job, await shelf.heldPieces(object, job.pieces));
-    if (job.pieces === 0) await shelf.keep({ object, as: "coming", atMs: clock.now() });
-    while (job.pieces < chunks.length && !job.isLeft) {
-      const next = chunks.slice(job.pieces, job.pieces + concurrentChunksMax);
+    this.#setProgress(job, await shelf.heldChunks(object, job.chunks));
+    if (job.chunks === 0) await shelf.keep({ object, as: "coming", atMs: clock.now() });
+    while (job.chunks < chunks.length && !job.isLeft) {
+      const next = chunks.slice(job.chunks, job.chunks + concurrentChunksMax);
       const fetched = await Promise.all(
         next.map(async (id) => ({ id, bytes: await this.#fetchChunk(job, id) })),
       );
@@ -377,7 +377,7 @@ export class FileTransfers {
       // The message may have been deleted meanwhile, along with the stored chunks.
       if (job.isLeft) return "offline";
       if (received.length > 0) await shelf.put(received);
-      this.#setProgress(job, job.pieces + received.length);
+      this.#setProgress(job, job.chunks + received.length);
       if (received.length < next.length) return this.#peers().length === 0 ? "offline" : "nowhere";
     }
     if (job.isLeft) return "offline";
@@ -400,10 +400,10 @@ export class FileTransfers {
     return undefined;
   }
 
-  #setProgress(job: Job, pieces: number): void {
+  #setProgress(job: Job, fileChunks: number): void {
     // An automatic retry clears the stall reason only on progress, so the UI does not flicker.
-    if (pieces > job.pieces || job.failures === 0) job.stands = undefined;
-    job.pieces = pieces;
+    if (fileChunks > job.chunks || job.failures === 0) job.stands = undefined;
+    job.chunks = fileChunks;
     if (!job.isLeft) this.#options.onChanged();
   }
 }

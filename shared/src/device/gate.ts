@@ -3,7 +3,7 @@
  * delivered. The replica calls this interface, and `space/membership.ts` implements it.
  */
 import type { ReplicaId } from "../id/id.ts";
-import type { OpenedEntry } from "./delivery.ts";
+import type { DecryptedEntry } from "./delivery.ts";
 import type { KeptOperation } from "./operation-rows.ts";
 
 /**
@@ -32,13 +32,13 @@ export interface Gate {
   ): void;
   /** The result changes with the membership. See snapshot/rewind.ts for delivered entries. */
   passes(
-    entry: Pick<OpenedEntry, "replica" | "seq"> & Partial<Pick<OpenedEntry, "plain">>,
+    entry: Pick<DecryptedEntry, "replica" | "seq"> & Partial<Pick<DecryptedEntry, "plain">>,
   ): Passage;
   /**
    * Verifies and records the membership operations in decrypted entries. They take effect now,
    * before the entries are applied. The membership record is a set, so order does not matter.
    */
-  examine(entries: readonly OpenedEntry[]): Promise<void>;
+  examine(entries: readonly DecryptedEntry[]): Promise<void>;
   /** Like `examine`, for the membership operations of a snapshot that may still be rejected. */
   restore(operations: readonly Omit<KeptOperation, "appliedAtMs">[]): Promise<void>;
 }

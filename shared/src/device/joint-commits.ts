@@ -11,11 +11,11 @@
  */
 import type { DocumentId, ReplicaId, SpaceTag } from "../id/id.ts";
 import { clockKind } from "../log/plain.ts";
-import { type Appended, isSameHead, type VerifiedRun } from "../log/store.ts";
+import { type Appended, isSameHead, type VerifiedBatch } from "../log/store.ts";
 import type { Holdings } from "../sync/holdings.ts";
 import { type DeliveredEntry, readyOf } from "./delivery.ts";
 import { KvFailure } from "./kv.ts";
-import type { LogOpener } from "./log-opener.ts";
+import type { LogDecryptor } from "./log-decryptor.ts";
 import { updateKind } from "./placement.ts";
 import type {
   Application,
@@ -40,7 +40,7 @@ export interface JointCommitsOptions {
   readonly leaderEpoch: number;
   readonly membership: DocumentId;
   readonly holdings: Holdings;
-  readonly opener: () => LogOpener;
+  readonly decryptor: () => LogDecryptor;
   readonly applied: () => AppliedState;
   /** Resolves when the running commit to the read models has ended. Undefined if there is none. */
   readonly untilCommitted: () => Promise<void> | undefined;
@@ -80,15 +80,15 @@ export class JointCommits implements OwnAppends {
   }
 
   /** Appends received runs. */
-  async append(runs: readonly VerifiedRun[]): Promise<readonly Appended[]> {
+  async append(batches: readonly VerifiedBatch[]): Promise<readonly Appended[]> {
     const { store, tag, onShown } = this.#options;
-    const plan = this.#mayPlan(runs) ? await this.#plan(runs, false) : undefined;
+    const plan = this.#mayPlan(batches) ? await this.#plan(batches, false) : undefined;
     if (this.#isClosed) return [];
-    if (plan === undefined) return store.append(tag, runs);
+    if (plan === undefined) return store.append(tag, batches);
     const { step } = plan;
     const showsEdits = step.entries.some(isEdit);
     if (showsEdits) this.#beginAttempt();
-    let appending = store.appendAndApply(tag, runs, step);
+    let appending = store.appendAndApply(tag, batches, step);
     onShown(step.entries);
     for (;;) {
       try {
@@ -101,7 +101,7 @@ export class JointCommits implements OwnAppends {
           throw error;
         }
         await this.#untilRetry(error);
-        appending = store.appendAndApply(tag, runs, step);
+        appending = store.appendAndApply(tag, batches, step);
       }
     }
   }
@@ -120,16 +120,16 @@ export class JointCommits implements OwnAppends {
   async appendOwn(
     space: SpaceTag,
     base: WriterBase,
-    runs: readonly VerifiedRun[],
+    batches: readonly VerifiedBatch[],
     lamport: number,
     named: ReadonlyMap<ReplicaId, number>,
   ): Promise<OwnAppend> {
-    const plan = this.#mayPlan(runs) ? await this.#plan(runs, true) : undefined;
+    const plan = this.#mayPlan(batches) ? await this.#plan(batches, true) : undefined;
     let application: Application | undefined;
     this.#base = undefined;
     try {
       const { store } = this.#options;
-      const outcome = await store.appendOwn(space, base, runs, lamport, named, plan?.step);
+      const outcome = await store.appendOwn(space, base, batches, lamport, named, plan?.step);
       if (outcome.kind !== "appended") return outcome;
       application = outcome.application;
       if (!this.#isClosed) this.#base = { ...base, head: outcome.head, lamport, named };
@@ -141,12 +141,12 @@ export class JointCommits implements OwnAppends {
 
   /** Call when the exchange has learned of stored entries. */
   onHeld(): void {
-    const { holdings, opener, onBug } = this.#options;
+    const { holdings, decryptor, onBug } = this.#options;
     const plan = this.#committed;
     if (plan?.step.entries.every(({ replica, seq }) => holdings.to(replica) >= seq) !== true)
       return;
     this.#committed = undefined;
-    opener()
+    decryptor()
       .adopt(plan.delivered.map(({ entry }) => entry))
       .then(() => {
         if (plan.isOwn) this.#options.onShown(plan.step.entries);
@@ -175,37 +175,39 @@ export class JointCommits implements OwnAppends {
     this.#endAttempt();
   }
 
-  #mayPlan(runs: readonly VerifiedRun[]): boolean {
-    const opener = this.#options.opener();
+  #mayPlan(batches: readonly VerifiedBatch[]): boolean {
+    const decryptor = this.#options.decryptor();
     let entries = 0;
-    for (const run of runs) {
-      if (run.branch !== undefined || opener.hasBranches(run.replica)) return false;
-      entries += run.entries.length;
+    for (const batch of batches) {
+      if (batch.branch !== undefined || decryptor.hasBranches(batch.replica)) return false;
+      entries += batch.entries.length;
     }
     const isBusy = !this.#options.isFree() && this.#options.untilCommitted() === undefined;
     return entries <= entriesMax && !isBusy;
   }
 
-  /** Decrypts the runs, and reserves their application if all their entries can be delivered now. */
-  async #plan(runs: readonly VerifiedRun[], isOwn: boolean): Promise<Plan | undefined> {
+  /** Decrypts the batches, and reserves their application if all their entries can be delivered now. */
+  async #plan(batches: readonly VerifiedBatch[], isOwn: boolean): Promise<Plan | undefined> {
     const { clock, leaderEpoch, membership, applied, untilCommitted, isFree, reserve } =
       this.#options;
-    const peeking = runs.map((run) => this.#options.opener().peek(run));
-    const opened = (await Promise.all(peeking)).flat();
+    const peeking = batches.map((batch) => this.#options.decryptor().peek(batch));
+    const decrypted = (await Promise.all(peeking)).flat();
     // The database would make this commit wait for the running one anyway.
     await untilCommitted();
-    const changesMembers = opened.some(({ plain }) => plain?.document === membership);
+    const changesMembers = decrypted.some(({ plain }) => plain?.document === membership);
     // The writer does not announce an entry that only merges dependencies, so `onHeld` never follows.
-    const onlyMerges = opened.some(({ plain }) => plain?.operations.every(isClock) === true);
-    if (changesMembers || (isOwn && onlyMerges) || !isFree() || !this.#mayPlan(runs))
+    const onlyMerges = decrypted.some(({ plain }) => plain?.operations.every(isClock) === true);
+    if (changesMembers || (isOwn && onlyMerges) || !isFree() || !this.#mayPlan(batches))
       return undefined;
-    const { delivery } = this.#options.opener();
-    const delivered = [...Map.groupBy(opened, ({ replica }) => replica)].flatMap(([log, entries]) =>
-      delivery.waiting(log) > 0
-        ? []
-        : delivery.foresee(entries, (each) => delivery.appliedTo(each)),
+    const { delivery } = this.#options.decryptor();
+    const delivered = [...Map.groupBy(decrypted, ({ replica }) => replica)].flatMap(
+      ([log, entries]) =>
+        delivery.waiting(log) > 0
+          ? []
+          : delivery.foresee(entries, (each) => delivery.appliedTo(each)),
     );
-    if (delivered.length < runs.reduce((sum, run) => sum + run.entries.length, 0)) return undefined;
+    if (delivered.length < batches.reduce((sum, batch) => sum + batch.entries.length, 0))
+      return undefined;
     const step: ApplyStep = {
       leaderEpoch,
       before: applied(),
@@ -217,7 +219,7 @@ export class JointCommits implements OwnAppends {
 
   #settle(plan: Plan, outcome: Application | undefined): void {
     if (outcome !== "applied") return this.#end(plan.step, outcome);
-    this.#options.opener().delivery.takeForeseen(plan.delivered);
+    this.#options.decryptor().delivery.takeForeseen(plan.delivered);
     this.#committed = plan;
   }
 

@@ -52,7 +52,7 @@ export interface SpaceAccess {
   readonly replicaKey: SigningKey;
   readonly exchange: Exchange;
   /** A key request, sent to connected members if these keys no longer open the space. */
-  readonly plea?: Uint8Array;
+  readonly keyRequest?: Uint8Array;
   /** The keys were unsolicited and may be wrong. Too many failed first proofs end a connection. */
   readonly isUnasked?: boolean;
 }
@@ -85,7 +85,7 @@ export type Answer =
   | { readonly kind: "done" }
   | { readonly kind: "refused"; readonly code: Code; readonly detail: string };
 
-type RequestFrame = Extract<Frame, { type: "invite" | "uninvite" | "truncate" }>;
+type RequestFrame = Extract<Frame, { type: "invite" | "uninvite" | "command" }>;
 type WithoutNumbers<F> = F extends RequestFrame ? Omit<F, "space" | "request"> : never;
 /** A request that the relay confirms with `done`. The link adds the space and request numbers. */
 export type RelayRequest = WithoutNumbers<RequestFrame>;
@@ -390,9 +390,9 @@ export class RelayLink implements ConnectionHost {
   }
 
   #sendKeyRequest({ number, access }: LinkedSpace): void {
-    const { plea: whisper, replicaPublicKey: publicKey } = access;
-    if (whisper === undefined) return;
-    this.connection.send({ type: "whisper", space: number, publicKey, whisper });
+    const { keyRequest: ephemeral, replicaPublicKey: publicKey } = access;
+    if (ephemeral === undefined) return;
+    this.connection.send({ type: "ephemeral", space: number, publicKey, ephemeral });
   }
 
   /** Whether any hello is unanswered, and whether one for that space is. */

@@ -1,7 +1,7 @@
 /**
  * Deletes a log's entries up to a position, the base, because a snapshot covers them. The storage
- * segment that contains the base is rewritten with the later entries. Its first run (signed batch)
- * loses its start but keeps its signature, which signs the run's last entry.
+ * segment that contains the base is rewritten with the later entries. Its first batch
+ * loses its start but keeps its signature, which signs the batch's last entry.
  */
 import { equalBytes } from "../bytes/bytes.ts";
 import type { SpaceTag } from "../id/id.ts";
@@ -77,9 +77,11 @@ async function cutAfter(log: LogRows, tx: Writing, { seq, hash }: LogBase): Prom
   const read = await readSegmentWith(log, seq + 1);
   // A segment already starts there, or the segment is corrupted and is left to repair.
   if ("detail" in read || read.begin > seq) return;
-  const above = read.runs.flatMap((run) => {
-    const entries = run.entries.slice(Math.max(0, seq + 1 - run.first));
-    return entries.length === 0 ? [] : [{ ...run, first: Math.max(run.first, seq + 1), entries }];
+  const above = read.batches.flatMap((batch) => {
+    const entries = batch.entries.slice(Math.max(0, seq + 1 - batch.first));
+    return entries.length === 0
+      ? []
+      : [{ ...batch, first: Math.max(batch.first, seq + 1), entries }];
   });
   const segment = segmentAfter(suite, hash, above);
   tx.put(stores.segments, [space, replica, seq + 1], segment);

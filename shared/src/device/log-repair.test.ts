@@ -2,7 +2,7 @@ import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { equalBytes } from "../bytes/bytes.ts";
 import { DamagedEntries } from "../log/damage.ts";
-import { lastSeq, type Run } from "../log/entry.ts";
+import { lastSeq, type Batch } from "../log/entry.ts";
 import { TestLog } from "../log/test-log.contract.ts";
 import { DeviceLog } from "./device-log.ts";
 import type { Kv } from "./kv.ts";
@@ -14,11 +14,11 @@ import { deviceStores, stores } from "./stores.ts";
 
 const everything = 1_000_000;
 
-async function damagedLog(runs: readonly number[], spoilt: readonly number[]) {
+async function damagedLog(batches: readonly number[], spoilt: readonly number[]) {
   const kv = new MemoryDisk(deviceStores).open();
   const store = new DeviceLog(kv, testSuite);
   const log = new TestLog(ana);
-  for (const count of runs) await store.append(space, [log.run(count)]);
+  for (const count of batches) await store.append(space, [log.batch(count)]);
   for (const seq of spoilt) await spoil(kv, seq);
   return { kv, store, log };
 }
@@ -45,9 +45,9 @@ async function spoil(kv: Kv, seq: number, gone = false): Promise<void> {
 async function damageFrom(store: DeviceLog, first: number, to: number, from = 1) {
   try {
     for (let seq = first; seq <= to;) {
-      const run = await store.read(space, ana, seq, everything);
-      if (run === undefined) throw new Error(`nothing at ${seq}`);
-      seq = lastSeq(run) + 1;
+      const batch = await store.read(space, ana, seq, everything);
+      if (batch === undefined) throw new Error(`nothing at ${seq}`);
+      seq = lastSeq(batch) + 1;
     }
     await store.hashes(space, ana, Math.max(1, from - 1), to);
     return undefined;
@@ -57,12 +57,12 @@ async function damageFrom(store: DeviceLog, first: number, to: number, from = 1)
   }
 }
 
-async function wholeLog(store: DeviceLog, to: number, from = 1): Promise<Run["entries"]> {
+async function wholeLog(store: DeviceLog, to: number, from = 1): Promise<Batch["entries"]> {
   const entries = [];
   while (entries.length < to - from + 1) {
-    const run = await store.read(space, ana, from + entries.length, 2_000);
-    if (run === undefined) throw new Error(`nothing at ${from + entries.length}`);
-    entries.push(...run.entries);
+    const batch = await store.read(space, ana, from + entries.length, 2_000);
+    if (batch === undefined) throw new Error(`nothing at ${from + entries.length}`);
+    entries.push(...batch.entries);
   }
   return entries;
 }
@@ -74,8 +74,8 @@ describe("a corrupted log", () => {
         fc.array(fc.integer({ min: 1, max: 70 }), { minLength: 4, maxLength: 8 }),
         fc.array(fc.tuple(fc.nat(), fc.boolean()), { minLength: 1, maxLength: 3 }),
         fc.array(fc.integer({ min: 9, max: 150 }), { minLength: 1 }),
-        async (runs, spoilt, lengths) => {
-          const { kv, store, log } = await damagedLog(runs, []);
+        async (batches, spoilt, lengths) => {
+          const { kv, store, log } = await damagedLog(batches, []);
           const to = log.length;
           for (const [at, gone] of spoilt) {
             // The same segment may be chosen twice.
@@ -94,7 +94,7 @@ describe("a corrupted log", () => {
           const hashes = await store.hashes(space, ana, 1, to);
           expect(hashes).toEqual(log.slice(1, to).hashes);
           // The log can still be appended to.
-          const [outcome] = await store.append(space, [log.run(3)]);
+          const [outcome] = await store.append(space, [log.batch(3)]);
           expect(outcome).toEqual({ kind: "held", head: log.head, news: true });
           expect(await wholeLog(store, to + 3)).toEqual(log.slice(1, to + 3).entries);
         },
@@ -121,30 +121,30 @@ describe("a corrupted log", () => {
       [105, 120],
       [111, 120],
     ] as const) {
-      const run = await store.read(space, ana, first, 1);
-      expect(run && lastSeq(run)).toBe(last);
+      const batch = await store.read(space, ana, first, 1);
+      expect(batch && lastSeq(batch)).toBe(last);
       const { signature } = log.slice(first, last);
-      expect(run && equalBytes(run.signature, signature)).toBe(true);
+      expect(batch && equalBytes(batch.signature, signature)).toBe(true);
     }
   });
 
   test("rejects repair entries that do not chain to the intact ones", async () => {
     const { store, log } = await damagedLog([100, 100, 100], [150]);
     const other = new TestLog(ana);
-    other.runOf(log.slice(1, 120).entries);
-    other.run(180);
+    other.batchOf(log.slice(1, 120).entries);
+    other.batch(180);
     const branch = other.slice(101, 200);
     expect(await store.repair(space, branch)).toBe("unfit");
     expect(await store.repair(space, other.slice(101, 150))).toBe("repaired");
     expect(await store.repair(space, log.slice(151, 200))).toBe("unfit");
     const strange = { ...log.slice(101, 200), previous: new Uint8Array(32).fill(9) };
     expect(await store.repair(space, strange)).toBe("unfit");
-    expect(await store.repair(space, log.run(1))).toBe("unfit");
+    expect(await store.repair(space, log.batch(1))).toBe("unfit");
   });
 
   test("still returns the hash of the last corrupted entry if intact entries follow it", async () => {
     const { store, log } = await damagedLog([100, 50], [150]);
-    await store.append(space, [log.run(3)]);
+    await store.append(space, [log.batch(3)]);
     expect((await store.read(space, ana, 151, everything))?.entries).toHaveLength(3);
     expect(await store.hashes(space, ana, 150, 153)).toEqual(log.slice(150, 153).hashes);
     expect(await store.hashes(space, ana, 150, 150)).toEqual(log.slice(150, 150).hashes);
@@ -184,7 +184,7 @@ describe("a corrupted log", () => {
       for (const gone of [false, true]) {
         const { kv, store, log } = await damagedLog([100, 100, 40], []);
         await spoil(kv, 150, gone);
-        if (seq > 240) log.run(seq - 240);
+        if (seq > 240) log.batch(seq - 240);
         const base = log.base(seq);
         const [outcome] = await store.begin(space, [base]);
         const to = Math.max(240, seq);
@@ -193,7 +193,7 @@ describe("a corrupted log", () => {
         const found = await damageFrom(store, seq + 1, to, seq + 1);
         expect(found && { first: found.first, last: found.last }).toEqual(damage);
         if (damage) await store.repair(space, log.slice(101, 200));
-        await store.append(space, [log.run(3)]);
+        await store.append(space, [log.batch(3)]);
         const all = log.slice(seq + 1, log.length);
         expect(await wholeLog(store, log.length, seq + 1)).toEqual(all.entries);
       }
@@ -231,7 +231,7 @@ describe("a corrupted log", () => {
         expect(await store.repair(space, log.slice(first, last))).toBe("repaired");
       }
       await store.begin(space, [log.base(seq)]);
-      await store.append(space, [log.run(2)]);
+      await store.append(space, [log.batch(2)]);
       expect(await damageFrom(store, seq + 1, 242, seq + 1)).toBeUndefined();
       expect(await wholeLog(store, 242, seq + 1)).toEqual(log.slice(seq + 1, 242).entries);
       const hashes = await store.hashes(space, ana, seq, 242);
@@ -248,7 +248,7 @@ describe("a corrupted log", () => {
   test("appends new entries to its last segment only if that is intact", async () => {
     const { store, log } = await damagedLog([100, 30], [110]);
     expect(await store.repair(space, log.slice(101, 120))).toBe("repaired");
-    const [outcome] = await store.append(space, [log.run(2)]);
+    const [outcome] = await store.append(space, [log.batch(2)]);
     expect(outcome).toMatchObject({ kind: "held", news: true });
     expect(await damageFrom(store, 1, 132)).toMatchObject({ first: 121, last: 130 });
     expect(await store.repair(space, log.slice(121, 131))).toBe("repaired");

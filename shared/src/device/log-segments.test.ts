@@ -36,7 +36,7 @@ describe("the stored pages (segments) of a log", () => {
     const { kv, store, log } = freshLog();
     await store.append(
       space,
-      Array.from({ length: 250 }, () => log.run(1)),
+      Array.from({ length: 250 }, () => log.batch(1)),
     );
     expect((await segmentsOf(kv)).map(({ first, segment }) => [first, segment.last])).toEqual([
       [1, 100],
@@ -49,13 +49,13 @@ describe("the stored pages (segments) of a log", () => {
     const { kv, log } = freshLog();
     const hash = vi.fn<typeof testSuite.hash>((...parts) => testSuite.hash(...parts));
     const store = new DeviceLog(kv, { ...testSuite, hash });
-    for (let run = 0; run < 50; run++) await store.append(space, [log.run(1)]);
+    for (let batch = 0; batch < 50; batch++) await store.append(space, [log.batch(1)]);
     expect(hash).toHaveBeenCalledTimes(50);
   });
 
   test("never split a batch", async () => {
     const { kv, store, log } = freshLog();
-    for (const count of [60, 60, 60, 500, 1]) await store.append(space, [log.run(count)]);
+    for (const count of [60, 60, 60, 500, 1]) await store.append(space, [log.batch(count)]);
     const segments = await segmentsOf(kv);
     expect(segments.map(({ first, segment }) => [first, segment.last])).toEqual([
       [1, 120],
@@ -85,11 +85,11 @@ describe("the stored pages (segments) of a log", () => {
         ),
     };
     const again = new DeviceLog(watched, testSuite);
-    await store.append(space, [log.run(99)]);
-    await again.append(space, [log.run(1)]);
+    await store.append(space, [log.batch(99)]);
+    await again.append(space, [log.batch(1)]);
     expect(read).toEqual([[space, ana, 1]]);
-    await again.append(space, [log.run(500)]);
-    await again.append(space, [log.run(1)]);
+    await again.append(space, [log.batch(500)]);
+    await again.append(space, [log.batch(1)]);
     expect(read.length).toBe(1);
     expect((await segmentsOf(kv)).map(({ first, segment }) => [first, segment.last])).toEqual([
       [1, 100],
@@ -100,7 +100,7 @@ describe("the stored pages (segments) of a log", () => {
 
   test("end after twenty appends, so that a short message rewrites little", async () => {
     const { kv, store, log } = freshLog();
-    for (let appends = 0; appends < 41; appends++) await store.append(space, [log.run(1)]);
+    for (let appends = 0; appends < 41; appends++) await store.append(space, [log.batch(1)]);
     expect((await segmentsOf(kv)).map(({ first, segment }) => [first, segment.last])).toEqual([
       [1, 20],
       [21, 40],
@@ -111,9 +111,9 @@ describe("the stored pages (segments) of a log", () => {
   test("stay below the size at which browsers move values to files, unless one batch is larger", async () => {
     const { kv, store, log } = freshLog();
     for (const bodyBytes of [20_000, 20_000, 20_000, 60_000, 60_000, 100]) {
-      await store.append(space, [log.run(1, { bodyBytes })]);
+      await store.append(space, [log.batch(1, { bodyBytes })]);
     }
-    await store.append(space, [log.run(3, { bodyBytes: 50_000 })]);
+    await store.append(space, [log.batch(3, { bodyBytes: 50_000 })]);
     const segments = await segmentsOf(kv);
     expect(segments.map(({ first, segment }) => [first, segment.last])).toEqual([
       [1, 3],
@@ -128,7 +128,7 @@ describe("the stored pages (segments) of a log", () => {
 
   test("are deleted or trimmed when the start of the log is pruned", async () => {
     const { kv, store, log } = freshLog();
-    for (const count of [60, 60, 60, 60, 30, 7]) await store.append(space, [log.run(count)]);
+    for (const count of [60, 60, 60, 60, 30, 7]) await store.append(space, [log.batch(count)]);
     const before = await segmentsOf(kv);
     await store.begin(space, [log.base(150)]);
     const segments = await segmentsOf(kv);
@@ -142,7 +142,7 @@ describe("the stored pages (segments) of a log", () => {
     await store.begin(space, [log.base(240)]);
     expect(await segmentsOf(kv)).toEqual(before.slice(2));
     await store.begin(space, [log.base(260)]);
-    await store.append(space, [log.run(2)]);
+    await store.append(space, [log.batch(2)]);
     expect((await segmentsOf(kv)).map(({ first, segment }) => [first, segment.last])).toEqual([
       [261, 279],
     ]);
@@ -153,13 +153,13 @@ describe("the stored pages (segments) of a log", () => {
   test("are all deleted when the whole log is pruned, without affecting other logs", async () => {
     const { kv, store, log } = freshLog();
     const bens = new TestLog(ben);
-    await store.append(space, [log.run(150), log.run(150), bens.run(2)]);
+    await store.append(space, [log.batch(150), log.batch(150), bens.batch(2)]);
     const other = new TestLog(ana);
-    other.run(301);
+    other.batch(301);
     await store.begin(space, [other.base(301)]);
     expect(await segmentsOf(kv)).toEqual([]);
     expect((await store.read(space, ben, 1, 1_000))?.entries).toHaveLength(2);
-    await store.append(space, [other.run(1), other.run(1)]);
+    await store.append(space, [other.batch(1), other.batch(1)]);
     expect((await segmentsOf(kv)).map(({ first, segment }) => [first, segment.last])).toEqual([
       [302, 303],
     ]);
@@ -167,21 +167,21 @@ describe("the stored pages (segments) of a log", () => {
 
   test("keep their encryption nonces available after pruning, since later entries may need them", async () => {
     const { store, log } = freshLog();
-    const run = log.run(5);
-    await store.append(space, [run]);
+    const batch = log.batch(5);
+    await store.append(space, [batch]);
     const nonce = await store.sessionNonce(space, ana, 1);
     expect(nonce).toHaveLength(16);
     await store.begin(space, [log.base(3)]);
     expect(await store.sessionNonce(space, ana, 1)).toEqual(nonce);
-    log.run(5);
+    log.batch(5);
     await store.begin(space, [log.base(10)]);
     expect(await store.sessionNonce(space, ana, 1)).toEqual(nonce);
   });
 
   test("store only their own bytes when given views of a larger buffer", async () => {
     const { kv, store, log } = freshLog();
-    await store.append(space, [log.run(2)]);
-    await store.append(space, [log.run(2)]);
+    await store.append(space, [log.batch(2)]);
+    await store.append(space, [log.batch(2)]);
     for (const { segment } of await segmentsOf(kv)) {
       for (const bytes of [segment.bytes, segment.previous, segment.check]) {
         expect(bytes.buffer.byteLength).toBe(bytes.length);
@@ -193,7 +193,7 @@ describe("the stored pages (segments) of a log", () => {
 describe("a corrupted log segment", () => {
   test("is detected from any changed byte, and reports the affected entries", async () => {
     const { kv, store, log } = freshLog();
-    await store.append(space, [log.run(3), log.run(2), log.run(1)]);
+    await store.append(space, [log.batch(3), log.batch(2), log.batch(1)]);
     const [whole] = await segmentsOf(kv);
     if (whole === undefined) throw new Error("a log with entries has a segment");
     const { segment } = whole;
@@ -229,7 +229,7 @@ describe("a corrupted log segment", () => {
 
   test("is detected when it is truncated, too long or missing", async () => {
     const { kv, store, log } = freshLog();
-    await store.append(space, [log.run(3), log.run(2)]);
+    await store.append(space, [log.batch(3), log.batch(2)]);
     const [whole] = await segmentsOf(kv);
     if (whole === undefined) throw new Error("a log with entries has a segment");
     const { segment } = whole;
@@ -252,13 +252,13 @@ describe("a corrupted log segment", () => {
   test("leaves other segments and logs readable, and appends go to a new segment", async () => {
     const { kv, store, log } = freshLog();
     const bens = new TestLog(ben);
-    const runs = Array.from({ length: 150 }, () => log.run(1));
-    await store.append(space, [...runs, bens.run(1)]);
+    const batches = Array.from({ length: 150 }, () => log.batch(1));
+    await store.append(space, [...batches, bens.batch(1)]);
     const [, tail] = await segmentsOf(kv);
     if (tail === undefined) throw new Error("150 entries need two segments");
     for (const broken of [{ ...tail.segment, bytes: new Uint8Array(9) }, undefined]) {
       await replaceSegment(kv, 101, broken);
-      const [outcome] = await store.append(space, [log.run(1)]);
+      const [outcome] = await store.append(space, [log.batch(1)]);
       expect(outcome).toEqual({ kind: "held", head: log.head, news: true });
       await expect(store.read(space, ana, 150, 10_000)).rejects.toBeInstanceOf(DamagedEntries);
       expect((await store.read(space, ana, 151, 10_000))?.entries).toHaveLength(log.length - 150);

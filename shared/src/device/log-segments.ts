@@ -14,7 +14,7 @@ import { decode, type Reader } from "../bytes/reader.ts";
 import { Writer } from "../bytes/writer.ts";
 import type { ReplicaId, SpaceTag } from "../id/id.ts";
 import { chainHashes } from "../log/chain.ts";
-import { type Entry, type Run, signatureBytes } from "../log/entry.ts";
+import { type Entry, type Batch, signatureBytes } from "../log/entry.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
 import { entriesLength, entriesOfItems, readItems, writeEntries } from "../protocol/items.ts";
 
@@ -39,20 +39,20 @@ export const segmentLimits = {
    * Every commit rewrites the tail, so a stored one with this many runs is left as it is. They fit
    * into one database page of 4 KiB if each is a short message.
    */
-  reopenedRunsMax: 20,
+  redecryptedBatchesMax: 20,
   /** A single run may be larger. Chromium moves values of 64 KiB or more to a separate file. */
   bytesMax: 60 * 1024,
 } as const;
 
 /** A batch of entries under one signature, as it was appended. */
-export interface StoredRun {
+export interface StoredBatch {
   readonly first: number;
   readonly entries: readonly Entry[];
   readonly signature: Uint8Array;
 }
 
-/** Encodes a run as one group of a segment. */
-export function packRun({ first, entries, signature }: Omit<Run, "replica">): Uint8Array {
+/** Encodes a batch as one group of a segment. */
+export function packBatch({ first, entries, signature }: Omit<Batch, "replica">): Uint8Array {
   const writer = new Writer(entriesLength(entries, undefined) + signatureBytes);
   writeEntries(writer, first, entries, undefined);
   return writer.fixed(signature, signatureBytes).finish();
@@ -93,21 +93,21 @@ export const joined = (
   check: suite.hash(checkLabel, tail.check, group),
 });
 
-/** The segment of `runs`, consecutive and at least one, after an entry with the hash `previous`. */
+/** The segment of `batches`, consecutive and at least one, after an entry with the hash `previous`. */
 export function segmentAfter(
   suite: Hashing,
   previous: Uint8Array,
-  runs: readonly StoredRun[],
+  batches: readonly StoredBatch[],
 ): Segment {
   let segment: Segment | undefined;
-  for (const run of runs) {
-    const group = packRun(run);
-    const last = run.first + run.entries.length - 1;
+  for (const batch of batches) {
+    const group = packBatch(batch);
+    const last = batch.first + batch.entries.length - 1;
     segment = segment
       ? joined(suite, segment, group, last)
       : newSegment(suite, previous, group, last);
   }
-  if (segment === undefined) throw new Error("the segment has no runs");
+  if (segment === undefined) throw new Error("the segment has no batches");
   return segment;
 }
 
@@ -122,7 +122,7 @@ export function isWhole(suite: Hashing, segment: Segment): boolean {
   return begin === segment.bytes.length && equalBytes(check, segment.check);
 }
 
-/** Spares `isWhole` for a tail that this tab has written, which takes a hash for each of its runs. */
+/** Spares `isWhole` for a tail that this tab has written, which takes a hash for each of its batches. */
 export const isSameSegment = (one: Segment, other: Segment): boolean =>
   equalBytes(one.check, other.check) && equalBytes(one.bytes, other.bytes);
 
@@ -131,25 +131,25 @@ export function unpackSegment(
   suite: Hashing,
   first: number,
   segment: Segment,
-): StoredRun[] | Malformed {
+): StoredBatch[] | Malformed {
   if (!isWhole(suite, segment)) return new Malformed("the check value differs");
   return decode(segment.bytes, (reader) => {
-    const read: StoredRun[] = [];
+    const read: StoredBatch[] = [];
     let seq = first;
     while (reader.remaining > 0) {
-      const run = readRun(reader, seq);
-      read.push(run);
-      seq += run.entries.length;
+      const batch = readBatch(reader, seq);
+      read.push(batch);
+      seq += batch.entries.length;
     }
     if (seq !== segment.last + 1) throw new Malformed(`it ends with seq ${seq - 1}`);
     return read;
   });
 }
 
-export const unpackRun = (first: number, group: Uint8Array): StoredRun | Malformed =>
-  decode(group, (reader) => readRun(reader, first));
+export const unpackBatch = (first: number, group: Uint8Array): StoredBatch | Malformed =>
+  decode(group, (reader) => readBatch(reader, first));
 
-function readRun(reader: Reader, first: number): StoredRun {
+function readBatch(reader: Reader, first: number): StoredBatch {
   const entries = entriesOfItems(readItems(reader, first), undefined);
   if (isMalformed(entries)) throw entries;
   return { first, entries, signature: reader.raw(signatureBytes) };
@@ -160,11 +160,11 @@ export function segmentHashes(
   suite: VerifyingSuite,
   space: SpaceTag,
   replica: ReplicaId,
-  { begin, segment, runs }: { begin: number; segment: Segment; runs: readonly StoredRun[] },
+  { begin, segment, batches }: { begin: number; segment: Segment; batches: readonly StoredBatch[] },
 ): Uint8Array[] {
-  const entries = runs.flatMap((run) => run.entries);
-  const run = { replica, first: begin, entries, signature: noSignature };
-  return chainHashes(suite, space, run, segment.previous);
+  const entries = batches.flatMap((batch) => batch.entries);
+  const batch = { replica, first: begin, entries, signature: noSignature };
+  return chainHashes(suite, space, batch, segment.previous);
 }
 
 type Hashing = Pick<VerifyingSuite, "hash">;

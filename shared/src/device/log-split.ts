@@ -1,7 +1,7 @@
 /**
  * Splits a forked log, in which one key signed two different entries at one position. The losing
  * entries move to a new log, the branch. Later storage segments move unchanged. The one with the
- * fork is cut between two runs (signed batches), because a run must keep its signature.
+ * fork is cut between two batches, because a batch must keep its signature.
  */
 import { equalBytes } from "../bytes/bytes.ts";
 import type { ReplicaId, SpaceTag } from "../id/id.ts";
@@ -10,7 +10,7 @@ import type { Split, SplitOff } from "../log/store.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
 import { beginningWith, partOf } from "./key.ts";
 import type { Writing } from "./kv.ts";
-import { segmentAfter, type Segment, type StoredRun } from "./log-segments.ts";
+import { segmentAfter, type Segment, type StoredBatch } from "./log-segments.ts";
 import {
   damagedFrom,
   hashAt,
@@ -47,7 +47,7 @@ export async function splitLog(
   const hash = await hashAt(log, end);
   const cut = end < head.from ? undefined : await cutAt(log, end);
   // If a segment starts right after the cut, it already has the entries that this one overlaps.
-  const hasOwnSegment = (await readRuns(log, end + 1)).begin === end + 1;
+  const hasOwnSegment = (await readBatches(log, end + 1)).begin === end + 1;
   const moving = await tx.range(stores.segments, {
     from: [space, replica, end + 1],
     before: [space, replica, Number.POSITIVE_INFINITY],
@@ -111,35 +111,35 @@ async function isSameWhereBoth(log: LogRows, branch: LogRows): Promise<boolean> 
 
 /** The highest sequence number before `seq` with a stored signature, or else the base. */
 async function lastHeadBefore(log: LogRows, seq: number): Promise<number> {
-  let end = (await runWith(log, seq)).first - 1;
+  let end = (await batchWith(log, seq)).first - 1;
   while (end >= log.head.from) {
-    const run = await runWith(log, end);
-    if (run.first + run.entries.length - 1 === end) return end;
-    // A run that replaced a corrupted one extends past `end`.
-    end = run.first - 1;
+    const batch = await batchWith(log, end);
+    if (batch.first + batch.entries.length - 1 === end) return end;
+    // A batch that replaced a corrupted one extends past `end`.
+    end = batch.first - 1;
   }
   return log.head.from - 1;
 }
 
-async function runWith(log: LogRows, seq: number): Promise<StoredRun> {
-  const { runs } = await readRuns(log, seq);
-  const run = runs.findLast(({ first }) => first <= seq);
-  if (run === undefined) throw new Error(`no run holds seq ${seq}`);
-  return run;
+async function batchWith(log: LogRows, seq: number): Promise<StoredBatch> {
+  const { batches } = await readBatches(log, seq);
+  const batch = batches.findLast(({ first }) => first <= seq);
+  if (batch === undefined) throw new Error(`no batch holds seq ${seq}`);
+  return batch;
 }
 
-/** Splits the segment that contains `end` into the part that stays and the runs after it. */
+/** Splits the segment that contains `end` into the part that stays and the batches after it. */
 async function cutAt(
   log: LogRows,
   end: number,
-): Promise<{ begin: number; stays: Segment; behind: readonly StoredRun[] }> {
-  const { begin, segment, runs } = await readRuns(log, end);
-  const staying = runs.filter(({ first }) => first <= end);
+): Promise<{ begin: number; stays: Segment; behind: readonly StoredBatch[] }> {
+  const { begin, segment, batches } = await readBatches(log, end);
+  const staying = batches.filter(({ first }) => first <= end);
   const stays = segmentAfter(log.suite, segment.previous, staying);
-  return { begin, stays, behind: runs.filter(({ first }) => first > end) };
+  return { begin, stays, behind: batches.filter(({ first }) => first > end) };
 }
 
-async function readRuns(log: LogRows, seq: number) {
+async function readBatches(log: LogRows, seq: number) {
   const read = await readSegmentWith(log, seq);
   if ("detail" in read) throw await damagedFrom(log, read);
   return read;

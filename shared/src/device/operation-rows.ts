@@ -1,7 +1,7 @@
 /**
  * Stores raw operations, keyed by their position in the total order. They belong to small documents
  * that are evaluated from all their operations (membership, settings), or are of unknown kinds and
- * parked until a newer version can apply them.
+ * deferred until a newer version can apply them.
  */
 import { type OrderKey, orderKey } from "../crdt/order-key.ts";
 import type { Stamp } from "../crdt/crdt.ts";
@@ -24,7 +24,7 @@ export interface KeptOperation extends Stamp {
 }
 
 /** An operation of unknown kind, and the document it is for. */
-export interface ParkedOperation extends KeptOperation {
+export interface DeferredOperation extends KeptOperation {
   readonly document: DocumentId;
 }
 
@@ -48,20 +48,23 @@ export async function operationsOf(
   return rows.map(({ value }) => value as KeptOperation);
 }
 
-/** The parked operations, sorted by document and then by the total order. */
-export async function parkedOperations(tx: Reading, space: SpaceTag): Promise<ParkedOperation[]> {
-  const rows = await tx.range(stores.parked, beginningWith(space));
+/** The deferred operations, sorted by document and then by the total order. */
+export async function deferredOperations(
+  tx: Reading,
+  space: SpaceTag,
+): Promise<DeferredOperation[]> {
+  const rows = await tx.range(stores.deferred, beginningWith(space));
   return rows.map(({ key, value }) => ({
     ...(value as KeptOperation),
     document: partOf<DocumentId>(key, 1),
   }));
 }
 
-export function unpark(
+export function releaseDeferred(
   tx: Writing,
   space: SpaceTag,
-  { document, ...operation }: ParkedOperation,
+  { document, ...operation }: DeferredOperation,
 ): void {
   const key: OrderKey = orderKey(operation);
-  tx.delete(stores.parked, [space, document, key]);
+  tx.delete(stores.deferred, [space, document, key]);
 }

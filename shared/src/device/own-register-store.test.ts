@@ -1,8 +1,8 @@
 import { beforeEach, describe, expect, it } from "vitest";
 import { Keyring } from "../crypto/keyring.ts";
 import { nobleSuite } from "../crypto/noble-suite.contract.ts";
-import type { EntrySealer } from "../crypto/seal.ts";
-import { openRegister } from "../crypto/sealed-register.ts";
+import type { EntryEncryptor } from "../crypto/entry-cipher.ts";
+import { decryptRegister } from "../crypto/encrypted-register.ts";
 import { blobId, spaceTag } from "../id/id.ts";
 import { knownDocument } from "../log/known-document.ts";
 import { replicaIdOf } from "../log/replica-key.ts";
@@ -26,67 +26,68 @@ const snapshotOf = (entries: number): Published => ({
 });
 const verdictOn = (fill: number): Verdict => ({ digest: bytes(fill), agrees: true });
 
-async function sealed(desk: OwnRegisterStore): Promise<StoredRegister> {
+async function encrypted(registerStore: OwnRegisterStore): Promise<StoredRegister> {
   nowMs += 1_000;
-  const [register] = await desk.takeDue();
+  const [register] = await registerStore.takeDue();
   if (register === undefined) throw new Error("nothing is due");
   return register;
 }
 
 describe("a device restored from a backup that learns of a snapshot it published after the backup (invariant 3)", () => {
-  let sealer: EntrySealer;
+  let encryptor: EntryEncryptor;
   /** The state in the backup, and the notice that the device published afterwards. */
   let copied: StoredRegister;
   let forgotten: StoredRegister;
-  let desk: OwnRegisterStore;
+  let registerStore: OwnRegisterStore;
 
   beforeEach(async () => {
     const suite = nobleSuite(random);
     const pair = await suite.newSigningPair();
     const space = spaceTag(new Uint8Array(16).fill(1));
     const keyring = new Keyring(suite, space, random.bytes(32));
-    sealer = { keyring, space, replica: replicaIdOf(suite, pair.publicKey), ...pair };
-    const before = new OwnRegisterStore(env, sealer);
+    encryptor = { keyring, space, replica: replicaIdOf(suite, pair.publicKey), ...pair };
+    const before = new OwnRegisterStore(env, encryptor);
     before.setNotice({ ...noNotice, published: snapshotOf(10) });
-    copied = await sealed(before);
+    copied = await encrypted(before);
     before.setNotice({ ...noNotice, published: snapshotOf(40), verdicts: [verdictOn(1)] });
-    forgotten = await sealed(before);
-    desk = new OwnRegisterStore(env, sealer);
-    await desk.readBack(topic, copied);
+    forgotten = await encrypted(before);
+    registerStore = new OwnRegisterStore(env, encryptor);
+    await registerStore.readBack(topic, copied);
   });
 
   it.each(["before", "after"])(
     "advertises that snapshot again, if it learns of it %s sending its next announcement",
     async (when) => {
-      desk.setNotice({ ...desk.notice, wants: true, verdicts: [verdictOn(2)] });
-      if (when === "after") await sealed(desk);
-      await desk.readBack(topic, forgotten);
-      const next = await sealed(desk);
-      const other = new OwnRegisterStore(env, sealer);
+      registerStore.setNotice({ ...registerStore.notice, wants: true, verdicts: [verdictOn(2)] });
+      if (when === "after") await encrypted(registerStore);
+      await registerStore.readBack(topic, forgotten);
+      const next = await encrypted(registerStore);
+      const other = new OwnRegisterStore(env, encryptor);
       await other.readBack(topic, next);
       const verdicts = [verdictOn(1), verdictOn(2)];
       expect(other.notice).toEqual({ published: snapshotOf(40), verdicts, wants: true });
       expect(next.number).toBe(forgotten.number + 1);
       // Receiving either notice again causes no new one.
-      for (const register of [copied, forgotten, next]) await desk.readBack(topic, register);
-      expect(desk.wakeAtMs()).toBe(Number.POSITIVE_INFINITY);
+      for (const register of [copied, forgotten, next])
+        await registerStore.readBack(topic, register);
+      expect(registerStore.wakeAtMs()).toBe(Number.POSITIVE_INFINITY);
     },
   );
 
   it("keeps advertising a newer snapshot that it made after the restore", async () => {
-    desk.setNotice({ ...desk.notice, published: snapshotOf(50) });
-    await desk.readBack(topic, forgotten);
-    expect(desk.notice.published).toEqual(snapshotOf(50));
+    registerStore.setNotice({ ...registerStore.notice, published: snapshotOf(50) });
+    await registerStore.readBack(topic, forgotten);
+    expect(registerStore.notice.published).toEqual(snapshotOf(50));
   });
 
   it("keeps advertising its newer snapshot even if the received announcement has a higher version number", async () => {
-    desk.setNotice({ ...desk.notice, published: snapshotOf(50) });
-    await sealed(desk);
-    const elsewhere = new OwnRegisterStore(env, sealer);
+    registerStore.setNotice({ ...registerStore.notice, published: snapshotOf(50) });
+    await encrypted(registerStore);
+    const elsewhere = new OwnRegisterStore(env, encryptor);
     await elsewhere.readBack(topic, forgotten);
     elsewhere.setNotice({ ...elsewhere.notice, wants: true });
-    await desk.readBack(topic, await sealed(elsewhere));
-    await elsewhere.readBack(topic, await sealed(desk));
+    await registerStore.readBack(topic, await encrypted(elsewhere));
+    await elsewhere.readBack(topic, await encrypted(registerStore));
     expect(elsewhere.notice.published).toEqual(snapshotOf(50));
     expect(elsewhere.wakeAtMs()).toBe(Number.POSITIVE_INFINITY);
   });
@@ -97,18 +98,18 @@ describe("a device restored from a backup that learns of a snapshot it published
     ["published with a lower number", true, 2],
   ])(
     "does not advertise a snapshot that it has withdrawn (withdrawal %s)",
-    async (_, isSealed, versions) => {
-      const elsewhere = new OwnRegisterStore(env, sealer);
+    async (_, isEncrypted, versions) => {
+      const elsewhere = new OwnRegisterStore(env, encryptor);
       await elsewhere.readBack(topic, copied);
       let newest = copied;
       for (let version = 1; version <= versions; version++) {
         elsewhere.setNotice({ ...elsewhere.notice, verdicts: [verdictOn(version)] });
-        newest = await sealed(elsewhere);
+        newest = await encrypted(elsewhere);
       }
-      desk.setNotice({ ...desk.notice, published: undefined });
-      if (isSealed) await sealed(desk);
-      for (const register of [copied, newest]) await desk.readBack(topic, register);
-      expect(desk.notice).toEqual({ ...noNotice, verdicts: [verdictOn(versions)] });
+      registerStore.setNotice({ ...registerStore.notice, published: undefined });
+      if (isEncrypted) await encrypted(registerStore);
+      for (const register of [copied, newest]) await registerStore.readBack(topic, register);
+      expect(registerStore.notice).toEqual({ ...noNotice, verdicts: [verdictOn(versions)] });
     },
   );
 });
@@ -119,18 +120,22 @@ it("publishes a new reader's introduction again when its write key changes", asy
   const space = spaceTag(new Uint8Array(16).fill(1));
   const keyring = new Keyring(suite, space, bytes(1));
   const replica = replicaIdOf(suite, pair.publicKey);
-  const desk = new OwnRegisterStore(env, { keyring, space, replica, ...pair });
+  const registerStore = new OwnRegisterStore(env, { keyring, space, replica, ...pair });
   const others = new Keyring(suite, space, bytes(1));
   others.add(bytes(3));
 
   keyring.use(keyring.add(bytes(2)));
   const operations = [{ kind: 1, payload: bytes(0) }];
   const document = knownDocument(suite, space, "membership");
-  desk.introduce({ document, lamport: 1, deps: [], operations });
-  expect(await openRegister(others, (await sealed(desk)).bytes)).toBe("unknown epoch");
+  registerStore.introduce({ document, lamport: 1, deps: [], operations });
+  expect(await decryptRegister(others, (await encrypted(registerStore)).bytes)).toBe(
+    "unknown epoch",
+  );
   keyring.use(keyring.add(bytes(3)));
-  expect(await openRegister(others, (await sealed(desk)).bytes)).toBeInstanceOf(Uint8Array);
-  expect(desk.wakeAtMs()).toBe(Infinity);
+  expect(await decryptRegister(others, (await encrypted(registerStore)).bytes)).toBeInstanceOf(
+    Uint8Array,
+  );
+  expect(registerStore.wakeAtMs()).toBe(Infinity);
 });
 
 it.each([false, true])(
@@ -140,24 +145,24 @@ it.each([false, true])(
     const pair = await suite.newSigningPair();
     const space = spaceTag(new Uint8Array(16).fill(1));
     const keyring = new Keyring(suite, space, bytes(1));
-    const sealer = { keyring, space, replica: replicaIdOf(suite, pair.publicKey), ...pair };
+    const encryptor = { keyring, space, replica: replicaIdOf(suite, pair.publicKey), ...pair };
     const combined = keyring.add(bytes(2));
     const open = () =>
-      new OwnRegisterStore(env, sealer, undefined, undefined, (key) => key === combined);
+      new OwnRegisterStore(env, encryptor, undefined, undefined, (key) => key === combined);
     const others = new Keyring(suite, space, bytes(1));
     others.add(bytes(3));
 
-    let desk = open();
+    let registerStore = open();
     keyring.use(combined);
-    desk.setPhoto(bytes(7));
-    const first = await sealed(desk);
-    expect(await openRegister(others, first.bytes)).toBe("unknown epoch");
-    if (restarts) desk = open();
-    await desk.readBack({ kind: "photo" }, first);
-    expect(desk.wakeAtMs()).toBe(Infinity);
+    registerStore.setPhoto(bytes(7));
+    const first = await encrypted(registerStore);
+    expect(await decryptRegister(others, first.bytes)).toBe("unknown epoch");
+    if (restarts) registerStore = open();
+    await registerStore.readBack({ kind: "photo" }, first);
+    expect(registerStore.wakeAtMs()).toBe(Infinity);
     keyring.use(keyring.add(bytes(3)));
-    expect(await openRegister(others, (await sealed(desk)).bytes)).toEqual(bytes(7));
+    expect(await decryptRegister(others, (await encrypted(registerStore)).bytes)).toEqual(bytes(7));
     keyring.use(keyring.add(bytes(4)));
-    expect(desk.wakeAtMs()).toBe(Infinity);
+    expect(registerStore.wakeAtMs()).toBe(Infinity);
   },
 );

@@ -21,9 +21,9 @@ import { isMalformed } from "../bytes/malformed.ts";
 import { getOrInsert } from "../bytes/maps.ts";
 import type { Memo } from "../bytes/memo.ts";
 import { dominates, mergeVectors, seqOf, type VersionVector } from "../clock/version-vector.ts";
-import type { EntrySealer } from "../crypto/seal.ts";
-import { openRegister } from "../crypto/sealed-register.ts";
-import { sealRegister } from "../crypto/seal-register.ts";
+import type { EntryEncryptor } from "../crypto/entry-cipher.ts";
+import { decryptRegister } from "../crypto/encrypted-register.ts";
+import { encryptRegister } from "../crypto/encrypt-register.ts";
 import type { Env } from "../env.ts";
 import { mergeParts, type ReceiptPart } from "../gossip/receipt-part.ts";
 import type { DocumentId, EpochId, RegisterName, ReplicaId } from "../id/id.ts";
@@ -72,7 +72,7 @@ interface RegisterState {
   numbered: Value;
   number: number;
   dirty: boolean;
-  sealedAtMs: number;
+  encryptedAtMs: number;
   /** A version that is stored but not yet sent. */
   heldBack: StoredRegister | undefined;
   /** The vector that was last broadcast, and when. */
@@ -81,7 +81,7 @@ interface RegisterState {
   /** The next version is broadcast at once, whatever the routes and the pace. */
   isUrgent?: boolean;
   /** Its key, if it must be encrypted again when the write key changes. */
-  sealedUnder?: EpochId | undefined;
+  encryptedUnder?: EpochId | undefined;
 }
 
 interface ReceiptPlan {
@@ -101,7 +101,7 @@ export interface OwnVector {
 
 export class OwnRegisterStore {
   readonly #env: Env;
-  readonly #sealer: EntrySealer;
+  readonly #encryptor: EntryEncryptor;
   readonly #pace: RegisterPace;
   readonly #formerLogs: () => ReadonlyMap<ReplicaId, number>;
   readonly #isCombined: (key: EpochId) => boolean;
@@ -111,15 +111,15 @@ export class OwnRegisterStore {
     | undefined;
   readonly #states = new Map<string, RegisterState>();
   /** The plaintext values of the registers that this instance encrypted. */
-  readonly #sealed = new WeakMap<
+  readonly #encrypted = new WeakMap<
     StoredRegister,
-    { readonly desk: RegisterState; readonly value: Value }
+    { readonly state: RegisterState; readonly value: Value }
   >();
   readonly #startedAtMs: number;
   readonly #addressed: AddressedReceipts;
   #routes: ReceiptRoutes | undefined;
   #expectsRoutes: (() => boolean) | undefined;
-  #sealing = false;
+  #encrypting = false;
   #sharesReads = true;
   #holdsReads = false;
   #revision = 0;
@@ -129,7 +129,7 @@ export class OwnRegisterStore {
   /** @param isCombined whether this device derived a key from those of several rotations. */
   constructor(
     env: Env,
-    sealer: EntrySealer,
+    encryptor: EntryEncryptor,
     pace = registerPace,
     formerLogs = (): ReadonlyMap<ReplicaId, number> => nothingRead,
     isCombined: (key: EpochId) => boolean = () => false,
@@ -137,15 +137,15 @@ export class OwnRegisterStore {
     this.#isCombined = isCombined;
     this.#formerLogs = formerLogs;
     this.#env = env;
-    this.#sealer = sealer;
+    this.#encryptor = encryptor;
     this.#pace = pace;
-    this.#addressed = new AddressedReceipts(env, sealer, isCombined);
+    this.#addressed = new AddressedReceipts(env, encryptor, isCombined);
     this.#startedAtMs = env.clock.now();
   }
 
   /** Merges an own register from the store or a peer. Later versions are numbered above it. */
   async readBack(topic: RegisterTopic, register: StoredRegister): Promise<void> {
-    const plain = await openRegister(this.#sealer.keyring, register.bytes);
+    const plain = await decryptRegister(this.#encryptor.keyring, register.bytes);
     const state = this.#stateOf(topic);
     const newer = register.number > state.number;
     state.number = Math.max(state.number, register.number);
@@ -154,14 +154,14 @@ export class OwnRegisterStore {
     if (isMalformed(value)) return;
     const parsed = newer ? parseRegister(register.bytes) : undefined;
     if (parsed && !isMalformed(parsed) && this.#isCombined(parsed.epoch))
-      state.sealedUnder = parsed.epoch;
+      state.encryptedUnder = parsed.epoch;
     if (!isVector(value) || !isVector(state.value)) {
       if (register.number === state.number) this.#replace(state, value, newer);
       return;
     }
     const vector = value;
     // Peers have it or get it on the next sync, unless this instance just stored it.
-    if (this.#sealed.has(register)) return;
+    if (this.#encrypted.has(register)) return;
     // A copy of this device has replaced rows that inboxes may not hold yet.
     if (this.#routes !== undefined && !dominates(vector, state.given)) state.isUrgent = true;
     state.given = mergeVectors(state.given, vector);
@@ -194,7 +194,7 @@ export class OwnRegisterStore {
   async takeBack(register: StoredRegister): Promise<void> {
     if (isAddressed(register)) return this.readBackAddressed([register]);
     for (const { topic } of [...this.#states.values()]) {
-      const name = await this.#sealer.keyring.registerName(topicName(topic));
+      const name = await this.#encryptor.keyring.registerName(topicName(topic));
       if (name === register.name) return this.readBack(topic, register);
     }
   }
@@ -239,7 +239,7 @@ export class OwnRegisterStore {
    * @param stored own addressed registers that a relay holds.
    */
   async withdrawBroadcasts(stored: readonly StoredRegister[]): Promise<void> {
-    const { keyring, replica } = this.#sealer;
+    const { keyring, replica } = this.#encryptor;
     const held = new RegisterValues(keyring);
     if (![...this.vectors()].some((own) => this.#withdrawableRows(own))) return;
     await held.takeAddressed(replica, stored);
@@ -267,7 +267,7 @@ export class OwnRegisterStore {
     const { byMember, broadcast } = routeRows(
       own,
       routes,
-      this.#sealer.replica,
+      this.#encryptor.replica,
       this.#formerLogs(),
     );
     if ([...vector.keys()].every((log) => broadcast.has(log))) return undefined;
@@ -422,19 +422,21 @@ export class OwnRegisterStore {
 
   /** Whether a changed value is waiting for its turn or being encrypted. */
   get isWriting(): boolean {
-    return this.#sealing || [...this.#states.values()].some((state) => this.#needsSealing(state));
+    return (
+      this.#encrypting || [...this.#states.values()].some((state) => this.#needsEncryption(state))
+    );
   }
 
   /** Makes every changed register due, however recent its last version is. */
   endPauses(): void {
-    for (const state of this.#states.values()) state.sealedAtMs = Number.NEGATIVE_INFINITY;
+    for (const state of this.#states.values()) state.encryptedAtMs = Number.NEGATIVE_INFINITY;
   }
 
   wakeAtMs(): number {
     let wake = Number.POSITIVE_INFINITY;
     for (const state of this.#states.values()) {
       if (this.#isHeld(state.topic)) continue;
-      if (this.#needsSealing(state)) wake = Math.min(wake, state.sealedAtMs + everyMs);
+      if (this.#needsEncryption(state)) wake = Math.min(wake, state.encryptedAtMs + everyMs);
       if (state.heldBack !== undefined) wake = Math.min(wake, this.#sendAtMs(state, false));
     }
     return wake;
@@ -443,51 +445,51 @@ export class OwnRegisterStore {
   /** Encrypts the registers that are due. A call that overlaps another returns nothing. */
   async takeDue(): Promise<readonly StoredRegister[]> {
     const now = this.#env.clock.now();
-    if (this.#sealing) return [];
+    if (this.#encrypting) return [];
     const due = [...this.#states.values()].filter(
-      (state) => this.#needsSealing(state) && now >= state.sealedAtMs + everyMs,
+      (state) => this.#needsEncryption(state) && now >= state.encryptedAtMs + everyMs,
     );
     if (due.length === 0) return [];
-    this.#sealing = true;
+    this.#encrypting = true;
     try {
-      return await this.#sealRouted(due, now);
+      return await this.#encryptRouted(due, now);
     } finally {
-      this.#sealing = false;
+      this.#encrypting = false;
     }
   }
 
-  async #sealRouted(
+  async #encryptRouted(
     due: readonly RegisterState[],
     now: number,
   ): Promise<readonly StoredRegister[]> {
     // Cleared before the first await, so that a change during it is due again.
     for (const state of due) {
       state.dirty = false;
-      state.sealedAtMs = now;
+      state.encryptedAtMs = now;
     }
     const routes = this.#routes;
     // Until held marks are stored elsewhere, the addressed registers may be their only copy.
     const isAddressing = routes?.isAddressing === true && !this.#holdsReads;
     const plan = isAddressing ? await this.#plan(routes) : undefined;
-    const { sealing, isComplete } = this.#addressed.write(plan?.inboxes, this.#sharesReads);
+    const { encrypting, isComplete } = this.#addressed.write(plan?.inboxes, this.#sharesReads);
     const broadcasts = due.flatMap((state) => {
       const needed = plan?.withoutInbox.get(state);
-      if (needed === undefined) return [this.#seal(state)];
+      if (needed === undefined) return [this.#encrypt(state)];
       const isDue =
         state.isUrgent === true || this.#isOutdated(state) || !dominates(state.given, needed);
-      return isDue ? [this.#seal(state, mergeVectors(this.#broadcastRows(state), needed))] : [];
+      return isDue ? [this.#encrypt(state, mergeVectors(this.#broadcastRows(state), needed))] : [];
     });
     const clock = this.#stateOf({ kind: "clock" });
     // Schedule another round, which writes whatever remains.
     if (!isComplete) clock.dirty = true;
     // The next key then starts a round, which encrypts the addressed registers again.
-    const { current } = this.#sealer.keyring;
-    if (isAddressing && this.#isCombined(current)) clock.sealedUnder ??= current;
-    return Promise.all([...broadcasts, ...sealing]);
+    const { current } = this.#encryptor.keyring;
+    if (isAddressing && this.#isCombined(current)) clock.encryptedUnder ??= current;
+    return Promise.all([...broadcasts, ...encrypting]);
   }
 
   async #plan(routes: ReceiptRoutes): Promise<ReceiptPlan> {
-    const { keyring, replica } = this.#sealer;
+    const { keyring, replica } = this.#encryptor;
     const inboxes = new Map<RegisterName, ReceiptPart[]>();
     const withoutInbox = new Map<RegisterState, VersionVector>();
     for (const own of [...this.vectors()]) {
@@ -510,7 +512,7 @@ export class OwnRegisterStore {
 
   /** Call after storing a register from `takeDue`. True defers sending until `takeHeldBack`. */
   holdBack(register: StoredRegister): boolean {
-    const state = this.#sealed.get(register)?.desk;
+    const state = this.#encrypted.get(register)?.state;
     if (state === undefined) return false;
     // The hold began while it was being stored. A new version is written afterwards.
     if (this.#isHeld(state.topic)) {
@@ -537,7 +539,7 @@ export class OwnRegisterStore {
   }
 
   #markSent(state: RegisterState, register: StoredRegister): void {
-    const value = this.#sealed.get(register)?.value;
+    const value = this.#encrypted.get(register)?.value;
     if (value !== undefined && isVector(value)) state.given = mergeVectors(state.given, value);
     state.isUrgent = false;
     state.givenAtMs = this.#env.clock.now();
@@ -574,16 +576,16 @@ export class OwnRegisterStore {
    * A key that this device combined while catching up may be one that nobody else can derive. Such a
    * register therefore follows the write key, as does a reader's only proof of membership.
    */
-  #isOutdated({ sealedUnder }: RegisterState): boolean {
-    return sealedUnder !== undefined && sealedUnder !== this.#sealer.keyring.current;
+  #isOutdated({ encryptedUnder }: RegisterState): boolean {
+    return encryptedUnder !== undefined && encryptedUnder !== this.#encryptor.keyring.current;
   }
 
-  #needsSealing(state: RegisterState): boolean {
+  #needsEncryption(state: RegisterState): boolean {
     return (state.dirty || this.#isOutdated(state)) && !this.#isHeld(state.topic);
   }
 
   /** @param rows the part of a vector to publish. The vector may have changed since they were chosen. */
-  async #seal(state: RegisterState, rows?: VersionVector): Promise<StoredRegister> {
+  async #encrypt(state: RegisterState, rows?: VersionVector): Promise<StoredRegister> {
     const whole = this.#isPrivate(state.topic) ? nothingRead : (rows ?? state.value);
     const value = isVector(whole) ? this.#published(state.topic, whole) : whole;
     // A readmitted member must get the rows that this version omits.
@@ -592,13 +594,18 @@ export class OwnRegisterStore {
     state.number++;
     state.numbered = value;
     const plain = encodeValue(value);
-    const name = await this.#sealer.keyring.registerName(topicName(state.topic));
+    const name = await this.#encryptor.keyring.registerName(topicName(state.topic));
     const nonce = this.#env.random.bytes(12);
-    const { current } = this.#sealer.keyring;
+    const { current } = this.#encryptor.keyring;
     const followsKey = state.topic.kind === "introduction" || this.#isCombined(current);
-    state.sealedUnder = followsKey ? current : undefined;
-    const register = await sealRegister(this.#sealer, { name, number: state.number, nonce, plain });
-    this.#sealed.set(register, { desk: state, value });
+    state.encryptedUnder = followsKey ? current : undefined;
+    const register = await encryptRegister(this.#encryptor, {
+      name,
+      number: state.number,
+      nonce,
+      plain,
+    });
+    this.#encrypted.set(register, { state: state, value });
     return register;
   }
 
@@ -640,7 +647,7 @@ export class OwnRegisterStore {
         numbered: firstValue(topic),
         number: 0,
         dirty: false,
-        sealedAtMs: Number.NEGATIVE_INFINITY,
+        encryptedAtMs: Number.NEGATIVE_INFINITY,
         heldBack: undefined,
         given: new Map(),
         givenAtMs: Number.NEGATIVE_INFINITY,

@@ -1,5 +1,5 @@
 /**
- * Decides where the engine stores an operation, by its kind. Unlisted kinds are "parked": stored
+ * Decides where the engine stores an operation, by its kind. Unlisted kinds are deferred: stored
  * for a projection that knows them, or for a later version.
  */
 import { isMalformed } from "../bytes/malformed.ts";
@@ -22,7 +22,7 @@ export const changeKind = 0x20;
 export const updateKind = 0x40;
 
 /** `tail`: an update of a CRDT document (tail-rows.ts). `whole`: stored raw (operation-rows.ts). */
-export type Placement = "clock" | "tail" | "whole" | "parked";
+export type Placement = "clock" | "tail" | "whole" | "deferred";
 /** A `projected` operation goes to the `Projection` (applying.ts). */
 export type PlacementOf = (kind: number) => Placement | "projected";
 
@@ -38,7 +38,7 @@ interface KindRule {
   readonly placement: Placement;
   /**
    * Whether manifest formats 1 to 4 project these kinds. Never set this for a new kind: all versions
-   * must build the same snapshot, so it carries later kinds parked, and its reader projects them.
+   * must build the same snapshot, so it carries later kinds deferred, and its reader projects them.
    */
   readonly inManifest?: true;
 }
@@ -57,10 +57,10 @@ const table: readonly KindRule[] = [
 
 const rules = new Map(table.flatMap((rule) => rule.kinds.map((kind) => [kind, rule] as const)));
 
-export const placementOf = (kind: number): Placement => rules.get(kind)?.placement ?? "parked";
+export const placementOf = (kind: number): Placement => rules.get(kind)?.placement ?? "deferred";
 
 export const manifestPlacementOf = (kind: number): Placement =>
-  rules.get(kind)?.inManifest ? placementOf(kind) : "parked";
+  rules.get(kind)?.inManifest ? placementOf(kind) : "deferred";
 
 /**
  * Flattens causally ordered `entries` into operations. `clocks` holds each log's last wall-clock

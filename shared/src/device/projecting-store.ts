@@ -15,19 +15,19 @@ import {
   type Split,
   type StoredRegister,
   type LogHead,
-  type VerifiedRun,
+  type VerifiedBatch,
 } from "../log/store.ts";
 import { signerOf } from "../log/branch.ts";
-import type { Run } from "../log/entry.ts";
+import type { Batch } from "../log/entry.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
 import {
   appliedStores,
   applyEntries,
-  applyParked,
+  applyDeferred,
   documentsOnly,
   type Projection,
 } from "./applying.ts";
-import { appendingStores, appendRuns, DeviceLog, putRegister, readHead } from "./device-log.ts";
+import { appendingStores, appendBatches, DeviceLog, putRegister, readHead } from "./device-log.ts";
 import { stateForRedelivery } from "./redelivery.ts";
 import { beginningWith, partOf } from "./key.ts";
 import { type Durability, type Kv, type Reading, writeSoon, type Writing } from "./kv.ts";
@@ -116,12 +116,12 @@ export class ProjectingStore extends DeviceLog implements DeviceStore {
   async appendOwn(
     space: SpaceTag,
     base: WriterBase,
-    runs: readonly VerifiedRun[],
+    batches: readonly VerifiedBatch[],
     lamport: number,
     named: ReadonlyMap<ReplicaId, number>,
     step?: ApplyStep,
   ): Promise<OwnAppend> {
-    const [first] = runs;
+    const [first] = batches;
     if (first === undefined) throw new Error("appendOwn was called without entries");
     const { replica } = first;
     const scope: string[] = [...appendingStores, stores.spares, stores.writers];
@@ -142,7 +142,7 @@ export class ProjectingStore extends DeviceLog implements DeviceStore {
       if (!isSameHead(head, base.head) || leaderEpoch !== base.leaderEpoch)
         return { kind: "moved" };
       const [outcomes] = await Promise.all([
-        appendRuns(tx, this.#suite, space, runs, this.tails),
+        appendBatches(tx, this.#suite, space, batches, this.tails),
         step && application === "applied" && this.#project(tx, space, step),
       ]);
       const last = outcomes.at(-1);
@@ -152,7 +152,7 @@ export class ProjectingStore extends DeviceLog implements DeviceStore {
       }
       const row: WriterRow = { lamport, named };
       tx.put(stores.writers, [space, replica], row);
-      for (const run of runs) putSpare(tx, this.#suite, space, signerOf(run), run);
+      for (const batch of batches) putSpare(tx, this.#suite, space, signerOf(batch), batch);
       attempted = { kind: "appended", head: last.head, ...(application && { application }) };
       return attempted;
     });
@@ -160,13 +160,13 @@ export class ProjectingStore extends DeviceLog implements DeviceStore {
 
   async appendAndApply(
     space: SpaceTag,
-    runs: readonly VerifiedRun[],
+    batches: readonly VerifiedBatch[],
     step: ApplyStep,
   ): Promise<AppliedAppend> {
     const scope = [stores.leadership, ...appendingStores, ...this.#applyingStores];
     return this.#kv.write(scope, "strict", async (tx) => {
       const [outcomes, application] = await Promise.all([
-        appendRuns(tx, this.#suite, space, runs, this.tails),
+        appendBatches(tx, this.#suite, space, batches, this.tails),
         outcomeOf(tx, space, step),
       ]);
       if (outcomes.some(({ kind }) => kind !== "held")) return { outcomes, application: undefined };
@@ -196,7 +196,7 @@ export class ProjectingStore extends DeviceLog implements DeviceStore {
     replica: ReplicaId,
     first: number,
     last: number,
-  ): Promise<Run | undefined> {
+  ): Promise<Batch | undefined> {
     const { readSpares } = await loadInstall();
     return this.#kv.read([stores.heads, stores.spares], (tx) =>
       readSpares(tx, this.#suite, space, replica, first, last),
@@ -378,10 +378,10 @@ export class ProjectingStore extends DeviceLog implements DeviceStore {
     });
   }
 
-  async replayParked(space: SpaceTag, leaderEpoch: number): Promise<Application> {
+  async replayDeferred(space: SpaceTag, leaderEpoch: number): Promise<Application> {
     const scope = [stores.sessions, ...appliedStores(this.#projection)];
     return this.#asLeader<Application>(leaderEpoch, "relaxed", scope, async (tx) => {
-      await applyParked(this.#projection, tx, space);
+      await applyDeferred(this.#projection, tx, space);
       return "applied";
     });
   }

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { Keyring } from "../crypto/keyring.ts";
 import { nobleSuite } from "../crypto/noble-suite.contract.ts";
-import { openRegister } from "../crypto/sealed-register.ts";
+import { decryptRegister } from "../crypto/encrypted-register.ts";
 import { type ReplicaId, spaceTag } from "../id/id.ts";
 import { replicaIdOf } from "../log/replica-key.ts";
 import { OwnRegisterStore } from "./own-register-store.ts";
@@ -26,13 +26,13 @@ it("a delivery receipt omits former members' logs, even after a restart, until t
   const space = spaceTag(new Uint8Array(16));
   const keyring = new Keyring(suite, space, new Uint8Array(32));
   const pair = await suite.signingPairFromSeed(new Uint8Array(32));
-  const sealer = { keyring, space, replica: replicaIdOf(suite, pair.publicKey), ...pair };
+  const encryptor = { keyring, space, replica: replicaIdOf(suite, pair.publicKey), ...pair };
   let former = rowsIn(0, 4_000);
   const start = (): OwnRegisterStore =>
-    new OwnRegisterStore({ clock: { now: () => 0 }, random }, sealer, undefined, () => former);
+    new OwnRegisterStore({ clock: { now: () => 0 }, random }, encryptor, undefined, () => former);
   const publish = async (store: OwnRegisterStore) => {
     const [register] = await store.takeDue();
-    const plain = register && (await openRegister(keyring, register.bytes));
+    const plain = register && (await decryptRegister(keyring, register.bytes));
     if (!register || !(plain instanceof Uint8Array)) throw new Error("no clock was published");
     return { register, rows: decodeVectorRegister(plain) };
   };

@@ -158,7 +158,7 @@ export async function readAll(kv: Kv, tag = space): Promise<Record<string, unkno
   const models = new ReadModels(kv);
   const all: Record<string, unknown> = {
     channels: await models.channels(tag),
-    parked: await models.documents.parked(tag),
+    deferred: await models.documents.deferred(tag),
     clocks: await models.documents.clocks(tag),
     catalog: await models.catalog(tag),
     tails: await models.documents.tails(tag),

@@ -3,7 +3,7 @@ import type { VersionVector } from "../clock/version-vector.ts";
 import { Keyring } from "../crypto/keyring.ts";
 import { nobleSuite } from "../crypto/noble-suite.contract.ts";
 import { receiptRowsMax } from "../gossip/receipt-part.ts";
-import { encodeWhisperContent } from "../gossip/whisper-content.ts";
+import { encodeEphemeralContent } from "../gossip/ephemeral-content.ts";
 import { type DocumentId, type MemberId, type ReplicaId, spaceTag } from "../id/id.ts";
 import type { StoredRegister } from "../log/store.ts";
 import { replicaIdOf } from "../log/replica-key.ts";
@@ -36,26 +36,26 @@ const random = {
 };
 const env = { clock: { now: () => nowMs }, random };
 
-async function newDesk(pace: RegisterPace): Promise<OwnRegisterStore> {
+async function newLobbyKeys(pace: RegisterPace): Promise<OwnRegisterStore> {
   const suite = nobleSuite(random);
   const pair = await suite.newSigningPair();
   const space = spaceTag(new Uint8Array(16).fill(1));
   const keyring = new Keyring(suite, space, random.bytes(32));
-  const sealer = { keyring, space, replica: replicaIdOf(suite, pair.publicKey), ...pair };
-  return new OwnRegisterStore(env, sealer, pace);
+  const encryptor = { keyring, space, replica: replicaIdOf(suite, pair.publicKey), ...pair };
+  return new OwnRegisterStore(env, encryptor, pace);
 }
 
 /** Commits the pending registers, and returns those that are sent immediately. */
-async function commit(desk: OwnRegisterStore): Promise<readonly StoredRegister[]> {
-  return (await desk.takeDue()).filter((register) => !desk.holdBack(register));
+async function commit(registerStore: OwnRegisterStore): Promise<readonly StoredRegister[]> {
+  return (await registerStore.takeDue()).filter((register) => !registerStore.holdBack(register));
 }
 
-let desk: OwnRegisterStore;
+let registerStore: OwnRegisterStore;
 let post: ReceiptSender;
 beforeEach(async () => {
   nowMs = 100_000;
-  desk = await newDesk({ smallSpaceLogs: 2, renewMs: 30_000 });
-  post = new ReceiptSender(env, desk);
+  registerStore = await newLobbyKeys({ smallSpaceLogs: 2, renewMs: 30_000 });
+  post = new ReceiptSender(env, registerStore);
 });
 
 const people = (...here: readonly ReplicaId[]): ReceiptAudience => ({
@@ -67,21 +67,25 @@ const tell = (...here: readonly ReplicaId[]): readonly ReceiptMessage[] =>
   post.take(() => people(...here));
 
 describe("receipts in a large space", () => {
-  beforeEach(() => desk.clockMoved(vector([self, 5], [anas, 7], [bens, 3])));
+  beforeEach(() => registerStore.clockMoved(vector([self, 5], [anas, 7], [bens, 3])));
 
   it("stop reporting what the user has read while read receipts are off, and resume when they are turned on", async () => {
-    await commit(desk);
-    desk.takeHeldBack(true);
+    await commit(registerStore);
+    registerStore.takeHeldBack(true);
     tell(anas);
-    desk.markRead(read, vector([anas, 6]));
-    await commit(desk);
-    desk.markRead(read, vector([anas, 7]));
-    desk.holdReads();
+    registerStore.markRead(read, vector([anas, 6]));
+    await commit(registerStore);
+    registerStore.markRead(read, vector([anas, 7]));
+    registerStore.holdReads();
     nowMs += 60_000;
-    expect([tell(anas), await commit(desk), desk.takeHeldBack(true)]).toEqual([[], [], []]);
-    expect(desk.wakeAtMs()).toBe(Number.POSITIVE_INFINITY);
-    desk.setSharing({ shares: true, since: 0 });
-    expect(await commit(desk)).toHaveLength(1);
+    expect([tell(anas), await commit(registerStore), registerStore.takeHeldBack(true)]).toEqual([
+      [],
+      [],
+      [],
+    ]);
+    expect(registerStore.wakeAtMs()).toBe(Number.POSITIVE_INFINITY);
+    registerStore.setSharing({ shares: true, since: 0 });
+    expect(await commit(registerStore)).toHaveLength(1);
   });
 
   it("go out immediately, and only to the devices of the person whose messages they confirm", () => {
@@ -98,11 +102,11 @@ describe("receipts in a large space", () => {
 
   it("are batched, and sent to each device at most once a second", () => {
     tell(anas, bens);
-    desk.clockMoved(vector([anas, 8]));
+    registerStore.clockMoved(vector([anas, 8]));
     nowMs += 400;
     expect(tell(anas, bens)).toEqual([]);
-    desk.clockMoved(vector([anas, 9]));
-    desk.markRead(read, vector([anas, 8]));
+    registerStore.clockMoved(vector([anas, 9]));
+    registerStore.markRead(read, vector([anas, 8]));
     expect(post.wakeAtMs()).toBe(101_000);
     nowMs = 101_000;
     expect(tell(anas, bens)).toEqual([
@@ -117,7 +121,7 @@ describe("receipts in a large space", () => {
   });
 
   it("report all read markers to the user's other devices", () => {
-    desk.markRead(read, vector([anas, 7], [bens, 3]));
+    registerStore.markRead(read, vector([anas, 7], [bens, 3]));
     expect(tell(myPhone)).toEqual([
       { to: myPhone, parts: [{ document: channel, vector: vector([anas, 7], [bens, 3]) }] },
     ]);
@@ -147,7 +151,7 @@ describe("receipts in a large space", () => {
 
   it("are not sent to individual authors once a receipt for the same messages has been published to everyone", async () => {
     nowMs += 30_000;
-    expect(await commit(desk)).toHaveLength(1);
+    expect(await commit(registerStore)).toHaveLength(1);
     expect(tell(anas, bens)).toEqual([]);
   });
 
@@ -156,13 +160,13 @@ describe("receipts in a large space", () => {
       const id = `b${index.toString(16).padStart(31, "0")}` as ReplicaId;
       return [id, 2 ** 48] as const;
     });
-    desk.markRead(read, vector(...logs));
+    registerStore.markRead(read, vector(...logs));
     const first = tell(myPhone);
     const rows = (letters: readonly ReceiptMessage[]) =>
       letters.flatMap(({ parts }) => parts.flatMap((part) => [...part.vector.keys()]));
     expect(rows(first)).toHaveLength(receiptRowsMax);
     const parts = first[0]?.parts ?? [];
-    expect(() => encodeWhisperContent({ kind: "receipts", parts })).not.toThrow();
+    expect(() => encodeEphemeralContent({ kind: "receipts", parts })).not.toThrow();
     nowMs += 1_000;
     expect(new Set([...rows(first), ...rows(tell(myPhone))]).size).toBe(logs.length);
   });
@@ -170,42 +174,42 @@ describe("receipts in a large space", () => {
 
 describe("full delivery receipts (version vectors)", () => {
   it("are published to everyone immediately in a small space, with no separate receipt to each author", async () => {
-    desk.clockMoved(vector([anas, 7], [bens, 3]));
+    registerStore.clockMoved(vector([anas, 7], [bens, 3]));
     expect(tell(anas, bens)).toEqual([]);
-    expect(await commit(desk)).toHaveLength(1);
+    expect(await commit(registerStore)).toHaveLength(1);
     nowMs += 1_000;
-    desk.clockMoved(vector([anas, 8]));
-    expect(await commit(desk)).toHaveLength(1);
+    registerStore.clockMoved(vector([anas, 8]));
+    expect(await commit(registerStore)).toHaveLength(1);
   });
 
   it("are held back for 30 seconds in a large space, after which only the newest is sent", async () => {
-    desk.clockMoved(vector([self, 5], [anas, 7], [bens, 3]));
-    expect(await commit(desk)).toEqual([]);
+    registerStore.clockMoved(vector([self, 5], [anas, 7], [bens, 3]));
+    expect(await commit(registerStore)).toEqual([]);
     nowMs += 1_000;
-    desk.clockMoved(vector([anas, 8]));
-    expect(await commit(desk)).toEqual([]);
-    expect(desk.takeHeldBack(false)).toEqual([]);
-    expect(desk.wakeAtMs()).toBe(130_000);
+    registerStore.clockMoved(vector([anas, 8]));
+    expect(await commit(registerStore)).toEqual([]);
+    expect(registerStore.takeHeldBack(false)).toEqual([]);
+    expect(registerStore.wakeAtMs()).toBe(130_000);
     nowMs = 130_000;
-    expect(desk.takeHeldBack(false).map(({ number }) => number)).toEqual([2]);
-    expect(desk.takeHeldBack(false)).toEqual([]);
+    expect(registerStore.takeHeldBack(false).map(({ number }) => number)).toEqual([2]);
+    expect(registerStore.takeHeldBack(false)).toEqual([]);
   });
 
   it("are sent before the device disconnects, but not on every tab switch", async () => {
-    desk.clockMoved(vector([self, 5], [anas, 7], [bens, 3]));
-    await commit(desk);
-    expect(desk.takeHeldBack(true)).toHaveLength(1);
+    registerStore.clockMoved(vector([self, 5], [anas, 7], [bens, 3]));
+    await commit(registerStore);
+    expect(registerStore.takeHeldBack(true)).toHaveLength(1);
     nowMs += 1_000;
-    desk.clockMoved(vector([anas, 8]));
-    await commit(desk);
-    expect(desk.takeHeldBack(true)).toEqual([]);
+    registerStore.clockMoved(vector([anas, 8]));
+    await commit(registerStore);
+    expect(registerStore.takeHeldBack(true)).toEqual([]);
     nowMs += 2_000;
-    expect(desk.takeHeldBack(true)).toHaveLength(1);
+    expect(registerStore.takeHeldBack(true)).toHaveLength(1);
   });
 
   it("never delay the publishing of names or snapshot announcements", async () => {
-    desk.clockMoved(vector([self, 5], [anas, 7], [bens, 3]));
-    desk.setProfile("Ana");
-    expect(await commit(desk)).toHaveLength(1);
+    registerStore.clockMoved(vector([self, 5], [anas, 7], [bens, 3]));
+    registerStore.setProfile("Ana");
+    expect(await commit(registerStore)).toHaveLength(1);
   });
 });

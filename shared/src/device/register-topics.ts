@@ -8,7 +8,7 @@ import type { Memo } from "../bytes/memo.ts";
 import { isMalformed } from "../bytes/malformed.ts";
 import { mergeVectors, type VersionVector } from "../clock/version-vector.ts";
 import type { Keyring } from "../crypto/keyring.ts";
-import { openRegister } from "../crypto/sealed-register.ts";
+import { decryptRegister } from "../crypto/encrypted-register.ts";
 import { mergeParts, type ReceiptPart } from "../gossip/receipt-part.ts";
 import type { DocumentId, EpochId, RegisterName, ReplicaId } from "../id/id.ts";
 import type { Plain } from "../log/plain.ts";
@@ -30,7 +30,7 @@ import {
   type Sharing,
 } from "./register-values.ts";
 import { decodeNotice, noNotice, type Published, type SnapshotNotice } from "./snapshot/notice.ts";
-import { openCached } from "./open-cached.ts";
+import { decryptCached } from "./decrypt-cached.ts";
 import { isAddressed } from "../log/addressed.ts";
 
 /** The subject of a register. Its name on the wire is opaque without the space's keys. */
@@ -134,7 +134,7 @@ export class RegisterValues {
       this.#topics.set(name, topic);
       if (topic.kind === "read") this.#track(topic.document);
       for (const register of this.#unnamed.get(name)?.values() ?? []) {
-        const opened = openRegister(this.#keyring, register.bytes);
+        const opened = decryptRegister(this.#keyring, register.bytes);
         opening.push(opened.then((plain) => ({ register, topic, plain })));
       }
       this.#unnamed.delete(name);
@@ -163,7 +163,7 @@ export class RegisterValues {
   }
 
   #open(register: StoredRegister, memo: Memo | undefined): Promise<Uint8Array | undefined> {
-    return openCached(this.#keyring, register, memo, () => this.#noteMissingKey(register.bytes));
+    return decryptCached(this.#keyring, register, memo, () => this.#noteMissingKey(register.bytes));
   }
 
   #noteMissingKey(bytes: Uint8Array): void {

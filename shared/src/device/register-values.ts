@@ -3,7 +3,7 @@ import { isMalformed, Malformed } from "../bytes/malformed.ts";
 import { decode, type Reader } from "../bytes/reader.ts";
 import { Writer } from "../bytes/writer.ts";
 import { readVector, type VersionVector, writeVector } from "../clock/version-vector.ts";
-import { type ObjectRef, readObjectRef, writeObjectRef } from "../crypto/sealed-object.ts";
+import { type ObjectRef, readObjectRef, writeObjectRef } from "../crypto/encrypted-object.ts";
 import { decodePlain, encodePlain, type Plain } from "../log/plain.ts";
 import { limits } from "../protocol/limits.ts";
 import {

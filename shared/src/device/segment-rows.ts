@@ -12,7 +12,7 @@ import type { VerifyingSuite } from "../log/suite.ts";
 import { isMalformed } from "../bytes/malformed.ts";
 import { partOf } from "./key.ts";
 import type { Reading } from "./kv.ts";
-import { type Segment, segmentHashes, type StoredRun, unpackSegment } from "./log-segments.ts";
+import { type Segment, segmentHashes, type StoredBatch, unpackSegment } from "./log-segments.ts";
 import { stores } from "./stores.ts";
 
 /** A row of `heads`. Its key holds the replica. */
@@ -69,9 +69,9 @@ export interface PlacedSegment {
   readonly segment: Segment;
 }
 
-/** A decoded segment. Its runs may include entries before `seq`. */
+/** A decoded segment. Its batches may include entries before `seq`. */
 export interface ReadSegment extends PlacedSegment {
-  readonly runs: readonly StoredRun[];
+  readonly batches: readonly StoredBatch[];
   /** The first requested entry. */
   readonly seq: number;
 }
@@ -110,10 +110,10 @@ export async function readSegmentWith(
   const found = await segmentWith(tx, space, replica, seq);
   if (found === undefined) return { first: head.from, detail: "they are missing" };
   const { begin, segment } = found;
-  const runs = unpackSegment(suite, begin, segment);
-  if (isMalformed(runs)) return { first: begin, detail: runs.message };
+  const batches = unpackSegment(suite, begin, segment);
+  if (isMalformed(batches)) return { first: begin, detail: batches.message };
   if (segment.last < seq) return { first: segment.last + 1, detail: "they are missing" };
-  return { begin, segment, runs, seq };
+  return { begin, segment, batches, seq };
 }
 
 /** The hash of a stored entry or the base. Throws `DamagedEntries` if it is corrupted. */

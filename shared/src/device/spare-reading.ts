@@ -3,18 +3,18 @@ import { equalBytes } from "../bytes/bytes.ts";
 import { isMalformed } from "../bytes/malformed.ts";
 import type { ReplicaId, SpaceTag } from "../id/id.ts";
 import { ifBranch } from "../log/branch.ts";
-import { bodyBytes, type Entry, type Run, runEntriesMax } from "../log/entry.ts";
+import { bodyBytes, type Entry, type Batch, batchEntriesMax } from "../log/entry.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
 import { limits } from "../protocol/limits.ts";
 import { partOf } from "./key.ts";
 import type { Reading } from "./kv.ts";
-import { type StoredRun, unpackRun } from "./log-segments.ts";
+import { type StoredBatch, unpackBatch } from "./log-segments.ts";
 import { headRow, signerOfRow } from "./segment-rows.ts";
 import { spareLabel, type SpareRow } from "./spares.ts";
 import { stores } from "./stores.ts";
 
 /**
- * Reads consecutive intact spare copies of entries `first`..`last`, as many as fit in one run.
+ * Reads consecutive intact spare copies of entries `first`..`last`, as many as fit in one batch.
  * Undefined if there is none for `first`. The transaction must include `heads` and `spares`.
  */
 export async function readSpares(
@@ -24,7 +24,7 @@ export async function readSpares(
   replica: ReplicaId,
   first: number,
   last: number,
-): Promise<Run | undefined> {
+): Promise<Batch | undefined> {
   const head = await headRow(tx, space, replica);
   if (head === undefined) return undefined;
   const signer = signerOfRow({ replica, head });
@@ -34,22 +34,23 @@ export async function readSpares(
   for (const { key, value } of await tx.range(stores.spares, {
     from: [space, signer, first],
     before: [space, signer, last + 1],
-    limit: runEntriesMax,
+    limit: batchEntriesMax,
   })) {
     const seq = first + entries.length;
     if (partOf<number>(key, 2) !== seq) break;
-    const run = spareOf(suite, seq, value as SpareRow);
-    if (run === undefined) break;
-    bytes += bodyBytes(run);
-    if (entries.length + run.entries.length > runEntriesMax || bytes > limits.runBytesMax) break;
-    entries.push(...run.entries);
-    ({ signature } = run);
+    const batch = spareOf(suite, seq, value as SpareRow);
+    if (batch === undefined) break;
+    bytes += bodyBytes(batch);
+    if (entries.length + batch.entries.length > batchEntriesMax || bytes > limits.batchBytesMax)
+      break;
+    entries.push(...batch.entries);
+    ({ signature } = batch);
   }
   return signature && { replica, first, entries, signature, ...ifBranch(head.branch) };
 }
 
-function spareOf(suite: VerifyingSuite, first: number, row: SpareRow): StoredRun | undefined {
+function spareOf(suite: VerifyingSuite, first: number, row: SpareRow): StoredBatch | undefined {
   if (!equalBytes(suite.hash(spareLabel, row.bytes), row.check)) return undefined;
-  const run = unpackRun(first, row.bytes);
-  return isMalformed(run) ? undefined : run;
+  const batch = unpackBatch(first, row.bytes);
+  return isMalformed(batch) ? undefined : batch;
 }

@@ -6,12 +6,12 @@
 import type { ReplicaId, SpaceTag } from "../id/id.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
 import type { Writing } from "./kv.ts";
-import { packRun, type StoredRun } from "./log-segments.ts";
+import { packBatch, type StoredBatch } from "./log-segments.ts";
 import { stores } from "./stores.ts";
 
 /** A row of `spares`. Its key holds the seq of the first entry. */
 export interface SpareRow {
-  /** The run, encoded as a group of a segment. */
+  /** The batch, encoded as a group of a segment. */
   readonly bytes: Uint8Array;
   /** H(label, bytes). */
   readonly check: Uint8Array;
@@ -25,11 +25,11 @@ export function putSpare(
   suite: VerifyingSuite,
   space: SpaceTag,
   signer: ReplicaId,
-  run: StoredRun,
+  batch: StoredBatch,
 ): void {
-  const bytes = packRun(run);
+  const bytes = packBatch(batch);
   const row: SpareRow = { bytes, check: suite.hash(spareLabel, bytes) };
-  tx.put(stores.spares, [space, signer, run.first], row);
+  tx.put(stores.spares, [space, signer, batch.first], row);
 }
 
 /** Deletes the spares up to `seq`, once a peer has those entries. */

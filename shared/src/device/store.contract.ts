@@ -77,7 +77,7 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
         const log = new TestLog(ana);
         const first = await store.writerBase(space, ana);
         const named = new Map([[ben, 1]]);
-        const appended = await store.appendOwn(space, first, [log.run(1)], 7, named);
+        const appended = await store.appendOwn(space, first, [log.batch(1)], 7, named);
         expect(appended).toEqual({ kind: "appended", head: log.head });
         const entry = new TestSpace().write(ben, documents.channel, [post("hi")]);
         const after = advanced(nothingApplied, [entry]);
@@ -98,10 +98,10 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
         const store = appStore(recording(kv, durabilities), testSuite);
         const base = await store.writerBase(space, ana);
         expect(durabilities).toEqual([]);
-        await store.appendOwn(space, base, [new TestLog(ana).run(1)], 1, new Map());
+        await store.appendOwn(space, base, [new TestLog(ana).batch(1)], 1, new Map());
         expect(durabilities.splice(0)).toEqual(["strict"]);
-        const runs = [new TestLog(ben).run(3), new TestLog(cleo).run(2)];
-        await store.append(space, runs);
+        const batches = [new TestLog(ben).batch(3), new TestLog(cleo).batch(2)];
+        await store.append(space, batches);
         expect(durabilities.splice(0)).toEqual(["strict"]);
         await store.begin(space, [new TestLog(ben).base(9)]);
         expect(durabilities.splice(0)).toEqual(["strict"]);
@@ -119,22 +119,22 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
         const { kv, store } = await freshStore();
         const log = new TestLog(ana);
         const base = await store.writerBase(space, ana);
-        await store.appendOwn(space, base, [log.run(1)], 1, new Map());
-        const late = new TestLog(ana).run(1);
+        await store.appendOwn(space, base, [log.batch(1)], 1, new Map());
+        const late = new TestLog(ana).batch(1);
         const before = await dump(kv);
         const outcome = await store.appendOwn(space, base, [late], 99, new Map([[ben, 99]]));
         expect(outcome).toEqual({ kind: "moved" });
         expect(await dump(kv)).toEqual(before);
         const again = await store.writerBase(space, ana);
-        await store.appendOwn(space, again, [log.run(1)], 2, new Map());
+        await store.appendOwn(space, again, [log.batch(1)], 2, new Map());
         // The same, with a base that is older but no longer empty.
-        expect(await store.appendOwn(space, again, [log.fork().run(1)], 3, new Map())).toEqual({
+        expect(await store.appendOwn(space, again, [log.fork().batch(1)], 3, new Map())).toEqual({
           kind: "moved",
         });
         expect(await store.writerBase(space, ana)).toMatchObject({ lamport: 2, head: log.head });
         // The same length as the log but a different history, as in a profile restored from a copy.
         const foreign = { ...again, head: { ...log.head, hash: filled(32, 1) } };
-        expect(await store.appendOwn(space, foreign, [log.fork().run(1)], 3, new Map())).toEqual({
+        expect(await store.appendOwn(space, foreign, [log.fork().batch(1)], 3, new Map())).toEqual({
           kind: "moved",
         });
       });
@@ -152,10 +152,10 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
                 // The entry that a tab encrypts on that base.
                 const tip = log.fork();
                 const held = base.head?.to ?? 0;
-                const run = held === log.length ? tip.run(1) : log.slice(held + 1, held + 1);
-                const outcome = await store.appendOwn(space, base, [run], run.first, new Map());
+                const batch = held === log.length ? tip.batch(1) : log.slice(held + 1, held + 1);
+                const outcome = await store.appendOwn(space, base, [batch], batch.first, new Map());
                 if (outcome.kind !== "appended") continue;
-                if (held === log.length) log.runOf(run.entries);
+                if (held === log.length) log.batchOf(batch.entries);
                 appended.push(outcome.head.to);
                 break;
               }
@@ -171,9 +171,9 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
         const { kv, store } = await freshStore();
         const base = await store.writerBase(space, ana);
         const log = new TestLog(ana);
-        log.run(1);
+        log.batch(1);
         const before = await dump(kv);
-        await expect(store.appendOwn(space, base, [log.run(1)], 1, new Map())).rejects.toThrow(
+        await expect(store.appendOwn(space, base, [log.batch(1)], 1, new Map())).rejects.toThrow(
           /does not fit/,
         );
         expect(await dump(kv)).toEqual(before);
@@ -183,10 +183,10 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
         const [own, others] = [await freshStore(), await freshStore()];
         const log = new TestLog(ana);
         const append = async (count: number) => {
-          const run = log.run(count);
+          const batch = log.batch(count);
           const base = await own.store.writerBase(space, ana);
-          await own.store.appendOwn(space, base, [run], run.first, new Map());
-          await others.store.append(space, [run]);
+          await own.store.appendOwn(space, base, [batch], batch.first, new Map());
+          await others.store.append(space, [batch]);
         };
         for (const count of [1, 1, segmentLimits.entriesMax - 2, 1, 1]) await append(count);
         const tail = segmentLimits.entriesMax + 1;
@@ -207,16 +207,16 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
       test("can be appended as a batch, after which their encryption nonces can be looked up by sequence number", async () => {
         const { store } = await freshStore();
         const log = new TestLog(ana);
-        const sealed = { kind: "sealed" as const, sealed: filled(40, 1) };
-        const [epoch] = log.fork().run(1).entries;
-        if (epoch === undefined) throw new Error("a run of one entry has one");
-        const run = log.runOf([
-          { epoch: epoch.epoch, writer: { kind: "opens", nonce: filled(16, 7) }, body: sealed },
-          { epoch: epoch.epoch, writer: { kind: "continues", distance: 1 }, body: sealed },
-          { epoch: epoch.epoch, writer: { kind: "opens", nonce: filled(16, 8) }, body: sealed },
+        const encrypted = { kind: "encrypted" as const, encrypted: filled(40, 1) };
+        const [epoch] = log.fork().batch(1).entries;
+        if (epoch === undefined) throw new Error("a batch of one entry has one");
+        const batch = log.batchOf([
+          { epoch: epoch.epoch, writer: { kind: "opens", nonce: filled(16, 7) }, body: encrypted },
+          { epoch: epoch.epoch, writer: { kind: "continues", distance: 1 }, body: encrypted },
+          { epoch: epoch.epoch, writer: { kind: "opens", nonce: filled(16, 8) }, body: encrypted },
         ]);
         const base = await store.writerBase(space, ana);
-        await store.appendOwn(space, base, [run], 3, new Map());
+        await store.appendOwn(space, base, [batch], 3, new Map());
         expect(await store.sessionNonce(space, ana, 1)).toEqual(filled(16, 7));
         expect(await store.sessionNonce(space, ana, 2)).toBeUndefined();
         expect(await store.sessionNonce(space, ana, 3)).toEqual(filled(16, 8));
@@ -230,7 +230,7 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
         const log = new TestLog(ana);
         for (let seq = 1; seq <= count; seq++) {
           const base = await store.writerBase(space, ana);
-          await store.appendOwn(space, base, [log.run(1)], seq, new Map());
+          await store.appendOwn(space, base, [log.batch(1)], seq, new Map());
         }
         return log;
       };
@@ -238,7 +238,7 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
       test("exist only for the device's own entries, and are read as one batch", async () => {
         const { store } = await freshStore();
         await typed(store, 5);
-        await store.append(space, [new TestLog(ben).run(3)]);
+        await store.append(space, [new TestLog(ben).batch(3)]);
         const whole = await store.read(space, ana, 1, 1_000_000);
         expect(await store.readSpares(space, ana, 1, 5)).toEqual(whole);
         expect(await store.readSpares(space, ana, 2, 4)).toMatchObject({
@@ -330,10 +330,10 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
       test("marks an entry without operations as applied, and changes no readable data", async () => {
         const { kv, store } = await freshStore();
         const epoch = await store.takeLeadership();
-        const hollow = new TestSpace().write(ana, undefined, []);
-        const after = advanced(nothingApplied, [hollow]);
+        const erased = new TestSpace().write(ana, undefined, []);
+        const after = advanced(nothingApplied, [erased]);
         const before = await readAll(kv);
-        await store.apply(space, epoch, nothingApplied, [hollow], after);
+        await store.apply(space, epoch, nothingApplied, [erased], after);
         expect((await store.applied(space)).vector).toEqual(new Map([[ana, 1]]));
         expect(await readAll(kv)).toEqual(before);
       });
@@ -364,7 +364,7 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
           frozen.apply(space, stale, between, late, after),
           frozen.replaceTail(space, stale, documents.note, utf8("snapshot"), 1),
           frozen.putCatalog(space, stale, 1, {}),
-          frozen.replayParked(space, stale),
+          frozen.replayDeferred(space, stale),
           frozen.publish(space, stale, ownRegister(1)),
         ]);
         expect(attempts).toEqual(["fenced", "fenced", "fenced", "fenced", "fenced"]);

@@ -16,7 +16,7 @@
 import type { DocumentId, ReplicaId, SpaceTag } from "../id/id.ts";
 import type { RepairableStore } from "../log/damage.ts";
 import type { Branch } from "../log/branch.ts";
-import type { Run } from "../log/entry.ts";
+import type { Batch } from "../log/entry.ts";
 import type {
   Appended,
   LogHead,
@@ -24,7 +24,7 @@ import type {
   Split,
   SplitOff,
   StoredRegister,
-  VerifiedRun,
+  VerifiedBatch,
 } from "../log/store.ts";
 import type { Installation } from "./snapshot/installation.ts";
 import type { PendingPart } from "./snapshot/pending-rows.ts";
@@ -102,7 +102,7 @@ export interface ApplyStep {
 
 export interface AppliedAppend {
   readonly outcomes: readonly Appended[];
-  /** Undefined if a run does not continue its log. Nothing is applied then. */
+  /** Undefined if a batch does not continue its log. Nothing is applied then. */
   readonly application: Application | undefined;
 }
 
@@ -145,7 +145,7 @@ export interface DeviceStore extends LogStore, RepairableStore {
   appendOwn(
     space: SpaceTag,
     base: WriterBase,
-    runs: readonly VerifiedRun[],
+    batches: readonly VerifiedBatch[],
     lamport: number,
     named: ReadonlyMap<ReplicaId, number>,
     step?: ApplyStep,
@@ -153,12 +153,12 @@ export interface DeviceStore extends LogStore, RepairableStore {
   /** Appends received runs and applies their entries in one strict commit. */
   appendAndApply(
     space: SpaceTag,
-    runs: readonly VerifiedRun[],
+    batches: readonly VerifiedBatch[],
     step: ApplyStep,
   ): Promise<AppliedAppend>;
 
   /**
-   * Reads the spare copies of corrupted entries `first`..`last` as one run. Only own entries have
+   * Reads the spare copies of corrupted entries `first`..`last` as one batch. Only own entries have
    * spares, until `dropSpares`. Undefined if there is none for `first`.
    */
   readSpares(
@@ -166,7 +166,7 @@ export interface DeviceStore extends LogStore, RepairableStore {
     replica: ReplicaId,
     first: number,
     last: number,
-  ): Promise<Run | undefined>;
+  ): Promise<Batch | undefined>;
   /** Deletes the signer's spares up to `seq` once a peer has them, with relaxed durability. */
   dropSpares(space: SpaceTag, signer: ReplicaId, seq: number): Promise<void>;
 
@@ -268,6 +268,6 @@ export interface DeviceStore extends LogStore, RepairableStore {
     appliedAtMs: number,
   ): Promise<FillOutcome>;
 
-  /** Applies the parked operations that this version knows. Call it when a tab becomes leader. */
-  replayParked(space: SpaceTag, leaderEpoch: number): Promise<Application>;
+  /** Applies the deferred operations that this version knows. Call it when a tab becomes leader. */
+  replayDeferred(space: SpaceTag, leaderEpoch: number): Promise<Application>;
 }

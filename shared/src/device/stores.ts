@@ -40,7 +40,7 @@ export const stores = {
   /** [space, name] → a file that is waiting for upload (file-store.ts). */
   outgoing: "outgoing",
   /** [space, blob id] → an encrypted chunk of a file (file-store.ts). */
-  pieces: "pieces",
+  chunks: "pieces",
   /** space → the newest checkpoint (device/snapshot). */
   checkpoints: "checkpoints",
 
@@ -91,7 +91,7 @@ export const stores = {
   /** [space, document, order key] → a raw operation (operation-rows.ts). Derived. */
   operations: "operations",
   /** [space, document, order key] → an operation of unknown kind (operation-rows.ts). Derived. */
-  parked: "parked",
+  deferred: "parked",
   /** [space, document, key] → a snapshot part that has not arrived. Derived. */
   pending: "pending",
   /**

@@ -27,7 +27,7 @@ type Doing =
   | "member"
   | "unknown"
   | "broken"
-  | "hollow";
+  | "erased";
 
 const doing: fc.Arbitrary<Doing> = fc.oneof(
   { weight: 4, arbitrary: fc.constantFrom<Doing>("post", "note") },
@@ -41,7 +41,7 @@ const doing: fc.Arbitrary<Doing> = fc.oneof(
       "member",
       "unknown",
       "broken",
-      "hollow",
+      "erased",
     ),
   },
 );
@@ -91,7 +91,7 @@ export const storyOf = (
             return write(channel, { kind: 0x77, payload: utf8(text) }, post(text, at));
           case "broken":
             return write(channel, { kind: 0x30, payload: filled(4, 0xff) });
-          case "hollow":
+          case "erased":
             return told.write(author, undefined, []);
         }
       });

@@ -1,6 +1,6 @@
 /**
  * Lets running copies of one device take turns at writing, so that they do not sign two entries at
- * one log position (a fork). They exchange their state as ephemeral messages ("whispers") through
+ * one log position (a fork). They exchange their state as ephemeral messages through
  * the relay, which preserves frame order.
  *
  *     idle ──▶ waiting ──first in line──▶ claiming ──a round trip without a rival claim──▶ writing ──▶ idle
@@ -13,7 +13,7 @@ import { decode } from "../bytes/reader.ts";
 import { Writer } from "../bytes/writer.ts";
 
 const phases = ["idle", "waiting", "claiming", "writing"] as const;
-const whisperKind = 13;
+const ephemeralKind = 13;
 /** A copy that has not repeated its state for this long has died. */
 const silentMsMax = 8_000;
 const repeatMs = { active: 2_000, waiting: 4_000 } as const;
@@ -26,11 +26,11 @@ export interface TurnState {
 }
 
 export const encodeTurn = ({ phase, ticket }: TurnState): Uint8Array<ArrayBuffer> =>
-  new Writer().u8(whisperKind).u8(phases.indexOf(phase)).varint(ticket).finish();
+  new Writer().u8(ephemeralKind).u8(phases.indexOf(phase)).varint(ticket).finish();
 
 export const decodeTurn = (bytes: Uint8Array): TurnState | Malformed =>
   decode(bytes, (reader) => {
-    const phase = reader.u8() === whisperKind ? phases[reader.u8()] : undefined;
+    const phase = reader.u8() === ephemeralKind ? phases[reader.u8()] : undefined;
     if (phase === undefined) throw new Malformed("the message is not a turn state");
     return { phase, ticket: reader.varint() };
   });

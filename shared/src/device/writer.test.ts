@@ -9,7 +9,7 @@ import { appStore } from "../read-models/device-store.ts";
 import type { Kv } from "./kv.ts";
 import type { Segment } from "./log-segments.ts";
 import { MemoryDisk } from "./memory-kv.ts";
-import { openHeld } from "./open-held.ts";
+import { decryptHeld } from "./decrypt-held.ts";
 import type { AppliedState } from "./store.ts";
 import { deviceStores, stores } from "./stores.ts";
 import { Writer, type WriterOptions, type WrittenEntry } from "./writer.ts";
@@ -32,7 +32,7 @@ async function newWriter(
   const pair = await suite.newSigningPair();
   return new Writer({
     env: { clock, random },
-    sealer: {
+    encryptor: {
       keyring: new Keyring(suite, space, random.bytes(32)),
       space,
       replica: replicaIdOf(suite, pair.publicKey),
@@ -157,7 +157,7 @@ describe("a log writer", () => {
       });
     const writer = new Writer({
       env: { clock: { now: () => 1_000 }, random },
-      sealer: {
+      encryptor: {
         keyring: new Keyring(suite, space, random.bytes(32)),
         space,
         replica: replicaIdOf(suite, pair.publicKey),
@@ -208,7 +208,7 @@ describe("a log writer", () => {
     const append = (store: ProjectingStore): Promise<WrittenEntry> =>
       new Writer({
         env: { clock: { now: () => 1_000 }, random },
-        sealer: { keyring, space, replica, ...pair },
+        encryptor: { keyring, space, replica, ...pair },
         store,
         lock: (body) => body(),
         onAppended: () => {},
@@ -224,11 +224,11 @@ describe("a log writer", () => {
     const first = await append(store);
     expect(first.lamport).toBe(41);
 
-    const run = await store.read(space, replica, 1, 1);
-    if (run === undefined) throw new Error("nothing was appended");
+    const batch = await store.read(space, replica, 1, 1);
+    if (batch === undefined) throw new Error("nothing was appended");
     const { publicKey } = pair;
     const hashes = [first.head.hash];
-    const verified = { ...run, publicKey, previous: zeroHash, hashes };
+    const verified = { ...batch, publicKey, previous: zeroHash, hashes };
     const restored = appStore(new MemoryDisk(deviceStores).open(), suite);
     await restored.append(space, [verified]);
     const second = await append(restored);
@@ -266,14 +266,14 @@ describe("a log writer", () => {
       const store = new Watched(new MemoryDisk(deviceStores).open(), suite);
       const options = {
         env: { clock: { now: () => 1_000 }, random },
-        sealer: { keyring, space, replica, ...pair },
+        encryptor: { keyring, space, replica, ...pair },
         store,
         lock: <T>(body: () => Promise<T>) => body(),
         onAppended: () => {},
         onTrouble: () => {},
       };
       const open = async () => {
-        const opened = await openHeld({ keyring, store }, replica, 1, 1_000_000);
+        const opened = await decryptHeld({ keyring, store }, replica, 1, 1_000_000);
         return opened.map(({ plain }) => plain?.operations.at(-1)?.payload[0]);
       };
       const nonces = async () => {
@@ -302,7 +302,7 @@ describe("a log writer", () => {
       expect(commits).toEqual([1, 2, 1, 1]);
       expect(written.map(({ head }) => head.to)).toEqual([1, 2, 3, 4, 5]);
       expect(written.map(({ lamport }) => lamport)).toEqual([1, 2, 3, 4, 5]);
-      expect(written.map(({ run, head }) => run.hashes[0] === head.hash)).not.toContain(false);
+      expect(written.map(({ batch, head }) => batch.hashes[0] === head.hash)).not.toContain(false);
       expect(await open()).toEqual([1, 2, 3, 4, 5]);
     });
 

@@ -1,6 +1,6 @@
 /**
  * Appends one tab's operations to its device's log. They are queued, and become entries in order:
- * read the base, encrypt ("seal"), and commit with strict durability. If another tab appended
+ * read the base, encrypt, and commit with strict durability. If another tab appended
  * first, the retry takes the log's lock. Uncommitted operations stay queued, so nothing overtakes
  * them. Bulk entries may share a commit (`Appending.shares`).
  *
@@ -19,7 +19,7 @@
 import { equalBytes } from "../bytes/bytes.ts";
 import { Writer as ByteWriter } from "../bytes/writer.ts";
 import type { RawOperation } from "../crdt/crdt.ts";
-import { type EntrySealer, sealEntry } from "../crypto/seal.ts";
+import { type EntryEncryptor, encryptEntry } from "../crypto/entry-cipher.ts";
 import type { Env } from "../env.ts";
 import { type DocumentId, prefixOf, type ReplicaId } from "../id/id.ts";
 import { ifBranch } from "../log/branch.ts";
@@ -27,8 +27,8 @@ import { zeroHash } from "../log/chain.ts";
 import { DamagedEntries } from "../log/damage.ts";
 import { bodyBytes, type WriterSession } from "../log/entry.ts";
 import { clockKind, dependenciesMax, lamportMax, type PlainDependency } from "../log/plain.ts";
-import { isSameHead, type LogHead, type VerifiedRun } from "../log/store.ts";
-import { type Opening, openEntries } from "./opening.ts";
+import { isSameHead, type LogHead, type VerifiedBatch } from "../log/store.ts";
+import { type Decryption, decryptEntries } from "./decryption.ts";
 import type { Dependency, DeviceStore, WriterBase } from "./store.ts";
 
 /** Larger commits are no cheaper per entry, and keep other tabs waiting. */
@@ -54,7 +54,7 @@ export interface WrittenEntry {
   /** Index of the first of the caller's operations within the entry. */
   readonly index: number;
   /** The stored entry, so that it can be sent without reading it back. */
-  readonly run: VerifiedRun;
+  readonly batch: VerifiedBatch;
 }
 
 /** Runs `body` while no other tab appends to the log. */
@@ -65,7 +65,7 @@ export type OwnAppends = Pick<DeviceStore, "writerBase" | "appendOwn">;
 
 export interface WriterOptions {
   readonly env: Env;
-  readonly sealer: EntrySealer;
+  readonly encryptor: EntryEncryptor;
   readonly store: DeviceStore;
   readonly lock: Lock;
   /** Replaces the store's steps while this tab is the leader (joint-commits.ts). */
@@ -114,7 +114,7 @@ class BuildFailure extends Error {
 }
 
 /** A stretch of the log under one key. Each seq is encrypted at most once under its nonce. */
-interface SealingSession {
+interface EncryptionSession {
   readonly nonce: Uint8Array<ArrayBuffer>;
   /** The seq of the session's first entry. */
   readonly openedAt: number;
@@ -123,12 +123,12 @@ interface SealingSession {
 /** The entries of one commit, taken from the front of the queue. */
 interface Batch {
   readonly base: LogHead | undefined;
-  readonly session: SealingSession;
-  readonly entries: readonly Sealed[];
+  readonly session: EncryptionSession;
+  readonly entries: readonly Encrypted[];
 }
 
-interface Sealed {
-  readonly run: Omit<VerifiedRun, "replica" | "branch">;
+interface Encrypted {
+  readonly batch: Omit<VerifiedBatch, "replica" | "branch">;
   readonly lamport: number;
   readonly deps: readonly Dependency[];
   /** The time in its `clock` operation, if it has one. */
@@ -145,12 +145,12 @@ export class Writer {
   readonly #queue: Queued[] = [];
   #openedAt: number | undefined;
   /** The encryption session: that of `nonce`, or a later one. Undefined until the first commit. */
-  #session: SealingSession | undefined;
+  #session: EncryptionSession | undefined;
   /** The highest seq encrypted under that session, committed or not. */
-  #sealedTo = 0;
+  #encryptedTo = 0;
   #clockAtMs = Number.NEGATIVE_INFINITY;
   /** An encrypted batch that is not known to be committed (invariant 3). */
-  #sealed: Batch | undefined;
+  #encrypted: Batch | undefined;
   /** The log's first stored seq at the last write. */
   #from = 1;
   #running = false;
@@ -161,7 +161,7 @@ export class Writer {
   constructor(options: WriterOptions) {
     this.#options = options;
     this.nonce = options.env.random.bytes(16);
-    this.#log = options.sealer.replica;
+    this.#log = options.encryptor.replica;
   }
 
   /** The number of appends that are not committed yet. */
@@ -235,8 +235,8 @@ export class Writer {
 
   /** Commits the front of the queue. Empty if it only merged dependencies or another tab won. */
   async #write(): Promise<readonly WrittenEntry[]> {
-    const { sealer } = this.#options;
-    const base = await this.#appends.writerBase(sealer.space, this.#log);
+    const { encryptor } = this.#options;
+    const base = await this.#appends.writerBase(encryptor.space, this.#log);
     if (base.next !== undefined) {
       this.#log = base.next;
       return [];
@@ -244,32 +244,38 @@ export class Writer {
     const from = base.head?.from ?? 1;
     if (from !== this.#from && this.#session !== undefined) await this.#followRebase();
     this.#from = from;
-    if (this.#sealed === undefined || !isSameHead(this.#sealed.base, base.head)) {
-      this.#sealed = await this.#sealWaiting(base);
+    if (this.#encrypted === undefined || !isSameHead(this.#encrypted.base, base.head)) {
+      this.#encrypted = await this.#encryptWaiting(base);
     }
-    const { entries, session } = this.#sealed;
+    const { entries, session } = this.#encrypted;
     const place = { replica: this.#log, ...ifBranch(base.head?.branch) };
-    const runs = entries.map(({ run }) => ({ ...run, ...place }));
+    const batches = entries.map(({ batch }) => ({ ...batch, ...place }));
     const last = entries.at(-1);
     if (last === undefined) throw new Error("the write queue is empty");
     const named = entries.reduce((before, each) => this.#namedAfter(before, each), base.named);
-    const outcome = await this.#appends.appendOwn(sealer.space, base, runs, last.lamport, named);
+    const outcome = await this.#appends.appendOwn(
+      encryptor.space,
+      base,
+      batches,
+      last.lamport,
+      named,
+    );
     if (outcome.kind === "branched") {
       // The log was split meanwhile. The ciphertext stays valid, as the signer is the same.
       this.#log = outcome.into;
       return [];
     }
-    this.#sealed = undefined;
+    this.#encrypted = undefined;
     if (outcome.kind === "moved") return [];
     this.#openedAt ??= session.openedAt;
-    if (session !== this.#session) this.#sealedTo = last.run.first;
+    if (session !== this.#session) this.#encryptedTo = last.batch.first;
     this.#session = session;
     return entries.flatMap((entry, at) => {
       this.#clockAtMs = entry.clockAtMs ?? this.#clockAtMs;
-      const run = runs[at];
-      if (!entry.carries || run === undefined) return [];
+      const batch = batches[at];
+      if (!entry.carries || batch === undefined) return [];
       const { lamport, index } = entry;
-      return [{ head: headAfter(outcome.head, run), lamport, index, run }];
+      return [{ head: headAfter(outcome.head, batch), lamport, index, batch }];
     });
   }
 
@@ -279,17 +285,17 @@ export class Writer {
 
   /** A snapshot was installed, and may have moved this tab's entries (snapshot/rebase.ts). */
   async #followRebase(): Promise<void> {
-    const { store, sealer } = this.#options;
-    const sessions = await store.sessionNonces(sealer.space, this.#log);
+    const { store, encryptor } = this.#options;
+    const sessions = await store.sessionNonces(encryptor.space, this.#log);
     const [openedAt] = [...sessions].findLast(([, nonce]) => equalBytes(nonce, this.nonce)) ?? [];
     this.#openedAt = openedAt ?? this.#openedAt;
     // The next entry opens another session.
-    this.#sealedTo = Number.POSITIVE_INFINITY;
+    this.#encryptedTo = Number.POSITIVE_INFINITY;
   }
 
   /** Encrypts as many queued entries as fit in one commit. */
-  async #sealWaiting(base: WriterBase): Promise<Batch> {
-    const entries: Sealed[] = [];
+  async #encryptWaiting(base: WriterBase): Promise<Batch> {
+    const entries: Encrypted[] = [];
     const session = this.#sessionAt((base.head?.to ?? 0) + 1);
     let clockAtMs = this.#clockAtMs;
     let before = base;
@@ -297,43 +303,43 @@ export class Writer {
     for (const queued of this.#queue) {
       const mayShare = queued.shares === true && this.#openedAt !== undefined;
       if (entries.length > 0 && !mayShare) break;
-      let sealed: Sealed;
+      let encrypted: Encrypted;
       try {
-        sealed = await this.#seal(before, queued, session, clockAtMs);
+        encrypted = await this.#encrypt(before, queued, session, clockAtMs);
       } catch (error) {
         // Commit the earlier entries. This one fails when it reaches the front.
         if (entries.length > 0 && error instanceof BuildFailure) break;
         throw error;
       }
-      entries.push(sealed);
-      clockAtMs = sealed.clockAtMs ?? clockAtMs;
-      bytes += bodyBytes(sealed.run);
+      entries.push(encrypted);
+      clockAtMs = encrypted.clockAtMs ?? clockAtMs;
+      bytes += bodyBytes(encrypted.batch);
       const isFull = entries.length >= batchEntriesMax || bytes >= batchBytesMax;
-      if (!mayShare || !sealed.carries || isFull || before.head === undefined) break;
-      const { run, lamport } = sealed;
-      const named = this.#namedAfter(before.named, sealed);
-      before = { ...before, head: headAfter(before.head, run), lamport, named };
+      if (!mayShare || !encrypted.carries || isFull || before.head === undefined) break;
+      const { batch, lamport } = encrypted;
+      const named = this.#namedAfter(before.named, encrypted);
+      before = { ...before, head: headAfter(before.head, batch), lamport, named };
     }
     return { base: base.head, session, entries };
   }
 
   #namedAfter(
     before: ReadonlyMap<ReplicaId, number>,
-    { deps, run }: Sealed,
+    { deps, batch }: Encrypted,
   ): ReadonlyMap<ReplicaId, number> {
     const named = new Map(before);
     for (const { replica, seq } of deps) named.set(replica, seq);
-    return named.set(this.#log, run.first);
+    return named.set(this.#log, batch.first);
   }
 
   /** @param lastClockMs the time of the last `clock` operation. */
-  async #seal(
+  async #encrypt(
     base: WriterBase,
     queued: Queued,
-    session: SealingSession,
+    session: EncryptionSession,
     lastClockMs: number,
-  ): Promise<Sealed> {
-    const { env, sealer } = this.#options;
+  ): Promise<Encrypted> {
+    const { env, encryptor } = this.#options;
     const seq = (base.head?.to ?? 0) + 1;
     const openedAt = this.#openedAt ?? seq;
     const writer: WriterSession =
@@ -374,7 +380,7 @@ export class Writer {
     const counted = Math.max(before, base.applied.lamport, seen, seq - 1) + 1;
     const lamport = Math.min(lamportMax, counted);
     const previous = base.head?.hash ?? zeroHash;
-    const sealing = sealEntry(sealer, {
+    const encrypting = encryptEntry(encryptor, {
       seq,
       previous,
       writer,
@@ -388,13 +394,13 @@ export class Writer {
         operations,
       },
     });
-    const { entry, hash, signature } = await sealing.catch((cause: unknown) => {
+    const { entry, hash, signature } = await encrypting.catch((cause: unknown) => {
       if (!(cause instanceof RangeError)) throw cause;
       throw new BuildFailure("the operations do not fit in an entry", { cause });
     });
-    if (session === this.#session) this.#sealedTo = Math.max(this.#sealedTo, seq);
-    const run = {
-      publicKey: sealer.publicKey,
+    if (session === this.#session) this.#encryptedTo = Math.max(this.#encryptedTo, seq);
+    const batch = {
+      publicKey: encryptor.publicKey,
       first: seq,
       entries: [entry],
       signature,
@@ -402,7 +408,7 @@ export class Writer {
       hashes: [hash],
     };
     const clockAtMs = includesClock ? now : undefined;
-    return { run, lamport, deps, clockAtMs, index, carries };
+    return { batch, lamport, deps, clockAtMs, index, carries };
   }
 
   /**
@@ -410,9 +416,9 @@ export class Writer {
    * committed, some seqs are reused, which needs a new session (invariant 3). CRDT peer ids still
    * derive from the first session.
    */
-  #sessionAt(seq: number): SealingSession {
+  #sessionAt(seq: number): EncryptionSession {
     if (this.#session === undefined) return { nonce: this.nonce, openedAt: seq };
-    if (seq > this.#sealedTo) return this.#session;
+    if (seq > this.#encryptedTo) return this.#session;
     return { nonce: this.#options.env.random.bytes(16), openedAt: seq };
   }
 
@@ -436,28 +442,28 @@ export class Writer {
 
   /** 0 if the newest entry cannot be decrypted. */
   async #lamportOf({ to: first, hash, branch }: LogHead): Promise<number> {
-    const { store, sealer } = this.#options;
-    const { space, keyring } = sealer;
+    const { store, encryptor } = this.#options;
+    const { space, keyring } = encryptor;
     const replica = this.#log;
-    const run = await store.read(space, replica, first, 1);
+    const batch = await store.read(space, replica, first, 1);
     const hashes =
       first === 1 ? [zeroHash] : await store.hashes(space, replica, first - 1, first - 1);
-    const [entry] = run?.entries ?? [];
+    const [entry] = batch?.entries ?? [];
     const [previous] = hashes;
     if (entry === undefined || previous === undefined) return 0;
     const place = { replica, first, ...ifBranch(branch) };
     const newest = { ...place, entries: [entry], previous, hashes: [hash] };
-    const opening: Opening = {
+    const decryption: Decryption = {
       keyring,
       sessionNonce: (of, seq) => store.sessionNonce(space, of, seq),
     };
-    const { opened } = await openEntries(opening, newest, new Map());
-    return opened[0]?.plain?.lamport ?? 0;
+    const { decrypted } = await decryptEntries(decryption, newest, new Map());
+    return decrypted[0]?.plain?.lamport ?? 0;
   }
 }
 
 /** The log's head after appending one entry. */
-const headAfter = (head: LogHead, { first, hashes }: Pick<VerifiedRun, "first" | "hashes">) => ({
+const headAfter = (head: LogHead, { first, hashes }: Pick<VerifiedBatch, "first" | "hashes">) => ({
   ...head,
   to: first,
   hash: hashes[0] ?? head.hash,

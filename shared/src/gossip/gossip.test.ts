@@ -3,23 +3,23 @@ import { describe, expect, it } from "vitest";
 import { isMalformed } from "../bytes/malformed.ts";
 import type { ReplicaId } from "../id/id.ts";
 import { bucketCount, type Gossip, mentionBytesMax, printOf, silenceSMax } from "./gossip.ts";
-import { type Rumour, rumourCountMax } from "./rumour.ts";
+import { type PresenceUpdate, presenceUpdateCountMax } from "./presence-update.ts";
 import {
-  decodeWhisperContent,
-  encodeWhisperContent,
+  decodeEphemeralContent,
+  encodeEphemeralContent,
   type GossipContent,
-} from "./whisper-content.ts";
+} from "./ephemeral-content.ts";
 
 const replica = (byte: number) => byte.toString(16).padStart(2, "0").repeat(16) as ReplicaId;
 
-const counts = fc.nat({ max: rumourCountMax });
+const counts = fc.nat({ max: presenceUpdateCountMax });
 const mentions = fc.record({
   replica: fc.nat(255).map(replica),
   incarnation: counts,
   version: counts,
   silentS: fc.option(fc.nat({ max: silenceSMax }), { nil: undefined }),
 });
-const rumours: fc.Arbitrary<Rumour> = fc.record({
+const presenceUpdates: fc.Arbitrary<PresenceUpdate> = fc.record({
   replica: fc.nat(255).map(replica),
   incarnation: counts,
   version: counts,
@@ -36,7 +36,7 @@ const gossips: fc.Arbitrary<Gossip> = fc.record({
   ),
   whole: fc.array(fc.nat(bucketCount - 1), { maxLength: 4 }),
   mentions: fc.array(mentions, { maxLength: 5 }),
-  rumours: fc.array(rumours, { maxLength: 3 }),
+  presenceUpdates: fc.array(presenceUpdates, { maxLength: 3 }),
 });
 const contents: fc.Arbitrary<GossipContent> = fc.oneof(
   fc.record({
@@ -57,7 +57,7 @@ describe("a gossip message", () => {
   it("round-trips through its encoding", async () => {
     await fc.assert(
       fc.property(contents, (content) => {
-        expect(decodeWhisperContent(encodeWhisperContent(content))).toEqual(content);
+        expect(decodeEphemeralContent(encodeEphemeralContent(content))).toEqual(content);
       }),
     );
   });
@@ -67,16 +67,16 @@ describe("a gossip message", () => {
       prints: [1],
       whole: [63],
       mentions: [{ replica: replica(1), incarnation: 1, version: 1, silentS: 0 }],
-      rumours: [],
+      presenceUpdates: [],
     };
-    const bytes = encodeWhisperContent({ kind: "gossip", gossip });
+    const bytes = encodeEphemeralContent({ kind: "gossip", gossip });
     for (let length = 0; length < bytes.length; length++) {
-      expect(isMalformed(decodeWhisperContent(bytes.subarray(0, length)))).toBe(true);
+      expect(isMalformed(decodeEphemeralContent(bytes.subarray(0, length)))).toBe(true);
     }
     const changed = (at: number, byte: number) => {
       const copy = bytes.slice();
       copy[at] = byte;
-      return decodeWhisperContent(copy);
+      return decodeEphemeralContent(copy);
     };
     // No fingerprints, and a 65th bucket.
     expect(isMalformed(changed(1, 0))).toBe(true);
@@ -87,13 +87,13 @@ describe("a gossip message", () => {
   it("keeps a device summary within its size limit, and caps the reported idle time", () => {
     const longest = {
       replica: replica(1),
-      incarnation: rumourCountMax,
-      version: rumourCountMax,
+      incarnation: presenceUpdateCountMax,
+      version: presenceUpdateCountMax,
       silentS: silenceSMax + 1_000,
     };
     const lengthOf = (list: readonly (typeof longest)[]) => {
-      const gossip = { prints: [0], whole: [], mentions: list, rumours: [] };
-      return encodeWhisperContent({ kind: "gossip", gossip }).length;
+      const gossip = { prints: [0], whole: [], mentions: list, presenceUpdates: [] };
+      return encodeEphemeralContent({ kind: "gossip", gossip }).length;
     };
     expect(lengthOf([longest]) - lengthOf([])).toBe(mentionBytesMax);
   });

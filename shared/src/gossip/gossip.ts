@@ -1,7 +1,7 @@
 /**
  * Encodes the messages with which replicas reconcile presence (docs/protocol.md section 6.2). A
- * rumour is a signed presence update. A mention gives only the version of the sender's rumour for a
- * replica. The receiver replies with its newer rumour, or requests the sender's by returning its
+ * presence update is a signed presence update. A mention gives only the version of the sender's presence update for a
+ * replica. The receiver replies with its newer presence update, or requests the sender's by returning its
  * own older mention. This follows van Renesse et al., Efficient Reconciliation and Flow Control for
  * Anti-Entropy Protocols (LADIS 2008), with one value per participant.
  */
@@ -9,12 +9,17 @@ import { Malformed } from "../bytes/malformed.ts";
 import type { Reader } from "../bytes/reader.ts";
 import type { Writer } from "../bytes/writer.ts";
 import { bytesOfId, idBytes, replicaId, type ReplicaId } from "../id/id.ts";
-import { readRumour, type Rumour, rumourCountMax, writeRumour } from "./rumour.ts";
+import {
+  readPresenceUpdate,
+  type PresenceUpdate,
+  presenceUpdateCountMax,
+  writePresenceUpdate,
+} from "./presence-update.ts";
 
 /** The version of a replica's presence that the sender has. */
 export interface Mention {
   readonly replica: ReplicaId;
-  /** The sender's newest rumour: its run of the app and its version. Both 0 request one. */
+  /** The sender's newest presence update: its run of the app and its version. Both 0 request one. */
   readonly incarnation: number;
   readonly version: number;
   /**
@@ -39,7 +44,7 @@ export interface Gossip {
   /** The buckets for which `mentions` lists every present replica. */
   readonly whole: readonly number[];
   readonly mentions: readonly Mention[];
-  readonly rumours: readonly Rumour[];
+  readonly presenceUpdates: readonly PresenceUpdate[];
 }
 
 /** About 136 years. */
@@ -48,12 +53,15 @@ export const mentionBytesMax = idBytes.replica + 7 + 7 + 5;
 
 const countMax = 16_384;
 
-export function writeGossip(writer: Writer, { prints, whole, mentions, rumours }: Gossip): void {
+export function writeGossip(
+  writer: Writer,
+  { prints, whole, mentions, presenceUpdates }: Gossip,
+): void {
   writer
     .list(prints, (to, print) => to.u32(print))
     .list(whole, (to, bucket) => to.u8(bucket))
     .list(mentions, writeMention)
-    .list(rumours, writeRumour);
+    .list(presenceUpdates, writePresenceUpdate);
 }
 
 /** Throws `Malformed`. */
@@ -67,7 +75,7 @@ export function readGossip(reader: Reader): Gossip {
     throw new Malformed("The gossip names an unknown bucket.");
   // In practice the size of the message limits these lists.
   const mentions = reader.list(countMax, readMention);
-  return { prints, whole, mentions, rumours: reader.list(countMax, readRumour) };
+  return { prints, whole, mentions, presenceUpdates: reader.list(countMax, readPresenceUpdate) };
 }
 
 /** Combines the fingerprints of all buckets. */
@@ -77,7 +85,7 @@ export const joinedPrint = (prints: readonly number[]): number =>
 export const bucketOf = (replica: ReplicaId): number =>
   Number.parseInt(replica.slice(0, 2), 16) >>> 2;
 
-/** A 32-bit fingerprint of a rumour's replica and version, mixed with the MurmurHash3 finalizer. */
+/** A 32-bit fingerprint of a presence update's replica and version, mixed with the MurmurHash3 finalizer. */
 export function printOf(replica: ReplicaId, incarnation: number, version: number): number {
   const start = mix(Number.parseInt(replica.slice(0, 8), 16));
   return mix(mix(start ^ (incarnation % 0x1_0000_0000)) ^ (version % 0x1_0000_0000)) >>> 0;
@@ -97,7 +105,7 @@ function writeMention(writer: Writer, { replica, incarnation, version, silentS }
 function readMention(reader: Reader): Mention {
   const replica = readReplica(reader);
   const [incarnation, version, silence] = [reader.varint(), reader.varint(), reader.varint()];
-  if (Math.max(incarnation, version) > rumourCountMax || silence > silenceSMax + 1) {
+  if (Math.max(incarnation, version) > presenceUpdateCountMax || silence > silenceSMax + 1) {
     throw new Malformed(`A mention is out of range: ${incarnation}, ${version}, ${silence}.`);
   }
   return { replica, incarnation, version, silentS: silence === 0 ? undefined : silence - 1 };

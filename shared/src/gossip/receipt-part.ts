@@ -16,7 +16,7 @@ export interface ReceiptPart {
   readonly vector: VersionVector;
 }
 
-/** Rows per message, over all parts. At up to 32 bytes each they fit `whisperPlainBytesMax`. */
+/** Rows per message, over all parts. At up to 32 bytes each they fit `ephemeralPlainBytesMax`. */
 export const receiptRowsMax = 400;
 
 /** Returns one part per document. Merging them one at a time would copy the vector for each. */

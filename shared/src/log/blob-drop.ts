@@ -1,5 +1,5 @@
 /**
- * An owner's signed order to a relay to delete blobs permanently (docs/protocol.md section 8.4). It
+ * An owner's signed command to a relay to delete blobs permanently (docs/protocol.md section 8.4). It
  * is used for files of deleted messages, which other devices would otherwise upload again. Anyone
  * may present the order, and it is idempotent.
  *
@@ -40,7 +40,7 @@ export const encodeBlobDrop = (drop: BlobDrop): Uint8Array<ArrayBuffer> =>
 export const parseBlobDrop = (bytes: Uint8Array): BlobDrop | Malformed =>
   decode(bytes, (reader) => {
     const found = reader.u8();
-    if (found !== version) throw new Malformed(`order version ${found}`, "version");
+    if (found !== version) throw new Malformed(`command version ${found}`, "version");
     const [suite, space] = [readSuiteId(reader), spaceTag(reader.raw(idBytes.space))];
     const blobs = readBlobIds(reader);
     for (const [index, id] of blobs.entries()) {
@@ -59,7 +59,7 @@ export async function verifyBlobDrop(
   const drop = parseBlobDrop(bytes);
   if (isMalformed(drop)) return refused(drop.fault, drop.message);
   if (drop.suite !== suite.id) return refused("version", `suite ${drop.suite}`);
-  if (drop.space !== space) return refused("foreign", "an order for another space");
+  if (drop.space !== space) return refused("foreign", "a command for another space");
   const statement = bytes.subarray(0, bytes.length - signatureBytes);
   if (!(await suite.verify(adminKey, blobDropLabel, statement, drop.signature))) {
     return refused("forged", "not signed by an owner");

@@ -1,5 +1,5 @@
 /**
- * A signed order to a relay to erase the bodies of entries that devices have erased
+ * A signed command to a relay to erase the bodies of entries that devices have erased
  * (docs/protocol.md section 12.8). An author may sign it for their own log, and an owner for any
  * log. It identifies entries by hash, so its meaning does not change if the log forks.
  *
@@ -74,7 +74,7 @@ export const encodeBodyDrop = (drop: BodyDrop): Uint8Array<ArrayBuffer> =>
 export const parseBodyDrop = (bytes: Uint8Array): BodyDrop | Malformed =>
   decode(bytes, (reader) => {
     const version = reader.u8();
-    if (version !== bodyDropVersion) throw new Malformed(`order version ${version}`, "version");
+    if (version !== bodyDropVersion) throw new Malformed(`command version ${version}`, "version");
     const [suite, space] = [readSuiteId(reader), spaceTag(reader.raw(idBytes.space))];
     const [log, signer] = [replicaId(reader.raw(idBytes.replica)), reader.u8()];
     const by = signers[signer];
@@ -92,7 +92,7 @@ export const parseBodyDrop = (bytes: Uint8Array): BodyDrop | Malformed =>
     return { suite, space, log, by, dueMs, entries, signature };
   });
 
-/** Verifies an order. Returns undefined if it is valid. */
+/** Verifies a command. Returns undefined if it is valid. */
 export async function refusalOfBodyDrop(
   suite: VerifyingSuite,
   space: SpaceTag,
@@ -103,7 +103,7 @@ export async function refusalOfBodyDrop(
   const drop = parseBodyDrop(bytes);
   if (isMalformed(drop)) return refused(drop.fault, drop.message);
   if (drop.suite !== suite.id) return refused("version", `suite ${drop.suite}`);
-  if (drop.space !== space) return refused("foreign", "an order for another space");
+  if (drop.space !== space) return refused("foreign", "a command for another space");
   const statement = bytes.subarray(0, bytes.length - signatureBytes);
   const isSigned = await suite.verify(key, bodyDropLabel, statement, drop.signature);
   return isSigned ? undefined : refused("forged", "not signed by who may give it");

@@ -15,9 +15,9 @@ import {
   type SpaceTag,
 } from "../id/id.ts";
 import { labels } from "./chain.ts";
-import { type EntryBody, runEntriesMax, signatureBytes } from "./entry.ts";
+import { type EntryBody, batchEntriesMax, signatureBytes } from "./entry.ts";
 import { readSuiteId, type SuiteId, type VerifyingSuite } from "./suite.ts";
-import { truncationBytesMax } from "./truncation.ts";
+import { pruneCommandBytesMax } from "./prune-command.ts";
 
 /** Lower versions are other commands in the same frame. */
 export const bodyRestoreVersion = 6;
@@ -25,14 +25,14 @@ export const bodyRestoreLabel = "skein/body-restore/1";
 
 export interface SuppliedBody {
   readonly seq: number;
-  readonly sealed: Uint8Array;
+  readonly encrypted: Uint8Array;
 }
 
 interface BodyRestoreStatement {
   readonly suite: SuiteId;
   readonly space: SpaceTag;
   readonly log: ReplicaId;
-  /** By ascending seq, at most `runEntriesMax`. */
+  /** By ascending seq, at most `batchEntriesMax`. */
   readonly bodies: readonly SuppliedBody[];
 }
 
@@ -48,8 +48,8 @@ export function bodyRestoreStatement(statement: BodyRestoreStatement): Uint8Arra
     .u8(suite)
     .raw(bytesOfId(space))
     .raw(bytesOfId(log))
-    .list(bodies, (to, { seq, sealed }) => {
-      to.varint(seq - before).bytes(sealed);
+    .list(bodies, (to, { seq, encrypted }) => {
+      to.varint(seq - before).bytes(encrypted);
       before = seq;
     })
     .finish();
@@ -62,21 +62,22 @@ export const encodeBodyRestore = (restore: BodyRestore): Uint8Array<ArrayBuffer>
 export const parseBodyRestore = (bytes: Uint8Array): BodyRestore | Malformed =>
   decode(bytes, (reader) => {
     const version = reader.u8();
-    if (version !== bodyRestoreVersion) throw new Malformed(`order version ${version}`, "version");
+    if (version !== bodyRestoreVersion)
+      throw new Malformed(`command version ${version}`, "version");
     const [suite, space] = [readSuiteId(reader), spaceTag(reader.raw(idBytes.space))];
     const log = replicaId(reader.raw(idBytes.replica));
     let seq = 0;
-    const bodies = reader.list(runEntriesMax, (entry) => {
+    const bodies = reader.list(batchEntriesMax, (entry) => {
       const since = entry.varint();
       seq += since;
       if (since === 0 || !Number.isSafeInteger(seq)) throw new Malformed("entries out of order");
-      return { seq, sealed: entry.bytes(truncationBytesMax) };
+      return { seq, encrypted: entry.bytes(pruneCommandBytesMax) };
     });
     return { suite, space, log, bodies, signature: reader.raw(signatureBytes) };
   });
 
-/** Whether `body` is erased, and `sealed` is what it was. */
-export const restores = (suite: VerifyingSuite, sealed: Uint8Array, body: EntryBody): boolean =>
-  body.kind === "hollow" &&
-  body.length === sealed.length &&
-  equalBytes(body.hash, suite.hash(labels.body, sealed));
+/** Whether `body` is erased, and `encrypted` is what it was. */
+export const restores = (suite: VerifyingSuite, encrypted: Uint8Array, body: EntryBody): boolean =>
+  body.kind === "erased" &&
+  body.length === encrypted.length &&
+  equalBytes(body.hash, suite.hash(labels.body, encrypted));

@@ -6,7 +6,7 @@ import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { ReplicaId } from "../id/id.ts";
 import type { Branch } from "./branch.ts";
-import { runEntriesMax } from "./entry.ts";
+import { batchEntriesMax } from "./entry.ts";
 import {
   ana,
   expectAppended,
@@ -17,7 +17,7 @@ import {
   spaceA,
   TestLog,
 } from "./test-log.contract.ts";
-import type { LogHead, LogStore, SplitOff, VerifiedRun } from "./store.ts";
+import type { LogHead, LogStore, SplitOff, VerifiedBatch } from "./store.ts";
 
 export interface BranchSubject {
   readonly freshStore: () => Promise<LogStore>;
@@ -47,8 +47,8 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
     into,
   });
   /** A batch of `log`, relabelled as part of the branch that starts at `seq`. */
-  const asBranch = (run: VerifiedRun, branch: Branch, into = branchId): VerifiedRun => ({
-    ...run,
+  const asBranch = (batch: VerifiedBatch, branch: Branch, into = branchId): VerifiedBatch => ({
+    ...batch,
     replica: into,
     branch,
   });
@@ -66,24 +66,24 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
     test("keeps the entries from before the conflict, and both logs accept new entries afterwards", async () => {
       const store = await freshStore();
       const mine = new TestLog(ana);
-      await store.append(spaceA, [mine.run(2), mine.run(3)]);
+      await store.append(spaceA, [mine.batch(2), mine.batch(3)]);
       const theirs = mine.fork();
-      await store.append(spaceA, [mine.run(2), mine.run(4)]);
+      await store.append(spaceA, [mine.batch(2), mine.batch(4)]);
       const rest = { ...mine.head, to: 5, hash: mine.hashAt(5) };
       const branch = branchHead(mine, 6, 6);
       expectSplit(await store.split(spaceA, splitAt(mine, 6)), { kind: "split", rest, branch });
       expectHeads(await store.heads(spaceA), [rest, branch]);
       await expectBranch(store, mine, 6);
-      await store.append(spaceA, [theirs.run(3), theirs.run(1)]);
+      await store.append(spaceA, [theirs.batch(3), theirs.batch(1)]);
       await expectHeld(store, theirs, 1);
-      await store.append(spaceA, [asBranch(mine.run(2), branchOf(mine, 6))]);
+      await store.append(spaceA, [asBranch(mine.batch(2), branchOf(mine, 6))]);
       await expectBranch(store, mine, 6);
     });
 
     test("moves a whole signed batch to the branch if the conflict starts in the middle of that batch", async () => {
       const store = await freshStore();
       const mine = new TestLog(ana);
-      await store.append(spaceA, [mine.run(2), mine.run(6)]);
+      await store.append(spaceA, [mine.batch(2), mine.batch(6)]);
       const branch = branchHead(mine, 5, 3);
       const rest = { ...mine.head, to: 2, hash: mine.hashAt(2) };
       expectSplit(await store.split(spaceA, splitAt(mine, 5)), { kind: "split", rest, branch });
@@ -93,14 +93,14 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
     test("is deleted if all its entries move to the branch, and can be created again", async () => {
       const store = await freshStore();
       const mine = new TestLog(ana);
-      await store.append(spaceA, [mine.run(4)]);
+      await store.append(spaceA, [mine.batch(4)]);
       const branch = branchHead(mine, 3, 1);
       const split = await store.split(spaceA, splitAt(mine, 3));
       expectSplit(split, { kind: "split", rest: undefined, branch });
       expectHeads(await store.heads(spaceA), [branch]);
       expect(await store.read(spaceA, ana, 1, 100)).toBeUndefined();
       const theirs = new TestLog(ana);
-      await store.append(spaceA, [theirs.run(2)]);
+      await store.append(spaceA, [theirs.batch(2)]);
       await expectHeld(store, theirs, 1);
       await expectBranch(store, mine, 1);
     });
@@ -113,10 +113,10 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
       async (_, first) => {
         const { store, reopen } = await fresh();
         const mine = new TestLog(ana);
-        await store.append(spaceA, [mine.run(2), mine.run(3)]);
+        await store.append(spaceA, [mine.batch(2), mine.batch(3)]);
         const theirs = mine.fork();
-        await store.append(spaceA, [mine.run(2), mine.run(4)]);
-        theirs.run(3);
+        await store.append(spaceA, [mine.batch(2), mine.batch(4)]);
+        theirs.batch(3);
         const rest = { ...mine.head, to: 5, hash: mine.hashAt(5) };
         const branch = branchHead(mine, 6, 6);
         const proof = theirs.slice(first, 8);
@@ -132,10 +132,10 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
     test("contains only the other history if the two conflict from the first entry", async () => {
       const store = await freshStore();
       const mine = new TestLog(ana);
-      await store.append(spaceA, [mine.run(4)]);
+      await store.append(spaceA, [mine.batch(4)]);
       const branch = branchHead(mine, 1, 1);
       const theirs = new TestLog(ana);
-      theirs.runOf([...mine.slice(2, 4).entries]);
+      theirs.batchOf([...mine.slice(2, 4).entries]);
       const split = { ...splitAt(mine, 1), proof: theirs.slice(1, 3) };
       const expected = { kind: "split", rest: undefined, branch, proven: theirs.head } as const;
       expectSplit(await store.split(spaceA, split), expected);
@@ -147,9 +147,9 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
       for (const at of [4, 5]) {
         const store = await freshStore();
         const mine = new TestLog(ana);
-        await store.append(spaceA, [mine.run(2), mine.run(4)]);
+        await store.append(spaceA, [mine.batch(2), mine.batch(4)]);
         const odd = new TestLog(ana);
-        odd.run(8, { bodyBytes: 5 });
+        odd.batch(8, { bodyBytes: 5 });
         const rest = { ...mine.head, to: 2, hash: mine.hashAt(2) };
         const split = { ...splitAt(mine, 5), proof: odd.slice(at === 4 ? 4 : 3, 8) };
         const expected = { kind: "split", rest, branch: branchHead(mine, 5, 3) } as const;
@@ -161,14 +161,14 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
     test("keeps its start position after the split if its oldest entries had been pruned", async () => {
       const store = await freshStore();
       const mine = new TestLog(ana);
-      mine.run(5);
+      mine.batch(5);
       await store.begin(spaceA, [mine.base(5)]);
       const theirs = mine.fork();
-      await store.append(spaceA, [mine.run(4)]);
+      await store.append(spaceA, [mine.batch(4)]);
       const rest = { ...mine.head, from: 6, to: 5, hash: mine.hashAt(5) };
       const branch = branchHead(mine, 7, 6);
       expectSplit(await store.split(spaceA, splitAt(mine, 7)), { kind: "split", rest, branch });
-      await store.append(spaceA, [theirs.run(2)]);
+      await store.append(spaceA, [theirs.batch(2)]);
       await expectHeld(store, theirs, 6);
       await expectBranch(store, mine, 6);
     });
@@ -176,9 +176,9 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
     test("is not split if it does not hold the conflicting entry, or if that entry has already been moved", async () => {
       const store = await freshStore();
       const mine = new TestLog(ana);
-      mine.run(3);
+      mine.batch(3);
       await store.begin(spaceA, [mine.base(2)]);
-      await store.append(spaceA, [mine.slice(3, 3), mine.run(3)]);
+      await store.append(spaceA, [mine.slice(3, 3), mine.batch(3)]);
       const odd = { ...branchOf(mine, 5), hash: filled(32, 9) };
       const moved = { kind: "moved" } as const;
       for (const branch of [odd, branchOf(mine, 2), { ...odd, seq: 7 }]) {
@@ -199,9 +199,9 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
       ] as const) {
         const store = await freshStore();
         const mine = new TestLog(ana);
-        await store.append(spaceA, [mine.run(3), mine.run(2), mine.run(4)]);
+        await store.append(spaceA, [mine.batch(3), mine.batch(2), mine.batch(4)]);
         const whole = mine.fork();
-        if (longer > 0) whole.run(longer);
+        if (longer > 0) whole.batch(longer);
         const branch = branchOf(mine, 5);
         const held = whole.slice(3, mine.length + longer);
         await store.append(spaceA, [asBranch(held, branch)]);
@@ -210,7 +210,7 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
         await expectHeld(store, mine.until(3), 1);
         await expectBranch(store, whole.until(expected), longer >= 0 ? 3 : 4);
         const theirs = mine.until(3);
-        await store.append(spaceA, [theirs.run(8)]);
+        await store.append(spaceA, [theirs.batch(8)]);
         await expectHeld(store, theirs, 1);
       }
     });
@@ -223,15 +223,15 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
       async (_, kept) => {
         const { store, reopen } = await fresh();
         const mine = new TestLog(ana);
-        if (kept > 0) await store.append(spaceA, [mine.run(kept)]);
+        if (kept > 0) await store.append(spaceA, [mine.batch(kept)]);
         const theirs = mine.fork();
-        await store.append(spaceA, [mine.run(2), mine.run(1)]);
+        await store.append(spaceA, [mine.batch(2), mine.batch(1)]);
         const whole = mine.fork();
-        whole.run(6);
+        whole.batch(6);
         const branch = branchOf(mine, kept + 1);
         const base = { ...whole.base(kept + 7), replica: branchId, branch };
         await store.begin(spaceA, [base]);
-        theirs.run(4);
+        theirs.batch(4);
         const off = await store.split(spaceA, {
           ...splitAt(mine, kept + 1),
           proof: theirs.slice(kept + 1, kept + 4),
@@ -250,10 +250,10 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
     test("does not modify a stored branch that has different entries", async () => {
       const store = await freshStore();
       const mine = new TestLog(ana);
-      await store.append(spaceA, [mine.run(3), mine.run(2)]);
+      await store.append(spaceA, [mine.batch(3), mine.batch(2)]);
       const other = mine.fork();
-      await store.append(spaceA, [mine.run(2)]);
-      other.run(4);
+      await store.append(spaceA, [mine.batch(2)]);
+      other.batch(4);
       await store.append(spaceA, [asBranch(other.slice(4, 9), branchOf(mine, 4))]);
       expectSplit(await store.split(spaceA, splitAt(mine, 4)), { kind: "moved" });
       await expectHeld(store, mine, 1);
@@ -263,7 +263,7 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
     test("can fork again, before or within the branch", async () => {
       const store = await freshStore();
       const mine = new TestLog(ana);
-      for (let round = 0; round < 9; round++) await store.append(spaceA, [mine.run(1)]);
+      for (let round = 0; round < 9; round++) await store.append(spaceA, [mine.batch(1)]);
       await store.split(spaceA, splitAt(mine, 5));
       const within = { ...splitAt(mine, 8, otherId), replica: branchId };
       const outcome = await store.split(spaceA, within);
@@ -282,12 +282,12 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
       const { store, reopen } = await fresh();
       if (reopen === undefined) return;
       const mine = new TestLog(ana);
-      await store.append(spaceA, [mine.run(3), mine.run(3)]);
+      await store.append(spaceA, [mine.batch(3), mine.batch(3)]);
       const theirs = mine.until(3);
       await store.split(spaceA, splitAt(mine, 5));
       const again = await reopen("crash");
       expectHeads(await again.heads(spaceA), [theirs.head, branchHead(mine, 5, 4)]);
-      await again.append(spaceA, [theirs.run(2), asBranch(mine.run(1), branchOf(mine, 5))]);
+      await again.append(spaceA, [theirs.batch(2), asBranch(mine.batch(1), branchOf(mine, 5))]);
       await expectHeld(again, theirs, 1);
       await expectBranch(again, mine, 4);
     });
@@ -295,14 +295,14 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
     test("can be split at any length and with any batch sizes", async () => {
       const lengths = fc.array(fc.integer({ min: 1, max: 90 }), { minLength: 1, maxLength: 12 });
       await fc.assert(
-        fc.property(lengths, fc.double({ min: 0, max: 1, noNaN: true }), async (runs, place) => {
+        fc.property(lengths, fc.double({ min: 0, max: 1, noNaN: true }), async (batches, place) => {
           const store = await freshStore();
           const mine = new TestLog(ana);
           const ends = [0];
-          const given = runs.map((length) => {
-            const run = mine.run(length, { bodyBytes: 300 });
+          const given = batches.map((length) => {
+            const batch = mine.batch(length, { bodyBytes: 300 });
             ends.push(mine.length);
-            return run;
+            return batch;
           });
           await store.append(spaceA, given);
           const seq = 1 + Math.floor(place * (mine.length - 1));
@@ -311,7 +311,7 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
           await expectBranch(store, mine, end + 1);
           const rest = mine.until(end);
           if (end > 0) await expectHeld(store, rest, 1);
-          await store.append(spaceA, [rest.run(7), asBranch(mine.run(7), branchOf(mine, seq))]);
+          await store.append(spaceA, [rest.batch(7), asBranch(mine.batch(7), branchOf(mine, seq))]);
           await expectHeld(store, rest, 1);
           await expectBranch(store, mine, end + 1);
           await disposeAll();
@@ -325,13 +325,13 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
     test("is created by storing a batch that begins before the first conflicting entry", async () => {
       const store = await freshStore();
       const mine = new TestLog(ana);
-      mine.run(9);
+      mine.batch(9);
       const branch = branchOf(mine, 6);
       const outcome = await store.append(spaceA, [asBranch(mine.slice(4, 9), branch)]);
       const head = branchHead(mine, 6, 4);
       expectAppended(outcome, [{ kind: "held", news: true, head }]);
       expectHeads(await store.heads(spaceA), [head]);
-      await store.append(spaceA, [asBranch(mine.run(2), branch)]);
+      await store.append(spaceA, [asBranch(mine.batch(2), branch)]);
       await expectBranch(store, mine, 4);
       const repeated = await store.append(spaceA, [asBranch(mine.slice(2, 11), branch)]);
       expectAppended(repeated, [{ kind: "held", news: false, head: branchHead(mine, 6, 4) }]);
@@ -340,34 +340,34 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
     test("reports a gap if its first batch starts after the fork", async () => {
       const store = await freshStore();
       const mine = new TestLog(ana);
-      mine.run(9);
-      const run = asBranch(mine.slice(7, 9), branchOf(mine, 6));
-      expectAppended(await store.append(spaceA, [run]), [{ kind: "gap", to: 0 }]);
+      mine.batch(9);
+      const batch = asBranch(mine.slice(7, 9), branchOf(mine, 6));
+      expectAppended(await store.append(spaceA, [batch]), [{ kind: "gap", to: 0 }]);
       expectHeads(await store.heads(spaceA), []);
     });
 
     test("can start at the first entry", async () => {
       const store = await freshStore();
       const mine = new TestLog(ana);
-      const branch = { signer: ana, seq: 1, hash: mine.run(3).hashes[0] ?? filled(32, 0) };
+      const branch = { signer: ana, seq: 1, hash: mine.batch(3).hashes[0] ?? filled(32, 0) };
       await store.append(spaceA, [asBranch(mine.slice(1, 3), branch)]);
       expectHeads(await store.heads(spaceA), [branchHead(mine, 1, 1)]);
       await expectBranch(store, mine, 1);
-      const read = await store.read(spaceA, branchId, 1, runEntriesMax);
+      const read = await store.read(spaceA, branchId, 1, batchEntriesMax);
       expect(read?.branch?.signer).toBe(ana);
     });
 
     test("can be created without its oldest entries, and then accepts the entries that follow them", async () => {
       const store = await freshStore();
       const mine = new TestLog(ana);
-      mine.run(9);
+      mine.batch(9);
       const branch = branchOf(mine, 6);
       await store.begin(spaceA, [{ ...mine.base(8), replica: branchId, branch }]);
       expectHeads(await store.heads(spaceA), [
         { ...branchHead(mine, 6, 9), to: 8, hash: mine.hashAt(8) },
       ]);
       await store.append(spaceA, [asBranch(mine.slice(9, 9), branch)]);
-      await store.append(spaceA, [asBranch(mine.run(1), branch)]);
+      await store.append(spaceA, [asBranch(mine.batch(1), branch)]);
       await expectBranch(store, mine, 9);
     });
   });

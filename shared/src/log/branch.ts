@@ -4,7 +4,7 @@
  * remains the replica's log. The other becomes a log whose id is derived from that entry, so all
  * devices compute the same id independently.
  *
- * A branch may start with entries that both logs share, because a run can be cut only at its
+ * A branch may start with entries that both logs share, because a batch can be cut only at its
  * signature. Those entries have no effect in the branch.
  */
 import { bytesOfId, idBytes, replicaId, type ReplicaId } from "../id/id.ts";
@@ -76,7 +76,7 @@ export const branchesForkedFrom = <Held extends { readonly branch?: Branch }>(
       branch.seq > (log.branch?.seq ?? 0),
   );
 
-/** Whether the run contains the entry that identifies the branch. */
+/** Whether the batch contains the entry that identifies the branch. */
 export function containsForkEntry(
   branch: Branch,
   first: number,
@@ -107,7 +107,7 @@ export const ifHeldBranch = (
 };
 
 /**
- * The base of a log whose first stored run is this one. It is 0, except that a branch may start
+ * The base of a log whose first stored batch is this one. It is 0, except that a branch may start
  * anywhere up to its own first entry.
  */
 export const beginsAfter = ({

@@ -5,7 +5,7 @@ import { nobleSuite } from "../crypto/noble-suite.contract.ts";
 import type { SigningPair } from "../crypto/suite.ts";
 import { epochId, spaceTag } from "../id/id.ts";
 import { chainHashes, labels, verifyHead, zeroHash } from "./chain.ts";
-import { type Entry, headMessage, type Run } from "./entry.ts";
+import { type Entry, headMessage, type Batch } from "./entry.ts";
 import { replicaIdOf } from "./replica-key.ts";
 
 const suite = nobleSuite({ bytes: (length) => new Uint8Array(length).fill(7), fraction: () => 0 });
@@ -13,36 +13,36 @@ const space = spaceTag(new Uint8Array(16).fill(0xaa));
 const epoch = epochId(new Uint8Array(8).fill(0xee));
 const nonce = new Uint8Array(16).fill(0x0c);
 
-const sealed = (text: string, distance?: number): Entry => ({
+const encrypted = (text: string, distance?: number): Entry => ({
   epoch,
   writer: distance === undefined ? { kind: "opens", nonce } : { kind: "continues", distance },
-  body: { kind: "sealed", sealed: new TextEncoder().encode(text) },
+  body: { kind: "encrypted", encrypted: new TextEncoder().encode(text) },
 });
-const entries = [sealed("one"), sealed("two", 1), sealed("three", 2)];
+const entries = [encrypted("one"), encrypted("two", 1), encrypted("three", 2)];
 
 /** H(label, x), computed with Node. */
 const hash = (label: string, hex: string): string =>
   createHash("sha256").update(label).update("\0").update(hex, "hex").digest("hex");
 
 let pair: SigningPair;
-let run: Run;
+let batch: Batch;
 
 beforeAll(async () => {
   pair = await suite.signingPairFromSeed(new Uint8Array(32).fill(1));
-  run = { replica: replicaIdOf(suite, pair.publicKey), first: 1, entries, signature: nonce };
-  const hashes = chainHashes(suite, space, run, zeroHash);
-  const message = headMessage(space, run.replica, 3, hashes[2] ?? zeroHash);
-  run = { ...run, signature: await suite.sign(pair.secret, labels.head, message) };
+  batch = { replica: replicaIdOf(suite, pair.publicKey), first: 1, entries, signature: nonce };
+  const hashes = chainHashes(suite, space, batch, zeroHash);
+  const message = headMessage(space, batch.replica, 3, hashes[2] ?? zeroHash);
+  batch = { ...batch, signature: await suite.sign(pair.secret, labels.head, message) };
 });
 
-const holds = (claimed: Run, previous = zeroHash, tag = space): Promise<boolean> => {
+const holds = (claimed: Batch, previous = zeroHash, tag = space): Promise<boolean> => {
   const hashes = chainHashes(suite, tag, claimed, previous);
   return verifyHead(suite, tag, claimed, hashes, pair.publicKey);
 };
 
 describe("a replica's id", () => {
   it("is the hash of its key", () => {
-    expect(run.replica).toBe(hash("skein/replica", toHex(pair.publicKey)).slice(0, 32));
+    expect(batch.replica).toBe(hash("skein/replica", toHex(pair.publicKey)).slice(0, 32));
   });
 });
 
@@ -50,7 +50,7 @@ describe("the hash chain", () => {
   it("includes the previous hash in each header, as docs/protocol.md section 4 specifies", () => {
     const seq = (number: number) => number.toString(16).padStart(16, "0");
     const start = (number: number, previous: string) =>
-      "0101" + space + run.replica + seq(number) + previous + epoch;
+      "0101" + space + batch.replica + seq(number) + previous + epoch;
     const body = (text: string) =>
       text.length.toString(16).padStart(8, "0") +
       hash("skein/body/1", toHex(new TextEncoder().encode(text)));
@@ -63,29 +63,29 @@ describe("the hash chain", () => {
       "skein/entry/1",
       start(3, two) + "00000002" + "00".repeat(16) + body("three"),
     );
-    expect(chainHashes(suite, space, run, zeroHash).map(toHex)).toEqual([one, two, three]);
+    expect(chainHashes(suite, space, batch, zeroHash).map(toHex)).toEqual([one, two, three]);
   });
 
   it("stays valid when an entry's body is erased", async () => {
-    const hollow: Entry = {
+    const erased: Entry = {
       epoch,
       writer: { kind: "continues", distance: 1 },
       body: {
-        kind: "hollow",
+        kind: "erased",
         hash: suite.hash(labels.body, new TextEncoder().encode("two")),
         length: 3,
       },
     };
-    const hollowed = { ...run, entries: entries.with(1, hollow) };
-    expect(chainHashes(suite, space, hollowed, zeroHash)).toEqual(
-      chainHashes(suite, space, run, zeroHash),
+    const withErased = { ...batch, entries: entries.with(1, erased) };
+    expect(chainHashes(suite, space, withErased, zeroHash)).toEqual(
+      chainHashes(suite, space, batch, zeroHash),
     );
-    expect(await holds(hollowed)).toBe(true);
+    expect(await holds(withErased)).toBe(true);
   });
 
   it("continues from any entry whose hash is known", async () => {
-    const hashes = chainHashes(suite, space, run, zeroHash);
-    const rest = { ...run, first: 3, entries: entries.slice(2) };
+    const hashes = chainHashes(suite, space, batch, zeroHash);
+    const rest = { ...batch, first: 3, entries: entries.slice(2) };
     expect(await holds(rest, hashes[1])).toBe(true);
     expect(await holds(rest, hashes[0])).toBe(false);
   });
@@ -93,9 +93,12 @@ describe("the hash chain", () => {
 
 describe("a log signature", () => {
   const otherEpoch = epochId(new Uint8Array(8).fill(0xef));
-  const changed: [string, (whole: Run) => Run][] = [
-    ["a body", (whole) => ({ ...whole, entries: entries.with(0, sealed("One")) })],
-    ["a nonce reference", (whole) => ({ ...whole, entries: entries.with(2, sealed("three", 1)) })],
+  const changed: [string, (whole: Batch) => Batch][] = [
+    ["a body", (whole) => ({ ...whole, entries: entries.with(0, encrypted("One")) })],
+    [
+      "a nonce reference",
+      (whole) => ({ ...whole, entries: entries.with(2, encrypted("three", 1)) }),
+    ],
     [
       "a key id",
       (whole) => ({ ...whole, entries: entries.map((e) => ({ ...e, epoch: otherEpoch })) }),
@@ -109,15 +112,15 @@ describe("a log signature", () => {
   ];
 
   it("authenticates a whole batch of entries", async () => {
-    expect(await holds(run)).toBe(true);
+    expect(await holds(batch)).toBe(true);
   });
 
   it.each(changed)("fails after a change to %s", async (_, change) => {
-    expect(await holds(change(run))).toBe(false);
+    expect(await holds(change(batch))).toBe(false);
   });
 
   it("is valid in only one space", async () => {
-    expect(await holds(run, zeroHash, spaceTag(new Uint8Array(16).fill(0xab)))).toBe(false);
+    expect(await holds(batch, zeroHash, spaceTag(new Uint8Array(16).fill(0xab)))).toBe(false);
   });
 
   it("is invalid if it was made with another domain label", async () => {

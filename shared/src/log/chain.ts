@@ -1,5 +1,5 @@
 /**
- * Recomputes a log's hash chain. One signature over the last hash vouches for a whole run (batch)
+ * Recomputes a log's hash chain. One signature over the last hash vouches for a whole batch
  * of entries, since each hash covers the one before (Schneier and Kelsey, "Secure audit logs",
  * 1999).
  */
@@ -13,9 +13,9 @@ import {
   type HeaderFields,
   headMessage,
   lastSeq,
-  type Run,
+  type Batch,
 } from "./entry.ts";
-import type { CheckedRun, PlacedRun, VerifyingSuite } from "./suite.ts";
+import type { CheckedBatch, PlacedBatch, VerifyingSuite } from "./suite.ts";
 
 export const zeroHash: Uint8Array<ArrayBuffer> = new Uint8Array(hashBytes);
 
@@ -28,7 +28,7 @@ export const labels = {
 function headerFields(
   suite: VerifyingSuite,
   space: SpaceTag,
-  run: Pick<Run, "replica" | "branch">,
+  batch: Pick<Batch, "replica" | "branch">,
   seq: number,
   previous: Uint8Array,
   entry: Entry,
@@ -36,16 +36,16 @@ function headerFields(
   return {
     suite: suite.id,
     space,
-    replica: signerOf(run),
+    replica: signerOf(batch),
     seq,
     previous,
     epoch: entry.epoch,
     writer: entry.writer,
-    bodyLength: entry.body.kind === "sealed" ? entry.body.sealed.length : entry.body.length,
+    bodyLength: entry.body.kind === "encrypted" ? entry.body.encrypted.length : entry.body.length,
   };
 }
 
-/** One header buffer for all runs, since most runs have only one entry. */
+/** One header buffer for all batches, since most runs have only one entry. */
 const scratch = new Uint8Array(headerAadBytes);
 
 function entryHash(
@@ -54,22 +54,24 @@ function entryHash(
   entry: Entry,
 ): Uint8Array<ArrayBuffer> {
   const bodyHash =
-    entry.body.kind === "sealed" ? suite.hash(labels.body, entry.body.sealed) : entry.body.hash;
+    entry.body.kind === "encrypted"
+      ? suite.hash(labels.body, entry.body.encrypted)
+      : entry.body.hash;
   return suite.hash(labels.entry, headerAad(fields, scratch), bodyHash);
 }
 
-/** The hash of every entry of `run`, given the hash of the entry before it (zeros before seq 1). */
+/** The hash of every entry of `batch`, given the hash of the entry before it (zeros before seq 1). */
 export function chainHashes(
   suite: VerifyingSuite,
   space: SpaceTag,
-  run: Run,
+  batch: Batch,
   previous: Uint8Array,
 ): Uint8Array<ArrayBuffer>[] {
   const hashes: Uint8Array<ArrayBuffer>[] = [];
   let last = previous;
-  let seq = run.first;
-  for (const entry of run.entries) {
-    const fields = headerFields(suite, space, run, seq, last, entry);
+  let seq = batch.first;
+  for (const entry of batch.entries) {
+    const fields = headerFields(suite, space, batch, seq, last, entry);
     const hash = entryHash(suite, fields, entry);
     hashes.push(hash);
     last = hash;
@@ -78,33 +80,33 @@ export function chainHashes(
   return hashes;
 }
 
-/** Verifies the run's signature over the last of `hashes`. */
+/** Verifies the batch's signature over the last of `hashes`. */
 export function verifyHead(
   suite: VerifyingSuite,
   space: SpaceTag,
-  run: Run,
+  batch: Batch,
   hashes: readonly Uint8Array[],
   publicKey: Uint8Array,
 ): Promise<boolean> {
   const last = hashes[hashes.length - 1] ?? zeroHash;
-  const message = headMessage(space, signerOf(run), lastSeq(run), last);
-  return suite.verify(publicKey, labels.head, message, run.signature);
+  const message = headMessage(space, signerOf(batch), lastSeq(batch), last);
+  return suite.verify(publicKey, labels.head, message, batch.signature);
 }
 
 /** Shorter runs are checked faster here than by a round trip to a worker. */
 export const bulkEntriesMin = 32;
 
-/** Hashes a run and verifies its signature. A long run goes to a worker if the suite has one. */
-export async function checkRun(
+/** Hashes a batch and verifies its signature. A long batch goes to a worker if the suite has one. */
+export async function checkBatch(
   suite: VerifyingSuite,
-  placed: PlacedRun,
+  placed: PlacedBatch,
   publicKey: Uint8Array,
-): Promise<CheckedRun> {
-  const { space, run, previous } = placed;
-  if (suite.bulk !== undefined && run.entries.length >= bulkEntriesMin) {
+): Promise<CheckedBatch> {
+  const { space, batch, previous } = placed;
+  if (suite.bulk !== undefined && batch.entries.length >= bulkEntriesMin) {
     const checking = suite.bulk.check(placed, publicKey);
     if (checking !== undefined) return checking;
   }
-  const hashes = chainHashes(suite, space, run, previous);
-  return { hashes, isSigned: await verifyHead(suite, space, run, hashes, publicKey) };
+  const hashes = chainHashes(suite, space, batch, previous);
+  return { hashes, isSigned: await verifyHead(suite, space, batch, hashes, publicKey) };
 }

@@ -4,7 +4,7 @@
  * replacements can come from any peer, trusted or not.
  */
 import type { ReplicaId, SpaceTag } from "../id/id.ts";
-import type { VerifiedRun } from "./store.ts";
+import type { VerifiedBatch } from "./store.ts";
 
 /** Entries `first` to `last` should be stored according to the log's head, but cannot be read. */
 export class DamagedEntries extends Error {
@@ -24,15 +24,15 @@ export class DamagedEntries extends Error {
 }
 
 export type Repaired =
-  /** The corrupted entries within the run are readable again. The change is durable. */
+  /** The corrupted entries within the batch are readable again. The change is durable. */
   | "repaired"
-  /** None of the run's entries was corrupted. */
+  /** None of the batch's entries was corrupted. */
   | "whole"
-  /** The run conflicts with the intact entries, or is too long. Nothing changed. */
+  /** The batch conflicts with the intact entries, or is too long. Nothing changed. */
   | "unfit";
 
 /** A store whose corrupted records can be repaired from peers' copies. */
 export interface RepairableStore {
-  /** Replaces corrupted entries with those of `run`, a batch that is already verified. */
-  repair(space: SpaceTag, run: VerifiedRun): Promise<Repaired>;
+  /** Replaces corrupted entries with those of `batch`, a batch that is already verified. */
+  repair(space: SpaceTag, batch: VerifiedBatch): Promise<Repaired>;
 }

@@ -81,20 +81,20 @@ describe("the signed statement of a log's latest entry", () => {
 });
 
 describe("a batch of entries", () => {
-  const sealed: Entry = {
+  const encrypted: Entry = {
     epoch,
     writer: { kind: "continues", distance: 1 },
-    body: { kind: "sealed", sealed: new Uint8Array(100) },
+    body: { kind: "encrypted", encrypted: new Uint8Array(100) },
   };
-  const hollow: Entry = {
-    ...sealed,
-    body: { kind: "hollow", hash: new Uint8Array(32), length: 5_000 },
+  const erased: Entry = {
+    ...encrypted,
+    body: { kind: "erased", hash: new Uint8Array(32), length: 5_000 },
   };
 
   it("reports its last sequence number and the total size of its bodies", () => {
-    const run = { replica, first: 5, entries: [sealed, hollow, sealed], signature: nonce };
-    expect(lastSeq(run)).toBe(7);
+    const batch = { replica, first: 5, entries: [encrypted, erased, encrypted], signature: nonce };
+    expect(lastSeq(batch)).toBe(7);
     // An erased body does not count.
-    expect(bodyBytes(run)).toBe(200);
+    expect(bodyBytes(batch)).toBe(200);
   });
 });

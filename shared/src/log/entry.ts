@@ -1,6 +1,6 @@
 /**
  * Log entries and runs: consecutive entries under one signature (docs/protocol.md section 4). The
- * header is never sent. Both sides compute it from the run and the previous hash, so any wrong byte
+ * header is never sent. Both sides compute it from the batch and the previous hash, so any wrong byte
  * invalidates the signature.
  */
 import { Writer } from "../bytes/writer.ts";
@@ -12,8 +12,8 @@ const entryVersion = 1;
 export const hashBytes = 32;
 export const signatureBytes = 64;
 export const sessionNonceBytes = 16;
-/** The most entries in a run, which takes one signature check, one frame and one row of a store. */
-export const runEntriesMax = 1_024;
+/** The most entries in a batch, which takes one signature check, one frame and one row of a store. */
+export const batchEntriesMax = 1_024;
 export const headerBytes = 138;
 /** The header without bodyHash, used as the body's additional authenticated data. */
 export const headerAadBytes = 106;
@@ -24,9 +24,9 @@ export type WriterSession =
   | { readonly kind: "continues"; readonly distance: number };
 
 export type EntryBody =
-  | { readonly kind: "sealed"; readonly sealed: Uint8Array }
+  | { readonly kind: "encrypted"; readonly encrypted: Uint8Array }
   /** The body was erased. Its hash and length keep the chain verifiable. */
-  | { readonly kind: "hollow"; readonly hash: Uint8Array; readonly length: number };
+  | { readonly kind: "erased"; readonly hash: Uint8Array; readonly length: number };
 
 export interface Entry {
   readonly epoch: EpochId;
@@ -35,7 +35,7 @@ export interface Entry {
 }
 
 /** Consecutive entries of one log that end at a signed head. Never empty. */
-export interface Run {
+export interface Batch {
   readonly replica: ReplicaId;
   /** Seq of the first entry; entry i has seq `first + i`. */
   readonly first: number;
@@ -46,13 +46,13 @@ export interface Run {
   readonly branch?: Branch;
 }
 
-export const lastSeq = (run: Run): number => run.first + run.entries.length - 1;
+export const lastSeq = (batch: Batch): number => batch.first + batch.entries.length - 1;
 
-/** The total size of a run's bodies, which flow control and quotas count. */
-export function bodyBytes(run: Pick<Run, "entries">): number {
+/** The total size of a batch's bodies, which flow control and quotas count. */
+export function bodyBytes(batch: Pick<Batch, "entries">): number {
   let bytes = 0;
-  for (const entry of run.entries)
-    if (entry.body.kind === "sealed") bytes += entry.body.sealed.length;
+  for (const entry of batch.entries)
+    if (entry.body.kind === "encrypted") bytes += entry.body.encrypted.length;
   return bytes;
 }
 

@@ -6,7 +6,7 @@
 import { beginsAfter, type Branch, ifBranch, ifHeldBranch, ownFirst } from "./branch.ts";
 import { equalBytes } from "../bytes/bytes.ts";
 import type { RegisterName, ReplicaId, SpaceTag } from "../id/id.ts";
-import { bodyBytes, type Entry, lastSeq, type Run, runEntriesMax } from "./entry.ts";
+import { bodyBytes, type Entry, lastSeq, type Batch, batchEntriesMax } from "./entry.ts";
 import { zeroHash } from "./chain.ts";
 import { newerRegister } from "./register.ts";
 import type {
@@ -18,7 +18,7 @@ import type {
   Split,
   SplitOff,
   StoredRegister,
-  VerifiedRun,
+  VerifiedBatch,
 } from "./store.ts";
 
 /** One replica's log. `entries[i]` and `hashes[i]` belong to seq `from + i`. */
@@ -29,7 +29,7 @@ interface Log {
   readonly base: Uint8Array;
   readonly entries: Entry[];
   readonly hashes: Uint8Array[];
-  /** The positions at which a run may end, ascending, each with its signature. */
+  /** The positions at which a batch may end, ascending, each with its signature. */
   readonly heads: { readonly seq: number; readonly signature: Uint8Array }[];
   readonly branch: Branch | undefined;
 }
@@ -49,9 +49,9 @@ export class MemoryLogStore implements LogStore {
     return [...logs].map(([replica, log]) => headOf(replica, log));
   }
 
-  async append(space: SpaceTag, runs: readonly VerifiedRun[]): Promise<readonly Appended[]> {
+  async append(space: SpaceTag, batches: readonly VerifiedBatch[]): Promise<readonly Appended[]> {
     const { logs } = this.#make(space);
-    return runs.map((run) => append(logs, run));
+    return batches.map((batch) => append(logs, batch));
   }
 
   async begin(space: SpaceTag, bases: readonly LogBase[]): Promise<readonly Begun[]> {
@@ -72,10 +72,10 @@ export class MemoryLogStore implements LogStore {
     replica: ReplicaId,
     first: number,
     bytesMax: number,
-  ): Promise<Run | undefined> {
+  ): Promise<Batch | undefined> {
     const log = this.#open(space)?.logs.get(replica);
     if (log === undefined || first < log.from || first > toOf(log)) return undefined;
-    return readRun(replica, log, first, bytesMax);
+    return readBatch(replica, log, first, bytesMax);
   }
 
   async hashes(
@@ -102,12 +102,12 @@ export class MemoryLogStore implements LogStore {
   ): number {
     const log = this.#open(space)?.logs.get(replica);
     const entry = log?.entries[seq - log.from];
-    if (log === undefined || entry?.body.kind !== "sealed") return 0;
+    if (log === undefined || entry?.body.kind !== "encrypted") return 0;
     if (!equalBytes(hashAt(log, seq), hash)) return 0;
-    const { length } = entry.body.sealed;
+    const { length } = entry.body.encrypted;
     log.entries[seq - log.from] = ownEntry({
       ...entry,
-      body: { kind: "hollow", hash: bodyHash, length },
+      body: { kind: "erased", hash: bodyHash, length },
     });
     return length;
   }
@@ -119,20 +119,20 @@ export class MemoryLogStore implements LogStore {
     {
       seq,
       hash,
-      sealed,
-    }: { readonly seq: number; readonly hash: Uint8Array; readonly sealed: Uint8Array },
-    runBytesMax: number,
+      encrypted,
+    }: { readonly seq: number; readonly hash: Uint8Array; readonly encrypted: Uint8Array },
+    batchBytesMax: number,
   ): number {
     const log = this.#open(space)?.logs.get(replica);
     const entry = log?.entries[seq - log.from];
-    if (log === undefined || entry?.body.kind !== "hollow") return 0;
+    if (log === undefined || entry?.body.kind !== "erased") return 0;
     if (!equalBytes(hashAt(log, seq), hash)) return 0;
     const first = Math.max(log.from, (log.heads.findLast((head) => head.seq < seq)?.seq ?? 0) + 1);
     const last = log.heads.find((head) => head.seq >= seq)?.seq ?? seq;
     const entries = log.entries.slice(first - log.from, last - log.from + 1);
-    if (bodyBytes({ entries }) + sealed.length > runBytesMax) return 0;
-    log.entries[seq - log.from] = ownEntry({ ...entry, body: { kind: "sealed", sealed } });
-    return sealed.length;
+    if (bodyBytes({ entries }) + encrypted.length > batchBytesMax) return 0;
+    log.entries[seq - log.from] = ownEntry({ ...entry, body: { kind: "encrypted", encrypted } });
+    return encrypted.length;
   }
 
   registers(space: SpaceTag): Promise<readonly StoredRegister[]> {
@@ -182,39 +182,39 @@ export class MemoryLogStore implements LogStore {
   }
 }
 
-function append(logs: Map<ReplicaId, Log>, run: VerifiedRun): Appended {
-  const log = logs.get(run.replica);
-  const to = log === undefined ? beginsAfter(run) : toOf(log);
-  if (run.first > to + 1) return { kind: "gap", to };
-  if (log !== undefined && !continues(log, run)) {
-    return { kind: "fork", head: headOf(run.replica, log) };
+function append(logs: Map<ReplicaId, Log>, batch: VerifiedBatch): Appended {
+  const log = logs.get(batch.replica);
+  const to = log === undefined ? beginsAfter(batch) : toOf(log);
+  if (batch.first > to + 1) return { kind: "gap", to };
+  if (log !== undefined && !continues(log, batch)) {
+    return { kind: "fork", head: headOf(batch.replica, log) };
   }
-  if (log === undefined && to === 0 && !equalBytes(run.previous, zeroHash)) {
-    throw new Error(`a log's first run, from seq ${run.first}, has a nonzero previous hash`);
+  if (log === undefined && to === 0 && !equalBytes(batch.previous, zeroHash)) {
+    throw new Error(`a log's first batch, from seq ${batch.first}, has a nonzero previous hash`);
   }
-  const held = log ?? emptyLog(run.publicKey, to + 1, run.previous, run.branch);
-  logs.set(run.replica, held);
-  const last = lastSeq(run);
+  const held = log ?? emptyLog(batch.publicKey, to + 1, batch.previous, batch.branch);
+  logs.set(batch.replica, held);
+  const last = lastSeq(batch);
   const news = last > to;
   if (news) {
-    const skip = to + 1 - run.first;
-    for (const entry of run.entries.slice(skip)) held.entries.push(ownEntry(entry));
-    for (const hash of run.hashes.slice(skip)) held.hashes.push(hash.slice());
-    held.heads.push({ seq: last, signature: run.signature.slice() });
+    const skip = to + 1 - batch.first;
+    for (const entry of batch.entries.slice(skip)) held.entries.push(ownEntry(entry));
+    for (const hash of batch.hashes.slice(skip)) held.hashes.push(hash.slice());
+    held.heads.push({ seq: last, signature: batch.signature.slice() });
   }
-  return { kind: "held", head: headOf(run.replica, held), news };
+  return { kind: "held", head: headOf(batch.replica, held), news };
 }
 
 /**
- * Whether the run agrees with the stored log. Each hash covers the previous one, so comparing the
+ * Whether the batch agrees with the stored log. Each hash covers the previous one, so comparing the
  * last common entry compares all.
  */
-function continues(log: Log, run: VerifiedRun): boolean {
+function continues(log: Log, batch: VerifiedBatch): boolean {
   const to = toOf(log);
-  if (run.first === to + 1) return equalBytes(run.previous, hashAt(log, to));
-  const common = Math.min(to, lastSeq(run));
+  if (batch.first === to + 1) return equalBytes(batch.previous, hashAt(log, to));
+  const common = Math.min(to, lastSeq(batch));
   if (common < log.from - 1) return true;
-  const theirs = run.hashes[common - run.first];
+  const theirs = batch.hashes[common - batch.first];
   return theirs !== undefined && equalBytes(theirs, hashAt(log, common));
 }
 
@@ -283,7 +283,7 @@ function isSameWhereBoth(log: Log, branch: Log): boolean {
 }
 
 /** The longest run from `first` that ends at a head and stays within the limits; never empty. */
-function readRun(replica: ReplicaId, log: Log, first: number, bytesMax: number): Run {
+function readBatch(replica: ReplicaId, log: Log, first: number, bytesMax: number): Batch {
   const entries: Entry[] = [];
   let bytes = 0;
   let signature: Uint8Array | undefined;
@@ -292,8 +292,8 @@ function readRun(replica: ReplicaId, log: Log, first: number, bytesMax: number):
     const head = log.heads[index];
     if (head === undefined) break;
     const part = log.entries.slice(from - log.from, head.seq + 1 - log.from);
-    bytes += sealedBytes(part);
-    const tooMuch = bytes > bytesMax || entries.length + part.length > runEntriesMax;
+    bytes += encryptedBytes(part);
+    const tooMuch = bytes > bytesMax || entries.length + part.length > batchEntriesMax;
     if (tooMuch && signature !== undefined) break;
     for (const entry of part) entries.push(entry);
     signature = head.signature;
@@ -315,9 +315,9 @@ function firstHeadFrom(log: Log, seq: number): number {
   return low;
 }
 
-function sealedBytes(entries: readonly Entry[]): number {
+function encryptedBytes(entries: readonly Entry[]): number {
   let bytes = 0;
-  for (const { body } of entries) if (body.kind === "sealed") bytes += body.sealed.length;
+  for (const { body } of entries) if (body.kind === "encrypted") bytes += body.encrypted.length;
   return bytes;
 }
 
@@ -358,9 +358,9 @@ const ownEntry = ({ epoch, writer, body }: Entry): Entry => ({
   epoch,
   writer: writer.kind === "opens" ? { kind: "opens", nonce: writer.nonce.slice() } : writer,
   body:
-    body.kind === "sealed"
-      ? { kind: "sealed", sealed: body.sealed.slice() }
-      : { kind: "hollow", hash: body.hash.slice(), length: body.length },
+    body.kind === "encrypted"
+      ? { kind: "encrypted", encrypted: body.encrypted.slice() }
+      : { kind: "erased", hash: body.hash.slice(), length: body.length },
 });
 
 const ownRegister = (register: StoredRegister): StoredRegister => ({

@@ -7,7 +7,7 @@ import * as fc from "fast-check";
 import { afterEach, describe, expect, test } from "vitest";
 import { branchContract } from "./branch.contract.ts";
 import { zeroHash } from "./chain.ts";
-import { runEntriesMax } from "./entry.ts";
+import { batchEntriesMax } from "./entry.ts";
 import type { LogStore } from "./store.ts";
 import {
   ana,
@@ -21,14 +21,14 @@ import {
   expectHeads,
   expectHeld,
   expectRegisters,
-  expectRun,
+  expectBatch,
   filled,
   names,
   plain,
   plainEntry,
   register,
   replica,
-  sealed,
+  encrypted,
   spaceA,
   spaceB,
   TestLog,
@@ -90,68 +90,68 @@ export function logStoreContract(
       test("stores the first batch of a log and reports the log's latest position", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
-        const run = log.run(3);
+        const batch = log.batch(3);
         const head = { replica: ana, publicKey: log.publicKey, from: 1, to: 3, hash: log.hash };
-        expectAppended(await store.append(spaceA, [run]), [{ kind: "held", news: true, head }]);
+        expectAppended(await store.append(spaceA, [batch]), [{ kind: "held", news: true, head }]);
         expectHeads(await store.heads(spaceA), [head]);
       });
 
       test("continues a log from where it ends", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
-        await store.append(spaceA, [log.run(3)]);
-        await store.append(spaceA, [log.run(1)]);
-        await store.append(spaceA, [log.run(2)]);
+        await store.append(spaceA, [log.batch(3)]);
+        await store.append(spaceA, [log.batch(1)]);
+        await store.append(spaceA, [log.batch(2)]);
         expectHeads(await store.heads(spaceA), [log.head]);
       });
 
       test("stores a repeated batch only once", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
-        const run = log.run(3);
-        await store.append(spaceA, [run]);
-        const again = await store.append(spaceA, [run]);
+        const batch = log.batch(3);
+        await store.append(spaceA, [batch]);
+        const again = await store.append(spaceA, [batch]);
         expectAppended(again, [{ kind: "held", news: false, head: log.head }]);
-        expectRun(await store.read(spaceA, ana, 1, anyBytes), run);
+        expectBatch(await store.read(spaceA, ana, 1, anyBytes), batch);
       });
 
       test("reports nothing new for a batch whose entries are all stored already", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
-        await store.append(spaceA, [log.run(3), log.run(3)]);
+        await store.append(spaceA, [log.batch(3), log.batch(3)]);
         const within = await store.append(spaceA, [log.slice(2, 5)]);
         expectAppended(within, [{ kind: "held", news: false, head: log.head }]);
-        expectRun(await store.read(spaceA, ana, 1, anyBytes), log.slice(1, 6));
+        expectBatch(await store.read(spaceA, ana, 1, anyBytes), log.slice(1, 6));
       });
 
       test("writes only the new entries of an overlapping batch", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
-        await store.append(spaceA, [log.run(3)]);
-        log.run(4);
+        await store.append(spaceA, [log.batch(3)]);
+        log.batch(4);
         const overlapping = await store.append(spaceA, [log.slice(2, 7)]);
         expectAppended(overlapping, [{ kind: "held", news: true, head: log.head }]);
-        expectRun(await store.read(spaceA, ana, 1, anyBytes), log.slice(1, 7));
-        expectRun(await store.read(spaceA, ana, 4, anyBytes), log.slice(4, 7));
+        expectBatch(await store.read(spaceA, ana, 1, anyBytes), log.slice(1, 7));
+        expectBatch(await store.read(spaceA, ana, 4, anyBytes), log.slice(4, 7));
       });
 
       test("writes only the new entries of a batch that repeats the whole log", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
-        await store.append(spaceA, [log.run(2)]);
-        log.run(2);
+        await store.append(spaceA, [log.batch(2)]);
+        log.batch(2);
         const longer = await store.append(spaceA, [log.slice(1, 4)]);
         expectAppended(longer, [{ kind: "held", news: true, head: log.head }]);
-        expectRun(await store.read(spaceA, ana, 3, anyBytes), log.slice(3, 4));
+        expectBatch(await store.read(spaceA, ana, 3, anyBytes), log.slice(3, 4));
       });
 
       test("rejects a batch that starts after a gap", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
-        const first = log.run(2);
+        const first = log.batch(2);
         const head = log.head;
-        log.run(1);
-        const after = log.run(2);
+        log.batch(1);
+        const after = log.batch(2);
         expectAppended(await store.append(spaceA, [after]), [{ kind: "gap", to: 0 }]);
         expectHeads(await store.heads(spaceA), []);
         await store.append(spaceA, [first]);
@@ -163,20 +163,20 @@ export function logStoreContract(
       test("keeps the stored entry when another has the same sequence number", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
-        const run = log.run(3);
-        const fork = new TestLog(ana).run(3);
-        await store.append(spaceA, [run]);
+        const batch = log.batch(3);
+        const fork = new TestLog(ana).batch(3);
+        await store.append(spaceA, [batch]);
         expectAppended(await store.append(spaceA, [fork]), [{ kind: "fork", head: log.head }]);
-        expectRun(await store.read(spaceA, ana, 1, anyBytes), run);
+        expectBatch(await store.read(spaceA, ana, 1, anyBytes), batch);
       });
 
       test("rejects a longer batch that diverges from the stored entries", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
-        await store.append(spaceA, [log.run(2)]);
+        await store.append(spaceA, [log.batch(2)]);
         const fork = log.fork();
-        await store.append(spaceA, [log.run(2)]);
-        fork.run(5);
+        await store.append(spaceA, [log.batch(2)]);
+        fork.batch(5);
         const outcome = await store.append(spaceA, [fork.slice(2, 7)]);
         expectAppended(outcome, [{ kind: "fork", head: log.head }]);
         expectHeads(await store.heads(spaceA), [log.head]);
@@ -187,9 +187,9 @@ export function logStoreContract(
         const store = await freshStore();
         const log = new TestLog(ana);
         const fork = new TestLog(ana);
-        await store.append(spaceA, [log.run(3)]);
-        fork.run(3);
-        const outcome = await store.append(spaceA, [fork.run(1)]);
+        await store.append(spaceA, [log.batch(3)]);
+        fork.batch(3);
+        const outcome = await store.append(spaceA, [fork.batch(1)]);
         expectAppended(outcome, [{ kind: "fork", head: log.head }]);
         expectHeads(await store.heads(spaceA), [log.head]);
       });
@@ -198,12 +198,12 @@ export function logStoreContract(
         const store = await freshStore();
         const anas = new TestLog(ana);
         const bens = new TestLog(ben);
-        const anasFork = new TestLog(ana).run(1);
-        const runs = [anas.run(2), anasFork, bens.run(1), anas.run(2)];
+        const anasFork = new TestLog(ana).batch(1);
+        const batches = [anas.batch(2), anasFork, bens.batch(1), anas.batch(2)];
         const anasFirst = { ...anas.head, to: 2, hash: anas.hashAt(2) };
-        bens.run(1);
-        const late = bens.run(1);
-        expectAppended(await store.append(spaceA, [...runs, late]), [
+        bens.batch(1);
+        const late = bens.batch(1);
+        expectAppended(await store.append(spaceA, [...batches, late]), [
           { kind: "held", news: true, head: anasFirst },
           { kind: "fork", head: anasFirst },
           { kind: "held", news: true, head: { ...bens.head, to: 1, hash: bens.hashAt(1) } },
@@ -215,8 +215,8 @@ export function logStoreContract(
       test("recognises stored entries after an earlier batch of the same call extended the log", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
-        await store.append(spaceA, [log.run(3)]);
-        log.run(2);
+        await store.append(spaceA, [log.batch(3)]);
+        log.batch(2);
         const outcomes = await store.append(spaceA, [log.slice(2, 5), log.slice(2, 3)]);
         expect(outcomes).toMatchObject([
           { kind: "held", news: true },
@@ -228,11 +228,11 @@ export function logStoreContract(
       test("does not retain the caller's buffer", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
-        const run = log.run(2);
-        const before = structuredClone(run);
-        await store.append(spaceA, [run]);
-        for (const bytes of bytesOf(run)) bytes.fill(0xee);
-        expectRun(await store.read(spaceA, ana, 1, anyBytes), before);
+        const batch = log.batch(2);
+        const before = structuredClone(batch);
+        await store.append(spaceA, [batch]);
+        for (const bytes of bytesOf(batch)) bytes.fill(0xee);
+        expectBatch(await store.read(spaceA, ana, 1, anyBytes), before);
         expect(await store.hashes(spaceA, ana, 1, 2)).toEqual(before.hashes.map(plain));
       });
     });
@@ -241,27 +241,35 @@ export function logStoreContract(
       test("returns every kind of entry unchanged", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
-        const run = log.runOf([
-          { epoch: epochs[0], writer: { kind: "opens", nonce: filled(16, 7) }, body: sealed(40) },
-          { epoch: epochs[0], writer: { kind: "continues", distance: 1 }, body: sealed(17) },
-          { epoch: epochs[1], writer: { kind: "continues", distance: 2 }, body: sealed(65_536) },
+        const batch = log.batchOf([
+          {
+            epoch: epochs[0],
+            writer: { kind: "opens", nonce: filled(16, 7) },
+            body: encrypted(40),
+          },
+          { epoch: epochs[0], writer: { kind: "continues", distance: 1 }, body: encrypted(17) },
+          { epoch: epochs[1], writer: { kind: "continues", distance: 2 }, body: encrypted(65_536) },
           {
             epoch: epochs[1],
             writer: { kind: "continues", distance: 3 },
-            body: { kind: "hollow", hash: filled(32, 9), length: 1_234 },
+            body: { kind: "erased", hash: filled(32, 9), length: 1_234 },
           },
-          { epoch: epochs[0], writer: { kind: "opens", nonce: filled(16, 8) }, body: sealed(16) },
+          {
+            epoch: epochs[0],
+            writer: { kind: "opens", nonce: filled(16, 8) },
+            body: encrypted(16),
+          },
         ]);
-        await store.append(spaceA, [run]);
-        expectRun(await store.read(spaceA, ana, 1, anyBytes), run);
+        await store.append(spaceA, [batch]);
+        expectBatch(await store.read(spaceA, ana, 1, anyBytes), batch);
       });
 
       test("can start in the middle of a batch, and ends at its signed last entry", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
-        await store.append(spaceA, [log.run(5)]);
+        await store.append(spaceA, [log.batch(5)]);
         for (const first of [2, 3, 4, 5]) {
-          expectRun(await store.read(spaceA, ana, first, anyBytes), log.slice(first, 5));
+          expectBatch(await store.read(spaceA, ana, first, anyBytes), log.slice(first, 5));
         }
       });
 
@@ -269,36 +277,36 @@ export function logStoreContract(
         const store = await freshStore();
         const log = new TestLog(ana);
         for (let count = 0; count < 4; count++) {
-          await store.append(spaceA, [log.run(2, { bodyBytes: 100 })]);
+          await store.append(spaceA, [log.batch(2, { bodyBytes: 100 })]);
         }
-        expectRun(await store.read(spaceA, ana, 1, 400), log.slice(1, 4));
-        expectRun(await store.read(spaceA, ana, 1, 599), log.slice(1, 4));
-        expectRun(await store.read(spaceA, ana, 1, 600), log.slice(1, 6));
-        expectRun(await store.read(spaceA, ana, 2, 300), log.slice(2, 4));
-        expectRun(await store.read(spaceA, ana, 1, anyBytes), log.slice(1, 8));
+        expectBatch(await store.read(spaceA, ana, 1, 400), log.slice(1, 4));
+        expectBatch(await store.read(spaceA, ana, 1, 599), log.slice(1, 4));
+        expectBatch(await store.read(spaceA, ana, 1, 600), log.slice(1, 6));
+        expectBatch(await store.read(spaceA, ana, 2, 300), log.slice(2, 4));
+        expectBatch(await store.read(spaceA, ana, 1, anyBytes), log.slice(1, 8));
       });
 
       test("returns at least the rest of one batch, however large", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
-        await store.append(spaceA, [log.run(3, { bodyBytes: 5_000 }), log.run(1)]);
-        expectRun(await store.read(spaceA, ana, 1, 1), log.slice(1, 3));
-        expectRun(await store.read(spaceA, ana, 3, 1), log.slice(3, 3));
+        await store.append(spaceA, [log.batch(3, { bodyBytes: 5_000 }), log.batch(1)]);
+        expectBatch(await store.read(spaceA, ana, 1, 1), log.slice(1, 3));
+        expectBatch(await store.read(spaceA, ana, 3, 1), log.slice(3, 3));
       });
 
       test("never returns more entries than a batch may have", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
-        await store.append(spaceA, [log.run(runEntriesMax - 1), log.run(1), log.run(1)]);
-        const run = await store.read(spaceA, ana, 1, anyBytes);
-        expect(run?.entries.length).toBe(runEntriesMax);
+        await store.append(spaceA, [log.batch(batchEntriesMax - 1), log.batch(1), log.batch(1)]);
+        const batch = await store.read(spaceA, ana, 1, anyBytes);
+        expect(batch?.entries.length).toBe(batchEntriesMax);
         const beginsLater = await store.read(spaceA, ana, 2, anyBytes);
-        expect(beginsLater?.entries.length).toBe(runEntriesMax);
+        expect(beginsLater?.entries.length).toBe(batchEntriesMax);
       });
 
       test("returns nothing for a position without an entry", async () => {
         const store = await freshStore();
-        await store.append(spaceA, [new TestLog(ana).run(3)]);
+        await store.append(spaceA, [new TestLog(ana).batch(3)]);
         expect(await store.read(spaceA, ana, 0, anyBytes)).toBeUndefined();
         expect(await store.read(spaceA, ana, 4, anyBytes)).toBeUndefined();
         expect(await store.read(spaceA, ben, 1, anyBytes)).toBeUndefined();
@@ -309,10 +317,10 @@ export function logStoreContract(
         const order = fc.iterator(fc.double({ min: 0, max: 1, noNaN: true }));
         await fc.assert(
           fc.property(counts, order, fc.integer({ min: 1, max: 400 }), async (...args) => {
-            const [runCounts, dice, bytesMax] = args;
+            const [batchCounts, dice, bytesMax] = args;
             const store = await freshStore();
             const log = new TestLog(ana);
-            for (const count of runCounts) log.run(count, { bodyBytes: 40 });
+            for (const count of batchCounts) log.batch(count, { bodyBytes: 40 });
             await deliver(store, log, dice);
             const walked = await walk(store, ana, bytesMax);
             expect(walked.length).toBe(log.length);
@@ -330,7 +338,7 @@ export function logStoreContract(
       test("returns the stored hashes from the given position", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
-        await store.append(spaceA, [log.run(2), log.run(3)]);
+        await store.append(spaceA, [log.batch(2), log.batch(3)]);
         const all = log.slice(1, 5).hashes.map(plain);
         expect(await store.hashes(spaceA, ana, 1, 5)).toEqual(all);
         expect(await store.hashes(spaceA, ana, 2, 4)).toEqual(all.slice(1, 4));
@@ -347,19 +355,19 @@ export function logStoreContract(
       test("that is not stored yet creates an empty log, which accepts the entries after the pruned ones", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
-        log.run(5);
+        log.batch(5);
         const empty = { ...log.head, from: 6 };
         const begun = [{ kind: "begun", head: empty, news: true }] as const;
         expectBegun(await store.begin(spaceA, [log.base(5)]), begun);
         expectHeads(await store.heads(spaceA), [empty]);
         expect(await store.read(spaceA, ana, 5, anyBytes)).toBeUndefined();
         expect(await store.read(spaceA, ana, 6, anyBytes)).toBeUndefined();
-        const next = log.run(3);
+        const next = log.batch(3);
         const head = { ...log.head, from: 6 };
         expectAppended(await store.append(spaceA, [next]), [{ kind: "held", news: true, head }]);
         expectHeads(await store.heads(spaceA), [head]);
-        expectRun(await store.read(spaceA, ana, 6, anyBytes), next);
-        expectRun(await store.read(spaceA, ana, 7, anyBytes), log.slice(7, 8));
+        expectBatch(await store.read(spaceA, ana, 6, anyBytes), next);
+        expectBatch(await store.read(spaceA, ana, 7, anyBytes), log.slice(7, 8));
         expect(await store.read(spaceA, ana, 5, anyBytes)).toBeUndefined();
       });
 
@@ -367,15 +375,15 @@ export function logStoreContract(
         for (let seq = 1; seq <= 9; seq++) {
           const store = await freshStore();
           const log = new TestLog(ana);
-          await store.append(spaceA, [log.run(2), log.run(4)]);
-          await store.append(spaceA, [log.run(3)]);
+          await store.append(spaceA, [log.batch(2), log.batch(4)]);
+          await store.append(spaceA, [log.batch(3)]);
           const head = { ...log.head, from: seq + 1 };
           const begun = [{ kind: "begun", head, news: true }] as const;
           expectBegun(await store.begin(spaceA, [log.base(seq)]), begun);
           expectHeads(await store.heads(spaceA), [head]);
           expect(await store.read(spaceA, ana, seq, anyBytes)).toBeUndefined();
           await expectHeld(store, log, seq + 1);
-          await store.append(spaceA, [log.run(2)]);
+          await store.append(spaceA, [log.batch(2)]);
           expectHeads(await store.heads(spaceA), [{ ...log.head, from: seq + 1 }]);
           await expectHeld(store, log, seq + 1);
           await disposeAll();
@@ -384,23 +392,23 @@ export function logStoreContract(
 
       test("beyond its last stored entry deletes all its entries, without comparing their hashes", async () => {
         const store = await freshStore();
-        const other = new TestLog(ana).run(3);
+        const other = new TestLog(ana).batch(3);
         const log = new TestLog(ana);
-        log.run(6);
+        log.batch(6);
         await store.append(spaceA, [other]);
         const empty = { ...log.head, from: 7 };
         const begun = [{ kind: "begun", head: empty, news: true }] as const;
         expectBegun(await store.begin(spaceA, [log.base(6)]), begun);
         expectHeads(await store.heads(spaceA), [empty]);
         expect(await store.read(spaceA, ana, 1, anyBytes)).toBeUndefined();
-        await store.append(spaceA, [log.run(1)]);
+        await store.append(spaceA, [log.batch(1)]);
         await expectHeld(store, log, 7);
       });
 
       test("does nothing if the log is already pruned that far", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
-        await store.append(spaceA, [log.run(3), log.run(3)]);
+        await store.append(spaceA, [log.batch(3), log.batch(3)]);
         await store.begin(spaceA, [log.base(4)]);
         const same = { kind: "begun", head: { ...log.head, from: 5 }, news: false } as const;
         expectBegun(await store.begin(spaceA, [log.base(4)]), [same]);
@@ -414,24 +422,24 @@ export function logStoreContract(
         const store = await freshStore();
         const log = new TestLog(ana);
         for (let round = 0; round < 4; round++) {
-          await store.append(spaceA, [log.run(5)]);
+          await store.append(spaceA, [log.batch(5)]);
           for (const seq of [log.length - 3, log.length - 1]) {
             await store.begin(spaceA, [log.base(seq)]);
             await expectHeld(store, log, seq + 1);
           }
         }
         await store.begin(spaceA, [log.base(log.length)]);
-        log.run(30);
+        log.batch(30);
         await store.begin(spaceA, [log.base(log.length)]);
         expectHeads(await store.heads(spaceA), [{ ...log.head, from: log.length + 1 }]);
-        await store.append(spaceA, [log.run(2)]);
+        await store.append(spaceA, [log.batch(2)]);
         await expectHeld(store, log, log.length - 1);
       });
 
       test("deletes nothing if the entry at that position has a different hash", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
-        await store.append(spaceA, [log.run(3), log.run(3)]);
+        await store.append(spaceA, [log.batch(3), log.batch(3)]);
         const fork = [{ kind: "fork", head: log.head }] as const;
         for (const seq of [1, 3, 4, 6]) {
           const other = { ...log.base(seq), hash: filled(32, 9) };
@@ -456,7 +464,7 @@ export function logStoreContract(
         const odd = { ...log.base(0), hash: filled(32, 9) };
         expectBegun(await store.begin(spaceA, [odd]), [{ kind: "fork", head: log.head }]);
         expectHeads(await store.heads(spaceA), []);
-        await store.append(spaceA, [log.run(2)]);
+        await store.append(spaceA, [log.batch(2)]);
         const held = { kind: "begun", head: log.head, news: false } as const;
         expectBegun(await store.begin(spaceA, [log.base(0)]), [held]);
         expectBegun(await store.begin(spaceA, [odd]), [{ kind: "fork", head: log.head }]);
@@ -466,24 +474,24 @@ export function logStoreContract(
       test("makes append skip a batch's pruned entries and store its new ones", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
-        log.run(4);
+        log.batch(4);
         await store.begin(spaceA, [log.base(4)]);
-        log.run(4);
-        const run = log.slice(2, 6);
-        for (const bytes of [run.hashes[0], run.hashes[1], run.previous]) bytes?.fill(9);
+        log.batch(4);
+        const batch = log.slice(2, 6);
+        for (const bytes of [batch.hashes[0], batch.hashes[1], batch.previous]) bytes?.fill(9);
         const six = { ...log.head, from: 5, to: 6, hash: log.hashAt(6) };
-        expectAppended(await store.append(spaceA, [run]), [
+        expectAppended(await store.append(spaceA, [batch]), [
           { kind: "held", news: true, head: six },
         ]);
         const eight = { ...log.head, from: 5 };
-        for (const [runs, news] of [
+        for (const [batches, news] of [
           [log.slice(3, 8), true],
           [log.slice(1, 8), false],
           [log.slice(1, 4), false],
           [log.slice(1, 2), false],
         ] as const) {
           const expected = { kind: "held", news, head: eight } as const;
-          expectAppended(await store.append(spaceA, [runs]), [expected]);
+          expectAppended(await store.append(spaceA, [batches]), [expected]);
         }
         await expectHeld(store, log, 5);
       });
@@ -491,21 +499,21 @@ export function logStoreContract(
       test("makes append reject a batch that does not chain to the pruned entries or leaves a gap", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
-        log.run(4);
+        log.batch(4);
         const other = log.fork();
         await store.begin(spaceA, [log.base(4)]);
         const empty = { ...log.head, from: 5 };
-        const odd = { ...log.fork().run(1), previous: filled(32, 9) };
+        const odd = { ...log.fork().batch(1), previous: filled(32, 9) };
         const oddBelow = new TestLog(ana);
-        oddBelow.run(5);
+        oddBelow.batch(5);
         const fork = { kind: "fork", head: empty } as const;
-        const runs = [odd, oddBelow.slice(3, 5), oddBelow.slice(4, 4)];
-        expectAppended(await store.append(spaceA, runs), [fork, fork, fork]);
-        other.run(2);
+        const batches = [odd, oddBelow.slice(3, 5), oddBelow.slice(4, 4)];
+        expectAppended(await store.append(spaceA, batches), [fork, fork, fork]);
+        other.batch(2);
         const late = other.slice(6, 6);
         expectAppended(await store.append(spaceA, [late]), [{ kind: "gap", to: 4 }]);
         expectHeads(await store.heads(spaceA), [empty]);
-        await store.append(spaceA, [log.run(2)]);
+        await store.append(spaceA, [log.batch(2)]);
         const outcome = await store.append(spaceA, [other.slice(5, 6)]);
         expectAppended(outcome, [{ kind: "fork", head: { ...log.head, from: 5 } }]);
         await expectHeld(store, log, 5);
@@ -514,14 +522,14 @@ export function logStoreContract(
       test("keeps the hash of the last pruned entry readable", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
-        log.run(4);
+        log.batch(4);
         await store.begin(spaceA, [log.base(4)]);
         const base = [plain(log.hashAt(4))];
         expect(await store.hashes(spaceA, ana, 4, 4)).toEqual(base);
         expect(await store.hashes(spaceA, ana, 4, 9)).toEqual(base);
         expect(await store.hashes(spaceA, ana, 3, 9)).toEqual([]);
         expect(await store.hashes(spaceA, ana, 5, 9)).toEqual([]);
-        await store.append(spaceA, [log.run(2), log.run(2)]);
+        await store.append(spaceA, [log.batch(2), log.batch(2)]);
         const all = [...base, ...log.slice(5, 8).hashes.map(plain)];
         expect(await store.hashes(spaceA, ana, 4, 4)).toEqual(base);
         expect(await store.hashes(spaceA, ana, 4, 7)).toEqual(all.slice(0, 4));
@@ -533,7 +541,7 @@ export function logStoreContract(
       test("handles the requests of one call separately, in order", async () => {
         const store = await freshStore();
         const [anas, bens] = [new TestLog(ana), new TestLog(ben)];
-        await store.append(spaceA, [anas.run(3), bens.run(3)]);
+        await store.append(spaceA, [anas.batch(3), bens.batch(3)]);
         await store.append(spaceB, [anas.slice(1, 3)]);
         const other = { ...bens.base(2), hash: filled(32, 9) };
         const bases = [anas.base(1), other, anas.base(2), anas.base(1), bens.base(3)];
@@ -552,12 +560,12 @@ export function logStoreContract(
       test("does not retain the caller's buffer", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
-        log.run(2);
+        log.batch(2);
         const base = structuredClone(log.base(2));
         await store.begin(spaceA, [base]);
         for (const bytes of [base.hash, base.publicKey]) bytes.fill(0xee);
         expectHeads(await store.heads(spaceA), [{ ...log.head, from: 3 }]);
-        await store.append(spaceA, [log.run(1)]);
+        await store.append(spaceA, [log.batch(1)]);
         expectHeads(await store.heads(spaceA), [{ ...log.head, from: 3 }]);
         expect(await store.hashes(spaceA, ana, 2, 2)).toEqual([plain(log.hashAt(2))]);
       });
@@ -567,14 +575,14 @@ export function logStoreContract(
         const order = fc.iterator(fc.double({ min: 0, max: 1, noNaN: true }));
         const bases = fc.array(fc.integer({ min: 1, max: 300 }), { minLength: 1, maxLength: 3 });
         await fc.assert(
-          fc.property(counts, order, bases, async (runCounts, dice, seqs) => {
+          fc.property(counts, order, bases, async (batchCounts, dice, seqs) => {
             const store = await freshStore();
             const log = new TestLog(ana);
             let from = 1;
-            for (const [index, count] of runCounts.entries()) {
-              const run = log.run(count, { bodyBytes: 40 });
+            for (const [index, count] of batchCounts.entries()) {
+              const batch = log.batch(count, { bodyBytes: 40 });
               const [head] = await store.heads(spaceA);
-              if (run.first === (head?.to ?? 0) + 1) await store.append(spaceA, [run]);
+              if (batch.first === (head?.to ?? 0) + 1) await store.append(spaceA, [batch]);
               const seq = seqs[index];
               if (seq === undefined) continue;
               const base = log.base(Math.min(seq, log.length));
@@ -661,12 +669,12 @@ export function logStoreContract(
       const store = await freshStore();
       const inA = new TestLog(ana);
       const inB = new TestLog(ana);
-      await store.append(spaceA, [inA.run(2)]);
-      await store.append(spaceB, [inB.run(3)]);
+      await store.append(spaceA, [inA.batch(2)]);
+      await store.append(spaceB, [inB.batch(3)]);
       await store.putRegisters(spaceA, [register(ana, names[0], 9)]);
       expectHeads(await store.heads(spaceA), [inA.head]);
       expectHeads(await store.heads(spaceB), [inB.head]);
-      expectRun(await store.read(spaceA, ana, 1, anyBytes), inA.slice(1, 2));
+      expectBatch(await store.read(spaceA, ana, 1, anyBytes), inA.slice(1, 2));
       expect(await store.registers(spaceB)).toEqual([]);
       const older = register(ana, names[0], 1);
       expect(await store.putRegisters(spaceB, [older])).toEqual([true]);
@@ -676,16 +684,16 @@ export function logStoreContract(
       test("take effect in the order they were made", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
-        const appends = Array.from({ length: 20 }, () => store.append(spaceA, [log.run(2)]));
+        const appends = Array.from({ length: 20 }, () => store.append(spaceA, [log.batch(2)]));
         const outcomes = (await Promise.all(appends)).flat();
         expect(outcomes.map(({ kind }) => kind)).toEqual(Array.from({ length: 20 }, () => "held"));
-        expectRun(await store.read(spaceA, ana, 1, anyBytes), log.slice(1, 40));
+        expectBatch(await store.read(spaceA, ana, 1, anyBytes), log.slice(1, 40));
       });
 
       test("report only one of several identical batches as new", async () => {
         const store = await freshStore();
-        const run = new TestLog(ana).run(3);
-        const appends = Array.from({ length: 10 }, () => store.append(spaceA, [run]));
+        const batch = new TestLog(ana).batch(3);
+        const appends = Array.from({ length: 10 }, () => store.append(spaceA, [batch]));
         const outcomes = (await Promise.all(appends)).flat();
         expect(outcomes.filter((outcome) => outcome.kind === "held" && outcome.news)).toHaveLength(
           1,
@@ -696,7 +704,7 @@ export function logStoreContract(
       test("store one of ten conflicting batches for the same log, and report the others as forks", async () => {
         const store = await freshStore();
         const branches = Array.from({ length: 10 }, () => new TestLog(ana));
-        const appends = branches.map((branch) => store.append(spaceA, [branch.run(2)]));
+        const appends = branches.map((branch) => store.append(spaceA, [branch.batch(2)]));
         const outcomes = (await Promise.all(appends)).flat();
         expect(outcomes.filter(({ kind }) => kind === "held")).toHaveLength(1);
         expect(outcomes.filter(({ kind }) => kind === "fork")).toHaveLength(9);
@@ -710,7 +718,7 @@ export function logStoreContract(
         const logs = Array.from({ length: 30 }, (_, index) => new TestLog(replica(index + 1)));
         await Promise.all(
           logs.map(async (log) => {
-            for (let count = 0; count < 5; count++) await store.append(spaceA, [log.run(2)]);
+            for (let count = 0; count < 5; count++) await store.append(spaceA, [log.batch(2)]);
           }),
         );
         expectHeads(
@@ -723,11 +731,11 @@ export function logStoreContract(
     describe("close", () => {
       test("can be called twice, and makes all other calls fail", async () => {
         const store = await freshStore();
-        const run = new TestLog(ana).run(1);
+        const batch = new TestLog(ana).batch(1);
         await store.close();
         await store.close();
-        await expect(store.append(spaceA, [run])).rejects.toThrow(/closed/);
-        const base = { ...run, seq: 1, hash: zeroHash };
+        await expect(store.append(spaceA, [batch])).rejects.toThrow(/closed/);
+        const base = { ...batch, seq: 1, hash: zeroHash };
         await expect(store.begin(spaceA, [base])).rejects.toThrow(/closed/);
         await expect(store.heads(spaceA)).rejects.toThrow(/closed/);
         await expect(store.read(spaceA, ana, 1, anyBytes)).rejects.toThrow(/closed/);
@@ -742,8 +750,8 @@ export function logStoreContract(
         const log = new TestLog(ana);
         const kept = register(ben, names[0], 4);
         const [begun, empty] = [new TestLog(ben), new TestLog(replica(3))];
-        await store.append(spaceA, [log.run(3), log.run(2), begun.run(4)]);
-        empty.run(7);
+        await store.append(spaceA, [log.batch(3), log.batch(2), begun.batch(4)]);
+        empty.batch(7);
         await store.begin(spaceA, [begun.base(2), empty.base(7)]);
         await store.putRegisters(spaceA, [kept]);
         if (after === "close") await store.close();
@@ -752,10 +760,10 @@ export function logStoreContract(
         expectHeads(await again.heads(spaceA), heads);
         await expectHeld(again, begun, 3);
         await expectHeld(again, empty, 8);
-        expectRun(await again.read(spaceA, ana, 1, anyBytes), log.slice(1, 5));
-        expectRun(await again.read(spaceA, ana, 2, 1), log.slice(2, 3));
+        expectBatch(await again.read(spaceA, ana, 1, anyBytes), log.slice(1, 5));
+        expectBatch(await again.read(spaceA, ana, 2, 1), log.slice(2, 3));
         expectRegisters(await again.registers(spaceA), [kept]);
-        const more = await again.append(spaceA, [log.run(1)]);
+        const more = await again.append(spaceA, [log.batch(1)]);
         expectAppended(more, [{ kind: "held", news: true, head: log.head }]);
       });
     }

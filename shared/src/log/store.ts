@@ -7,7 +7,7 @@
 import { equalBytes } from "../bytes/bytes.ts";
 import type { RegisterName, ReplicaId, SpaceTag } from "../id/id.ts";
 import type { Branch, HeldBranch } from "./branch.ts";
-import type { Run } from "./entry.ts";
+import type { Batch } from "./entry.ts";
 
 /**
  * Entries `from`..`to` are stored, and `hash` is the hash of entry `to`. `from` is 1 until the log
@@ -25,7 +25,7 @@ export interface LogHead {
 }
 
 /** A batch of entries whose hash chain and signature were checked against the entry before it. */
-export interface VerifiedRun extends Run {
+export interface VerifiedBatch extends Batch {
   readonly publicKey: Uint8Array;
   /** Hash of the entry before `first`; zeros before seq 1. */
   readonly previous: Uint8Array;
@@ -34,9 +34,9 @@ export interface VerifiedRun extends Run {
 }
 
 export type Appended =
-  /** The run is stored durably. If `news` is false it already was, and nothing was rewritten. */
+  /** The batch is stored durably. If `news` is false it already was, and nothing was rewritten. */
   | { readonly kind: "held"; readonly head: LogHead; readonly news: boolean }
-  /** The run begins after `to` + 1: nothing was written. */
+  /** The batch begins after `to` + 1: nothing was written. */
   | { readonly kind: "gap"; readonly to: number }
   /** A different entry has the same seq, or `previous` does not match. Nothing was written. */
   | { readonly kind: "fork"; readonly head: LogHead };
@@ -69,10 +69,10 @@ export interface Split {
   readonly branch: Branch;
   readonly into: ReplicaId;
   /**
-   * A run of the competing branch, which proves the fork. It is appended to the rest of the log,
+   * A batch of the competing branch, which proves the fork. It is appended to the rest of the log,
    * which it must continue or overlap.
    */
-  readonly proof?: VerifiedRun;
+  readonly proof?: VerifiedBatch;
 }
 
 export type SplitOff =
@@ -112,11 +112,11 @@ export interface LogStore {
 
   /**
    * Appends runs, each atomically and idempotently. Resolves when every `held` run is durable.
-   * Rejects only if the store failed; the state of the runs is then unknown. Entries below `from`
-   * are neither compared nor written. A branch that is not stored yet starts with the run, if the
-   * run starts at or before `branch.seq`.
+   * Rejects only if the store failed; the state of the batches is then unknown. Entries below `from`
+   * are neither compared nor written. A branch that is not stored yet starts with the batch, if the
+   * batch starts at or before `branch.seq`.
    */
-  append(space: SpaceTag, runs: readonly VerifiedRun[]): Promise<readonly Appended[]>;
+  append(space: SpaceTag, batches: readonly VerifiedBatch[]): Promise<readonly Appended[]>;
 
   /**
    * Prunes logs to their bases, each atomically, idempotently and durably. Entries up to a base are
@@ -137,8 +137,8 @@ export interface LogStore {
   split(space: SpaceTag, split: Split): Promise<SplitOff>;
 
   /**
-   * Reads a run from `first` to a signed head, with at most `bytesMax` of bodies and
-   * `runEntriesMax` entries. It always includes the rest of one stored run, however large.
+   * Reads a batch from `first` to a signed head, with at most `bytesMax` of bodies and
+   * `batchEntriesMax` entries. It always includes the rest of one stored batch, however large.
    * Undefined if `first` is not stored.
    */
   read(
@@ -146,7 +146,7 @@ export interface LogStore {
     replica: ReplicaId,
     first: number,
     bytesMax: number,
-  ): Promise<Run | undefined>;
+  ): Promise<Batch | undefined>;
 
   /**
    * The hashes of the stored entries in `first`..`last`, contiguous from `first`, for finding

@@ -6,7 +6,7 @@ import { Malformed } from "../bytes/malformed.ts";
 import type { Reader } from "../bytes/reader.ts";
 import { Writer } from "../bytes/writer.ts";
 import type { SpaceTag } from "../id/id.ts";
-import type { Run } from "./entry.ts";
+import type { Batch } from "./entry.ts";
 
 export type SuiteId = 0 | 1;
 
@@ -30,28 +30,28 @@ export interface VerifyingSuite {
     message: Uint8Array,
     signature: Uint8Array,
   ): Promise<boolean>;
-  /** Checks long runs (batches of log entries) on another thread, if the suite supports that. */
+  /** Checks long batches of log entries on another thread, if the suite supports that. */
   readonly bulk?: BulkChecking;
 }
 
-export interface CheckedRun {
+export interface CheckedBatch {
   /** The hash of each entry, in order. */
   readonly hashes: readonly Uint8Array[];
   /** Whether the replica's signature over the last hash is valid. */
   readonly isSigned: boolean;
 }
 
-/** A run, and the hash of the entry before it (zeros before seq 1). */
-export interface PlacedRun {
+/** A batch, and the hash of the entry before it (zeros before seq 1). */
+export interface PlacedBatch {
   readonly space: SpaceTag;
-  readonly run: Run;
+  readonly batch: Batch;
   readonly previous: Uint8Array;
 }
 
 /** Gives the same results as the suite, without blocking the calling thread. */
 export interface BulkChecking {
-  /** Undefined if no worker is available. The caller must then check the run itself. */
-  check(placed: PlacedRun, publicKey: Uint8Array): Promise<CheckedRun> | undefined;
+  /** Undefined if no worker is available. The caller must then check the batch itself. */
+  check(placed: PlacedBatch, publicKey: Uint8Array): Promise<CheckedBatch> | undefined;
 }
 
 /** label ‖ 0x00 ‖ parts: the input of every labelled hash, signature and derivation. */

@@ -14,7 +14,7 @@ import {
   spaceTag,
 } from "../id/id.ts";
 import { chainHashes, zeroHash } from "./chain.ts";
-import { type Entry, lastSeq, type Run, signatureBytes } from "./entry.ts";
+import { type Entry, lastSeq, type Batch, signatureBytes } from "./entry.ts";
 import type {
   Appended,
   Begun,
@@ -22,7 +22,7 @@ import type {
   LogHead,
   LogStore,
   StoredRegister,
-  VerifiedRun,
+  VerifiedBatch,
 } from "./store.ts";
 import { labelled, type VerifyingSuite } from "./suite.ts";
 
@@ -42,9 +42,9 @@ const chainSuite: VerifyingSuite = { ...suite, verify: async () => true };
 
 /** Bytes that no other call returns, so that two logs never share an entry by accident. */
 let salt = 0;
-export const sealed = (length: number): Entry["body"] => ({
-  kind: "sealed",
-  sealed: Uint8Array.from({ length }, (_, index) => (index < 4 ? salt++ >> (8 * index) : index)),
+export const encrypted = (length: number): Entry["body"] => ({
+  kind: "encrypted",
+  encrypted: Uint8Array.from({ length }, (_, index) => (index < 4 ? salt++ >> (8 * index) : index)),
 });
 
 /** A log that grows batch by batch, with the chain and heads that a verifier would compute. */
@@ -82,29 +82,29 @@ export class TestLog {
   }
 
   /** Appends `count` entries and returns them as a batch. */
-  run(count: number, { bodyBytes = 24 } = {}): VerifiedRun {
-    return this.runOf(
+  batch(count: number, { bodyBytes = 24 } = {}): VerifiedBatch {
+    return this.batchOf(
       Array.from({ length: count }, () => ({
         epoch: epochs[0],
         writer:
           this.length === 0
             ? { kind: "opens" as const, nonce: filled(16, 3) }
             : { kind: "continues" as const, distance: this.length },
-        body: sealed(bodyBytes),
+        body: encrypted(bodyBytes),
       })),
     );
   }
 
-  runOf(entries: readonly Entry[]): VerifiedRun {
+  batchOf(entries: readonly Entry[]): VerifiedBatch {
     const first = this.length + 1;
-    const run = { replica: this.replica, first, entries, signature: zeroHash };
-    this.#hashes.push(...chainHashes(chainSuite, spaceA, run, this.hash));
+    const batch = { replica: this.replica, first, entries, signature: zeroHash };
+    this.#hashes.push(...chainHashes(chainSuite, spaceA, batch, this.hash));
     this.#entries.push(...entries);
     return this.slice(first, this.length);
   }
 
   /** Entries `first`..`last` as one batch, regardless of their original batches. */
-  slice(first: number, last: number): VerifiedRun {
+  slice(first: number, last: number): VerifiedBatch {
     return {
       replica: this.replica,
       publicKey: this.publicKey.slice(),
@@ -185,12 +185,12 @@ export async function walk(
 ): Promise<Entry[]> {
   const entries: Entry[] = [];
   for (;;) {
-    const run = await store.read(spaceA, owner, first + entries.length, bytesMax);
-    if (run === undefined) return entries;
-    expect(run.entries.length).toBeGreaterThan(0);
-    entries.push(...run.entries);
-    const [hash] = await store.hashes(spaceA, owner, lastSeq(run), lastSeq(run));
-    expect(equalBytes(run.signature, signatureOf(hash ?? zeroHash))).toBe(true);
+    const batch = await store.read(spaceA, owner, first + entries.length, bytesMax);
+    if (batch === undefined) return entries;
+    expect(batch.entries.length).toBeGreaterThan(0);
+    entries.push(...batch.entries);
+    const [hash] = await store.hashes(spaceA, owner, lastSeq(batch), lastSeq(batch));
+    expect(equalBytes(batch.signature, signatureOf(hash ?? zeroHash))).toBe(true);
   }
 }
 
@@ -207,7 +207,7 @@ export async function expectHeld(store: LogStore, log: TestLog, from: number): P
 
 // Comparing. Stores return plain arrays or Node's Buffer; only the bytes count.
 
-export function expectRun(found: Run | undefined, expected: Run): void {
+export function expectBatch(found: Batch | undefined, expected: Batch): void {
   expect(found).toBeDefined();
   if (found === undefined) return;
   const { replica: owner, first, entries, signature } = found;
@@ -264,18 +264,18 @@ export const plainEntry = ({ epoch, writer, body }: Entry) => ({
   epoch,
   writer: writer.kind === "opens" ? { ...writer, nonce: plain(writer.nonce) } : writer,
   body:
-    body.kind === "sealed"
-      ? { ...body, sealed: plain(body.sealed) }
+    body.kind === "encrypted"
+      ? { ...body, encrypted: plain(body.encrypted) }
       : { ...body, hash: plain(body.hash) },
 });
 
 export const plain = (bytes: Uint8Array | undefined): Uint8Array => Uint8Array.from(bytes ?? []);
 
-export function bytesOf(run: VerifiedRun): Uint8Array[] {
-  const found = [run.signature, run.publicKey, run.previous, ...run.hashes];
-  for (const { writer, body } of run.entries) {
+export function bytesOf(batch: VerifiedBatch): Uint8Array[] {
+  const found = [batch.signature, batch.publicKey, batch.previous, ...batch.hashes];
+  for (const { writer, body } of batch.entries) {
     if (writer.kind === "opens") found.push(writer.nonce);
-    found.push(body.kind === "sealed" ? body.sealed : body.hash);
+    found.push(body.kind === "encrypted" ? body.encrypted : body.hash);
   }
   return found;
 }

@@ -445,7 +445,7 @@ export const keepsPlaces = Symbol("keeps places");
 /**
  * Inserts typed text directly after the last visible character. Yjs would put it after adjacent
  * deleted characters, where it looks like a concurrent edit inside the deleted range. That position
- * is the only way to detect such edits (client/src/features/notes/aids/stranded-text.ts).
+ * is the only way to detect such edits (client/src/views/notes/aids/stranded-text.ts).
  */
 function insertAfterVisible(item: Y.Item, { local, origin, meta }: Y.Transaction): void {
   const { parent, content, left } = item;

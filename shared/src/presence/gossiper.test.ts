@@ -1,18 +1,22 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { bucketCount, type Gossip, type Mention } from "../gossip/gossip.ts";
-import { type Rumour, type RumourContent, rumourCountMax } from "../gossip/rumour.ts";
-import { encodeWhisperContent } from "../gossip/whisper-content.ts";
+import {
+  type PresenceUpdate,
+  type PresenceUpdateContent,
+  presenceUpdateCountMax,
+} from "../gossip/presence-update.ts";
+import { encodeEphemeralContent } from "../gossip/ephemeral-content.ts";
 import type { ReplicaId } from "../id/id.ts";
 import { Gossiper, type Outgoing } from "./gossiper.ts";
 
 const replica = (number: number) => number.toString(16).padStart(2, "0").repeat(16) as ReplicaId;
 
-const sign = (content: RumourContent): Rumour => ({
+const sign = (content: PresenceUpdateContent): PresenceUpdate => ({
   ...content,
   signature: new Uint8Array(64).fill(Number.parseInt(content.replica.slice(0, 2), 16)),
 });
-const rumour = (of: number, more: Partial<RumourContent> = {}): Rumour =>
+const presenceUpdate = (of: number, more: Partial<PresenceUpdateContent> = {}): PresenceUpdate =>
   sign({
     replica: replica(of),
     incarnation: 1,
@@ -33,7 +37,7 @@ const gossip = (more: Partial<Gossip> = {}): Gossip => ({
   prints: [0],
   whole: [],
   mentions: [],
-  rumours: [],
+  presenceUpdates: [],
   ...more,
 });
 
@@ -47,22 +51,22 @@ function device(of: number, knows: readonly number[] = []): Gossiper {
   });
   const said = gossiper.due(0);
   if (said !== undefined) gossiper.said(sign(said));
-  const rumours = knows.map((other) => rumour(other));
-  gossiper.hear(replica(250), { kind: "presence", rumours }, rumours, true, 0);
+  const presenceUpdates = knows.map((other) => presenceUpdate(other));
+  gossiper.hear(replica(250), { kind: "presence", presenceUpdates }, presenceUpdates, true, 0);
   gossiper.take();
   return gossiper;
 }
 
 /** Delivers all messages immediately, until none are left. */
 function talk(gossipers: readonly Gossiper[], now: number): number {
-  let whispers = 0;
+  let ephemerals = 0;
   for (let isQuiet = false; !isQuiet;) {
     isQuiet = true;
     for (const from of gossipers) {
       const self = from.presence.devices(now)[0]?.replica ?? replica(0);
       for (const { to, content } of from.take()) {
         isQuiet = false;
-        if (++whispers > 10_000) throw new Error("they never stop");
+        if (++ephemerals > 10_000) throw new Error("they never stop");
         for (const other of gossipers) {
           const id = other.presence.devices(now)[0]?.replica;
           if (other === from || (to !== undefined && to !== id)) continue;
@@ -71,7 +75,7 @@ function talk(gossipers: readonly Gossiper[], now: number): number {
       }
     }
   }
-  return whispers;
+  return ephemerals;
 }
 const known = ({ presence }: Gossiper) => [...presence.here()].sort();
 
@@ -89,8 +93,8 @@ describe("a newly connected device", () => {
 
   it("learns when offline devices were last seen", () => {
     const ana = device(1, [2, 3]);
-    const left = [rumour(3, { version: 2, status: "left" })];
-    ana.hear(replica(3), { kind: "presence", rumours: left }, left, true, 1_000);
+    const left = [presenceUpdate(3, { version: 2, status: "left" })];
+    ana.hear(replica(3), { kind: "presence", presenceUpdates: left }, left, true, 1_000);
     const eve = device(9);
     eve.meet([replica(1)], 61_000);
     eve.tick(61_000);
@@ -168,8 +172,14 @@ describe("presence updates", () => {
   it("are forwarded once, unless they were broadcast", () => {
     const gossiper = device(1, crowd);
     const hear = (version: number, isForAll: boolean) => {
-      const rumours = [rumour(10, { version })];
-      gossiper.hear(replica(11), { kind: "presence", rumours }, rumours, isForAll, 1_000 * version);
+      const presenceUpdates = [presenceUpdate(10, { version })];
+      gossiper.hear(
+        replica(11),
+        { kind: "presence", presenceUpdates },
+        presenceUpdates,
+        isForAll,
+        1_000 * version,
+      );
       gossiper.tick(1_000 * version);
       const passedOn = (each: Outgoing) => each.content.kind === "presence";
       return gossiper.take().filter(passedOn).length;
@@ -182,7 +192,7 @@ describe("presence updates", () => {
 
 describe("hostile gossip", () => {
   it("never crashes a device, and gets at most a few kilobytes in reply", async () => {
-    const numbers = fc.constantFrom(0, 1, 2, rumourCountMax);
+    const numbers = fc.constantFrom(0, 1, 2, presenceUpdateCountMax);
     const ids = fc.nat(20).map(replica);
     const mentions: fc.Arbitrary<Mention> = fc.record({
       replica: ids,
@@ -190,9 +200,9 @@ describe("hostile gossip", () => {
       version: numbers,
       silentS: fc.constantFrom(undefined, 0, 1, 2 ** 32 - 2),
     });
-    const rumours = fc
+    const presenceUpdates = fc
       .tuple(fc.nat(20), numbers, numbers)
-      .map(([of, incarnation, version]) => rumour(of, { incarnation, version }));
+      .map(([of, incarnation, version]) => presenceUpdate(of, { incarnation, version }));
     const content: fc.Arbitrary<Outgoing["content"]> = fc
       .record({
         kind: fc.constantFrom("probe", "answer", "errand", "gossip"),
@@ -205,23 +215,23 @@ describe("hostile gossip", () => {
           ),
           whole: fc.uniqueArray(fc.nat(bucketCount - 1)),
           mentions: fc.array(mentions),
-          rumours: fc.array(rumours),
+          presenceUpdates: fc.array(presenceUpdates),
         }),
       })
       .map((all) => all as Outgoing["content"]);
     await fc.assert(
-      fc.property(fc.array(fc.tuple(ids, content), { maxLength: 30 }), (whispers) => {
+      fc.property(fc.array(fc.tuple(ids, content), { maxLength: 30 }), (ephemerals) => {
         const gossiper = device(1, [2, 3, 4, 5]);
-        for (const [at, [from, said]] of whispers.entries()) {
+        for (const [at, [from, said]] of ephemerals.entries()) {
           const now = at * 100;
           // Unsigned presence updates are not trusted.
           gossiper.hear(from, said, [], false, now);
           gossiper.tick(now);
           for (const out of gossiper.take()) {
-            expect(encodeWhisperContent(out.content).length).toBeLessThan(16_000);
+            expect(encodeEphemeralContent(out.content).length).toBeLessThan(16_000);
           }
         }
-        expect(gossiper.presence.rumourOf(replica(2))).toEqual(rumour(2));
+        expect(gossiper.presence.presenceUpdateOf(replica(2))).toEqual(presenceUpdate(2));
       }),
     );
   });
@@ -290,14 +300,17 @@ describe("hostile gossip", () => {
 
   it("cannot change a device's presence without its signature", () => {
     const gossiper = device(1, [2]);
-    const forged = rumour(2, { incarnation: rumourCountMax, version: rumourCountMax });
-    const content = { kind: "gossip", gossip: gossip({ rumours: [forged] }) } as const;
+    const forged = presenceUpdate(2, {
+      incarnation: presenceUpdateCountMax,
+      version: presenceUpdateCountMax,
+    });
+    const content = { kind: "gossip", gossip: gossip({ presenceUpdates: [forged] }) } as const;
     expect(gossiper.toCheck(replica(9), content)).toEqual([forged]);
     gossiper.hear(replica(9), content, [], false, 1_000);
-    expect(gossiper.presence.rumourOf(replica(2))).toEqual(rumour(2));
-    const changed = rumour(2, { version: 2 });
-    const own = { kind: "presence", rumours: [changed] } as const;
+    expect(gossiper.presence.presenceUpdateOf(replica(2))).toEqual(presenceUpdate(2));
+    const changed = presenceUpdate(2, { version: 2 });
+    const own = { kind: "presence", presenceUpdates: [changed] } as const;
     gossiper.hear(replica(2), own, gossiper.toCheck(replica(2), own), true, 2_000);
-    expect(gossiper.presence.rumourOf(replica(2))).toEqual(changed);
+    expect(gossiper.presence.presenceUpdateOf(replica(2))).toEqual(changed);
   });
 });

@@ -8,14 +8,14 @@
  *          └─▶ mentioned in the next O(log n) probes           reaches nearly all
  *   the rest: peers compare where their fingerprints differ    reaches all
  *
- * It does no I/O. The caller signs the result of `due`, verifies incoming rumours (signed presence
+ * It does no I/O. The caller signs the result of `due`, verifies incoming presence updates (signed presence
  * updates), sends the messages from `take`, and calls `tick`.
  */
 import type { Random } from "../env.ts";
 import { type Gossip, joinedPrint, type Mention } from "../gossip/gossip.ts";
 import { Prober, type ProberStep } from "../gossip/prober.ts";
-import type { Rumour, RumourContent } from "../gossip/rumour.ts";
-import type { GossipContent, WhisperContent } from "../gossip/whisper-content.ts";
+import type { PresenceUpdate, PresenceUpdateContent } from "../gossip/presence-update.ts";
+import type { GossipContent, EphemeralContent } from "../gossip/ephemeral-content.ts";
 import type { ReplicaId } from "../id/id.ts";
 import { Heartbeats } from "./heartbeats.ts";
 import { Newcomer } from "./newcomer.ts";
@@ -41,7 +41,7 @@ const gossiperTimes = {
   backSoonMs: 600_000,
 } as const;
 
-/** With fewer peers than this, a rumour is broadcast. Otherwise it spreads by gossip. */
+/** With fewer peers than this, a presence update is broadcast. Otherwise it spreads by gossip. */
 const broadcastPeersMax = 20;
 /** How many peers get this device's own updates, and how many get forwarded ones. */
 const ownFanout = 4;
@@ -54,7 +54,7 @@ const learnGapMs = 50;
 export interface Outgoing {
   /** Undefined for a broadcast. */
   readonly to: ReplicaId | undefined;
-  readonly content: GossipContent | Extract<WhisperContent, { kind: "presence" }>;
+  readonly content: GossipContent | Extract<EphemeralContent, { kind: "presence" }>;
 }
 
 export class Gossiper {
@@ -91,14 +91,14 @@ export class Gossiper {
   }
 
   /** Returns the update, if one is due, that the caller must sign and pass to `said`. */
-  due(now: number): RumourContent | undefined {
+  due(now: number): PresenceUpdateContent | undefined {
     return this.presence.voice.due(now);
   }
 
-  said(rumour: Rumour): void {
-    if (!this.presence.voice.said(rumour)) return;
+  said(presenceUpdate: PresenceUpdate): void {
+    if (!this.presence.voice.said(presenceUpdate)) return;
     this.#news.add(this.#self, false);
-    this.#sendOwnRumour(rumour);
+    this.#sendOwnPresenceUpdate(presenceUpdate);
   }
 
   /** Called when peers become reachable. `present` lists some of them. */
@@ -107,8 +107,8 @@ export class Gossiper {
       present.filter((replica) => replica !== this.#self && !this.presence.isHere(replica)),
     );
     this.#roundAt = now;
-    const own = this.presence.voice.rumour;
-    if (own !== undefined) this.#sendOwnRumour(own);
+    const own = this.presence.voice.presenceUpdate;
+    if (own !== undefined) this.#sendOwnPresenceUpdate(own);
   }
 
   /** Checks now whether a present replica still responds. */
@@ -121,22 +121,25 @@ export class Gossiper {
     this.presence.cutOff(now);
   }
 
-  /** Selects the rumours whose signatures the caller must verify, at most one per replica. */
-  toCheck(from: ReplicaId, content: Outgoing["content"]): readonly Rumour[] {
-    const all = new Map(rumoursOf(content).map((rumour) => [rumour.replica, rumour]));
-    const isWorthIt = (rumour: Rumour) => rumour.replica === from || this.presence.isNews(rumour);
+  /** Selects the presence updates whose signatures the caller must verify, at most one per replica. */
+  toCheck(from: ReplicaId, content: Outgoing["content"]): readonly PresenceUpdate[] {
+    const all = new Map(
+      presenceUpdatesOf(content).map((presenceUpdate) => [presenceUpdate.replica, presenceUpdate]),
+    );
+    const isWorthIt = (presenceUpdate: PresenceUpdate) =>
+      presenceUpdate.replica === from || this.presence.isNews(presenceUpdate);
     return [...all.values()].filter(isWorthIt);
   }
 
   /**
    * Handles a message. Returns whether the displayed presence may have changed.
-   * @param genuine the rumours whose signatures were verified. The others are treated as mentions.
+   * @param genuine the presence updates whose signatures were verified. The others are treated as mentions.
    * @param isForAll whether the message was a broadcast, which needs no forwarding.
    */
   hear(
     from: ReplicaId,
     content: Outgoing["content"],
-    genuine: readonly Rumour[],
+    genuine: readonly PresenceUpdate[],
     isForAll: boolean,
     now: number,
   ): boolean {
@@ -165,7 +168,7 @@ export class Gossiper {
       // A returning sender with an outdated version must learn which version to exceed.
       const own = genuine.find(({ replica }) => replica === from);
       const newer = own === undefined ? undefined : this.presence.newerThan(own);
-      if (newer !== undefined) this.#send(from, { kind: "presence", rumours: [newer] });
+      if (newer !== undefined) this.#send(from, { kind: "presence", presenceUpdates: [newer] });
       return isFound || fresh.length > 0;
     }
 
@@ -251,7 +254,7 @@ export class Gossiper {
   }
 
   #isActive(replica: ReplicaId): boolean {
-    return this.presence.rumourOf(replica)?.status === "online";
+    return this.presence.presenceUpdateOf(replica)?.status === "online";
   }
 
   /** False if heartbeats monitor the replica, and there is nothing to spread or find out. */
@@ -276,7 +279,7 @@ export class Gossiper {
     if (presence.voice.own.status !== "away" || this.#newcomer.isLearning) return false;
     if (!this.#isInSync || !this.#news.isNone) return false;
     const next = presence.after(this.#self);
-    return next !== undefined && presence.rumourOf(next)?.status === "away";
+    return next !== undefined && presence.presenceUpdateOf(next)?.status === "away";
   }
 
   /**
@@ -343,7 +346,7 @@ export class Gossiper {
       prints: looksFurther ? prints : [joinedPrint(prints)],
       whole: [],
       mentions,
-      rumours: [],
+      presenceUpdates: [],
     };
   }
 
@@ -360,16 +363,21 @@ export class Gossiper {
   }
 
   #emptyGossip(): Gossip {
-    return { prints: [joinedPrint(this.presence.prints)], whole: [], mentions: [], rumours: [] };
+    return {
+      prints: [joinedPrint(this.presence.prints)],
+      whole: [],
+      mentions: [],
+      presenceUpdates: [],
+    };
   }
 
   /** Restarts discovery after a long disconnection, in which others may have lost state too. */
   #restartDiscovery(lost: number): void {
     this.#newcomer.startAnew(lost);
-    const own = this.presence.voice.rumour;
+    const own = this.presence.voice.presenceUpdate;
     if (own === undefined) return;
     this.#news.add(this.#self, false);
-    this.#sendOwnRumour(own);
+    this.#sendOwnPresenceUpdate(own);
   }
 
   // Replies
@@ -381,10 +389,10 @@ export class Gossiper {
   #answer(
     from: ReplicaId,
     content: GossipContent,
-    genuine: readonly Rumour[],
+    genuine: readonly PresenceUpdate[],
     now: number,
   ): boolean {
-    const { prints, whole, rumours: received } = content.gossip;
+    const { prints, whole, presenceUpdates: received } = content.gossip;
     const { presence } = this;
     this.#isInSync = joinedPrint(prints) === joinedPrint(presence.prints);
     if (this.#isInSync) this.#newcomer.isLevel();
@@ -394,7 +402,9 @@ export class Gossiper {
     let isNews = false;
     const reply = new Reply(presence, this.#self);
     const checked = new Set(genuine);
-    const hearsay = received.filter((rumour) => !checked.has(rumour)).map(mentionedBy);
+    const hearsay = received
+      .filter((presenceUpdate) => !checked.has(presenceUpdate))
+      .map(mentionedBy);
     const mentions = [...content.gossip.mentions, ...hearsay];
     for (const mention of mentions) {
       isNews = this.#react(mention, from, reply, now) || isNews;
@@ -408,7 +418,7 @@ export class Gossiper {
     const gossip = reply.finish(from, now);
     if (content.kind === "probe") {
       this.#send(from, { kind: "answer", number: content.number, gossip });
-    } else if (gossip.rumours.length + gossip.mentions.length + gossip.whole.length > 0) {
+    } else if (gossip.presenceUpdates.length + gossip.mentions.length + gossip.whole.length > 0) {
       this.#send(from, { kind: "gossip", gossip });
     }
     // During discovery, send the next probe almost immediately.
@@ -456,8 +466,8 @@ export class Gossiper {
 
   // Spreading changes
 
-  #sendOwnRumour(rumour: Rumour): void {
-    const content = { kind: "presence", rumours: [rumour] } as const;
+  #sendOwnPresenceUpdate(presenceUpdate: PresenceUpdate): void {
+    const content = { kind: "presence", presenceUpdates: [presenceUpdate] } as const;
     const crowd = this.#newcomer.crowd(this.presence.hereCount);
     if (crowd < broadcastPeersMax) return this.#send(undefined, content);
     const received = this.#randomPeers(ownFanout);
@@ -467,15 +477,15 @@ export class Gossiper {
 
   #forwardChanges(now: number): void {
     this.#forwardAt = now + Math.max(gossiperTimes.passGapMs, this.#prober.patienceMs / 2);
-    const { rumours, mentions } = this.#news.take(now);
+    const { presenceUpdates, mentions } = this.#news.take(now);
     // Peers that forwarding misses send no probes, so ours have to reach them.
     if (this.#isActive(this.#self)) this.#hastenRound(now);
-    const gossip = { ...this.#emptyGossip(), mentions, rumours };
+    const gossip = { ...this.#emptyGossip(), mentions, presenceUpdates };
     const content =
       mentions.length === 0
-        ? ({ kind: "presence", rumours } as const)
+        ? ({ kind: "presence", presenceUpdates } as const)
         : ({ kind: "gossip", gossip } as const);
-    if (rumours.length + mentions.length === 0) return;
+    if (presenceUpdates.length + mentions.length === 0) return;
     for (const to of this.#randomPeers(forwardFanout)) this.#send(to, content);
   }
 
@@ -499,10 +509,10 @@ export class Gossiper {
   }
 }
 
-const rumoursOf = (content: Outgoing["content"]): readonly Rumour[] =>
-  content.kind === "presence" ? content.rumours : content.gossip.rumours;
+const presenceUpdatesOf = (content: Outgoing["content"]): readonly PresenceUpdate[] =>
+  content.kind === "presence" ? content.presenceUpdates : content.gossip.presenceUpdates;
 
-const mentionedBy = ({ replica, incarnation, version }: Rumour): Mention => ({
+const mentionedBy = ({ replica, incarnation, version }: PresenceUpdate): Mention => ({
   replica,
   incarnation,
   version,

@@ -3,7 +3,7 @@
  * immediately, and then mentioned in O(log n) probes, which reaches nearly all of n replicas.
  */
 import { type Mention, mentionBytesMax } from "../gossip/gossip.ts";
-import { type Rumour, rumourBytesMax } from "../gossip/rumour.ts";
+import { type PresenceUpdate, presenceUpdateBytesMax } from "../gossip/presence-update.ts";
 import type { ReplicaId } from "../id/id.ts";
 import type { Presence } from "./presence.ts";
 
@@ -60,23 +60,23 @@ export class News {
 
   /** Dequeues as many changes to forward as fit in one message. */
   take(now: number): {
-    readonly rumours: readonly Rumour[];
+    readonly presenceUpdates: readonly PresenceUpdate[];
     readonly mentions: readonly Mention[];
   } {
-    const rumours: Rumour[] = [];
+    const presenceUpdates: PresenceUpdate[] = [];
     const mentions: Mention[] = [];
     let bytes = 0;
     for (const replica of this.#toForward) {
-      if (bytes > newsBytesMax - rumourBytesMax) break;
+      if (bytes > newsBytesMax - presenceUpdateBytesMax) break;
       this.#toForward.delete(replica);
-      const rumour = this.#presence.rumourOf(replica);
-      if (rumour === undefined) continue;
+      const presenceUpdate = this.#presence.presenceUpdateOf(replica);
+      if (presenceUpdate === undefined) continue;
       const isSilent = this.#presence.isSilent(replica);
       if (isSilent) mentions.push(this.#presence.mentionOf(replica, now));
-      else rumours.push(rumour);
-      bytes += isSilent ? mentionBytesMax : rumourBytesMax;
+      else presenceUpdates.push(presenceUpdate);
+      bytes += isSilent ? mentionBytesMax : presenceUpdateBytesMax;
     }
-    return { rumours, mentions };
+    return { presenceUpdates, mentions };
   }
 
   get #probes(): number {

@@ -1,8 +1,8 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { Mention } from "../gossip/gossip.ts";
-import type { Rumour, RumourContent } from "../gossip/rumour.ts";
-import { rumourCountMax } from "../gossip/rumour.ts";
+import type { PresenceUpdate, PresenceUpdateContent } from "../gossip/presence-update.ts";
+import { presenceUpdateCountMax } from "../gossip/presence-update.ts";
 import type { DocumentId, ReplicaId } from "../id/id.ts";
 import { Prng } from "../simulated/prng.ts";
 import { Presence, presenceTimes } from "./presence.ts";
@@ -16,11 +16,11 @@ const { renewTypingMs, typingMs, gapMs, refuteEveryMs } = voiceTimes;
 
 const here: OwnPresence = { status: "online", where: undefined, typing: false };
 /** A fake signature that differs for each device. */
-const sign = (content: RumourContent): Rumour => ({
+const sign = (content: PresenceUpdateContent): PresenceUpdate => ({
   ...content,
   signature: new Uint8Array(64).fill(content.replica.charCodeAt(0)),
 });
-const rumour = (of: ReplicaId, more: Partial<RumourContent> = {}): Rumour =>
+const presenceUpdate = (of: ReplicaId, more: Partial<PresenceUpdateContent> = {}): PresenceUpdate =>
   sign({ replica: of, incarnation: 1, version: 1, ...here, ...more });
 const presenceOf = (self: ReplicaId, incarnation = 1, replicasMax = 1_000) =>
   new Presence({ self, incarnation, replicasMax, random: new Prng(1) });
@@ -33,7 +33,7 @@ const mention = (of: ReplicaId, more: Partial<Mention> = {}): Mention => ({
 });
 
 /** Signs and records the device's presence update at the given time. Undefined if none is due. */
-function speak({ voice }: Presence, nowMs: number): Rumour | undefined {
+function speak({ voice }: Presence, nowMs: number): PresenceUpdate | undefined {
   const content = voice.due(nowMs);
   if (content === undefined) return undefined;
   const said = sign(content);
@@ -77,7 +77,7 @@ describe("this device's own presence", () => {
 describe("other devices", () => {
   it("have the status of their newest presence update while they keep responding", () => {
     const presence = presenceOf(anas);
-    presence.hear([rumour(bens, { status: "away", where: general })], bens, 1_000);
+    presence.hear([presenceUpdate(bens, { status: "away", where: general })], bens, 1_000);
     expect(seen(presence, bens, 86_400_000)).toEqual({
       replica: bens,
       presence: "away",
@@ -91,7 +91,7 @@ describe("other devices", () => {
 
   it("go offline a few seconds after becoming unreachable (invariant 1)", () => {
     const presence = presenceOf(anas);
-    presence.hear([rumour(bens)], bens, 1_000);
+    presence.hear([presenceUpdate(bens)], bens, 1_000);
     presence.gaveSign(bens, 5_000);
     presence.fellSilent(bens, 60_000, 63_000);
     expect(seen(presence, bens, 63_000 + graceMs - 1)?.presence).toBe("online");
@@ -106,8 +106,8 @@ describe("other devices", () => {
 
   it("go offline immediately when they announce it", () => {
     const presence = presenceOf(anas);
-    presence.hear([rumour(bens)], bens, 0);
-    const left = rumour(bens, { version: 2, status: "left" });
+    presence.hear([presenceUpdate(bens)], bens, 0);
+    const left = presenceUpdate(bens, { version: 2, status: "left" });
     expect(presence.hear([left], bens, 1)).toEqual([left]);
     expect(seen(presence, bens, 2)).toMatchObject({ presence: "offline", heardAtMs: 1 });
   });
@@ -115,7 +115,11 @@ describe("other devices", () => {
   it("are iterated round-robin in id order, skipping unresponsive ones", () => {
     const presence = presenceOf(bens);
     expect(presence.after(bens)).toBeUndefined();
-    presence.hear([rumour(anas), rumour(cleos), rumour(replica("d"))], cleos, 0);
+    presence.hear(
+      [presenceUpdate(anas), presenceUpdate(cleos), presenceUpdate(replica("d"))],
+      cleos,
+      0,
+    );
     expect(presence.after(bens)).toBe(cleos);
     expect(presence.after(replica("d"))).toBe(anas);
     presence.fellSilent(cleos, 0, 0);
@@ -124,30 +128,34 @@ describe("other devices", () => {
 
   it("have each presence update treated as new only once (invariant 2)", () => {
     const presence = presenceOf(anas);
-    const first = rumour(bens);
+    const first = presenceUpdate(bens);
     expect(presence.isNews(first)).toBe(true);
     expect(presence.hear([first], cleos, 0)).toEqual([first]);
     expect(presence.isNews(first)).toBe(false);
     expect(presence.hear([first], cleos, 1)).toEqual([]);
     expect(seen(presence, bens, 1)?.via).toBe(cleos);
-    const changed = rumour(bens, { version: 2 });
+    const changed = presenceUpdate(bens, { version: 2 });
     expect(presence.hear([changed], bens, 2)).toEqual([changed]);
     expect(seen(presence, bens, 2)?.via).toBeUndefined();
   });
 
   it("are not brought back online by old presence updates (invariant 3)", () => {
     const presence = presenceOf(anas);
-    presence.hear([rumour(bens, { version: 5 })], bens, 0);
+    presence.hear([presenceUpdate(bens, { version: 5 })], bens, 0);
     presence.fellSilent(bens, 0, 0);
-    presence.hear([rumour(bens, { version: 5 }), rumour(bens, { version: 4 })], cleos, graceMs);
+    presence.hear(
+      [presenceUpdate(bens, { version: 5 }), presenceUpdate(bens, { version: 4 })],
+      cleos,
+      graceMs,
+    );
     expect(seen(presence, bens, graceMs)?.presence).toBe("offline");
-    presence.hear([rumour(bens, { version: 6 })], cleos, graceMs);
+    presence.hear([presenceUpdate(bens, { version: 6 })], cleos, graceMs);
     expect(seen(presence, bens, graceMs)?.presence).toBe("online");
   });
 
   it("stop showing as typing unless they renew it", () => {
     const presence = presenceOf(anas);
-    presence.hear([rumour(bens, { where: general, typing: true })], bens, 0);
+    presence.hear([presenceUpdate(bens, { where: general, typing: true })], bens, 0);
     expect(seen(presence, bens, typingMs - 1)?.typing).toBe(true);
     expect(presence.wakeAtMs).toBe(typingMs);
     expect(seen(presence, bens, typingMs)).toMatchObject({ typing: false, presence: "online" });
@@ -156,9 +164,9 @@ describe("other devices", () => {
 
   it("are evicted above the limit, longest offline first", () => {
     const presence = presenceOf(anas, 1, 2);
-    presence.hear([rumour(bens)], bens, 0);
-    presence.hear([rumour(cleos, { status: "left" })], cleos, 1);
-    presence.hear([rumour(replica("d"))], replica("d"), 2);
+    presence.hear([presenceUpdate(bens)], bens, 0);
+    presence.hear([presenceUpdate(cleos, { status: "left" })], cleos, 1);
+    presence.hear([presenceUpdate(replica("d"))], replica("d"), 2);
     expect(presence.devices(3).map(({ replica: id }) => id)).toEqual([anas, bens, replica("d")]);
   });
 });
@@ -168,7 +176,7 @@ describe("a second-hand presence report", () => {
     const presence = presenceOf(anas);
     expect(presence.hearMention(mention(bens), cleos, 0)).toBe("ask");
     expect(presence.hearMention(mention(bens, { silentS: 5 }), cleos, 0)).toBeUndefined();
-    presence.hear([rumour(bens, { version: 4 })], bens, 0);
+    presence.hear([presenceUpdate(bens, { version: 4 })], bens, 0);
     expect(presence.hearMention(mention(bens, { version: 5 }), cleos, 0)).toBe("ask");
     expect(presence.hearMention(mention(bens, { version: 4 }), cleos, 0)).toBeUndefined();
     expect(presence.hearMention(mention(bens, { version: 3 }), cleos, 0)).toBe("tell");
@@ -179,9 +187,13 @@ describe("a second-hand presence report", () => {
 
   it("that a device is offline is accepted only if it refers to that device's latest update, and a newer update overrides it (invariant 5)", () => {
     const presence = presenceOf(anas);
-    presence.hear([rumour(bens, { version: 4 })], bens, 0);
+    presence.hear([presenceUpdate(bens, { version: 4 })], bens, 0);
     // Unsigned version numbers change nothing.
-    const farFetched = { incarnation: rumourCountMax, version: rumourCountMax, silentS: 1 };
+    const farFetched = {
+      incarnation: presenceUpdateCountMax,
+      version: presenceUpdateCountMax,
+      silentS: 1,
+    };
     expect(presence.hearMention(mention(bens, farFetched), cleos, 1)).toBe("ask");
     expect(presence.hearMention(mention(bens, { version: 3, silentS: 1 }), cleos, 1)).toBe("tell");
     expect(presence.isHere(bens)).toBe(true);
@@ -196,7 +208,7 @@ describe("a second-hand presence report", () => {
       heardAtMs: 8_000,
       via: cleos,
     });
-    presence.hear([rumour(bens, { incarnation: 2 })], cleos, 10_000 + graceMs);
+    presence.hear([presenceUpdate(bens, { incarnation: 2 })], cleos, 10_000 + graceMs);
     expect(seen(presence, bens, 10_000 + graceMs)?.presence).toBe("online");
   });
 
@@ -217,14 +229,14 @@ describe("a second-hand presence report", () => {
       },
     ]);
     // The device's own update wins, whatever its version numbers.
-    presence.hear([rumour(bens)], bens, now);
+    presence.hear([presenceUpdate(bens)], bens, now);
     expect(seen(presence, bens, now)?.presence).toBe("online");
     expect(presence.devices(now)).toHaveLength(2);
   });
 
   it("that a device went silent long ago does not mark a device that is known to be online as offline", () => {
     const presence = presenceOf(anas);
-    presence.hear([rumour(bens)], bens, 0);
+    presence.hear([presenceUpdate(bens)], bens, 0);
     const old = mention(bens, { silentS: staleMs / 1_000 + 1 });
     expect(presence.hearMention(old, cleos, 100_000)).toBe("doubt");
     expect(presence.isHere(bens)).toBe(true);
@@ -232,7 +244,7 @@ describe("a second-hand presence report", () => {
 
   it("never moves a last-seen time backwards or into the future", () => {
     const presence = presenceOf(anas);
-    presence.hear([rumour(bens)], bens, 9_000);
+    presence.hear([presenceUpdate(bens)], bens, 9_000);
     presence.hearMention(mention(bens, { silentS: 12 }), cleos, 10_000);
     const { heardAtMs, via } = seen(presence, bens, 10_000 + graceMs) ?? {};
     expect([heardAtMs, via]).toEqual([9_000, undefined]);
@@ -242,7 +254,7 @@ describe("a second-hand presence report", () => {
 describe("a disconnected device", () => {
   const cut = () => {
     const presence = presenceOf(anas);
-    presence.hear([rumour(bens), rumour(cleos, { status: "left" })], bens, 0);
+    presence.hear([presenceUpdate(bens), presenceUpdate(cleos, { status: "left" })], bens, 0);
     presence.cutOff(1_000);
     presence.cutOff(2_000);
     return presence;
@@ -270,8 +282,8 @@ describe("a disconnected device", () => {
     expect(presence.reconnected(later)).toBe(1);
     expect(seen(presence, bens, later)?.presence).toBe("offline");
     expect(presence.hereCount).toBe(0);
-    expect(presence.isNews(rumour(bens))).toBe(true);
-    expect(presence.hear([rumour(bens)], cleos, later)).toEqual([rumour(bens)]);
+    expect(presence.isNews(presenceUpdate(bens))).toBe(true);
+    expect(presence.hear([presenceUpdate(bens)], cleos, later)).toEqual([presenceUpdate(bens)]);
     expect(seen(presence, bens, later)?.presence).toBe("online");
     expect(seen(presence, cleos, later)?.presence).toBe("offline");
 
@@ -291,7 +303,7 @@ describe("inflated presence version numbers (invariant 4)", () => {
   it("cannot silence a device, which replies with a higher one", () => {
     const presence = presenceOf(anas, 5);
     speak(presence, 0);
-    const foreign = rumour(anas, { incarnation: 900, version: 44, status: "left" });
+    const foreign = presenceUpdate(anas, { incarnation: 900, version: 44, status: "left" });
     expect(presence.isNews(foreign)).toBe(true);
     presence.hear([foreign], bens, 1);
     expect(speak(presence, refuteEveryMs)).toMatchObject({ incarnation: 901, version: 1 });
@@ -300,15 +312,18 @@ describe("inflated presence version numbers (invariant 4)", () => {
 
   it("do not overflow when a device replies to one at the maximum value", () => {
     const presence = presenceOf(anas);
-    const last = rumour(anas, { incarnation: rumourCountMax, version: 44 });
+    const last = presenceUpdate(anas, { incarnation: presenceUpdateCountMax, version: 44 });
     presence.hear([last], bens, 0);
     const answer = speak(presence, 0);
-    expect(answer).toMatchObject({ incarnation: rumourCountMax, version: 45 });
-    const end = rumour(anas, { incarnation: rumourCountMax, version: rumourCountMax });
+    expect(answer).toMatchObject({ incarnation: presenceUpdateCountMax, version: 45 });
+    const end = presenceUpdate(anas, {
+      incarnation: presenceUpdateCountMax,
+      version: presenceUpdateCountMax,
+    });
     presence.hear([end], bens, 1);
-    expect(speak(presence, refuteEveryMs)?.version).toBe(rumourCountMax);
+    expect(speak(presence, refuteEveryMs)?.version).toBe(presenceUpdateCountMax);
     presence.voice.set({ ...here, status: "away" });
-    expect(speak(presence, refuteEveryMs + gapMs)?.version).toBe(rumourCountMax);
+    expect(speak(presence, refuteEveryMs + gapMs)?.version).toBe(presenceUpdateCountMax);
   });
 
   it("are not assumed when a device receives an echo of its own update, so it sends no correction", () => {
@@ -339,7 +354,7 @@ describe("inflated presence version numbers (invariant 4)", () => {
     const presence = presenceOf(anas, 5);
     speak(presence, 0);
     const accuse = (now: number) => {
-      const { incarnation, version } = presence.voice.rumour ?? rumour(anas);
+      const { incarnation, version } = presence.voice.presenceUpdate ?? presenceUpdate(anas);
       presence.hearMention(mention(anas, { incarnation, version, silentS: 0 }), bens, now);
     };
     accuse(1);
@@ -351,7 +366,7 @@ describe("inflated presence version numbers (invariant 4)", () => {
 });
 
 describe("reordered and repeated presence updates", () => {
-  const rumours = fc.array(
+  const presenceUpdates = fc.array(
     fc.record({
       of: fc.constantFrom(bens, cleos),
       incarnation: fc.nat(2),
@@ -363,8 +378,8 @@ describe("reordered and repeated presence updates", () => {
   );
 
   it("converge to the same presence state", async () => {
-    const pair = rumours.chain((all) => {
-      const said = all.map(({ of, ...more }) => rumour(of, more));
+    const pair = presenceUpdates.chain((all) => {
+      const said = all.map(({ of, ...more }) => presenceUpdate(of, more));
       return fc.tuple(
         fc.constant(said),
         fc.shuffledSubarray([...said, ...said], { minLength: 2 * said.length }),

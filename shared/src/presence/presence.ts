@@ -1,23 +1,23 @@
 /**
- * One device's view of who is present: each replica's newest signed update (a rumour), and whether
+ * One device's view of who is present: each replica's newest signed update (a presence update), and whether
  * the replica still responds. It is a state-based CRDT that no server stores. The greatest
  * (incarnation, version) wins, and on a tie "silent" wins. The incarnation grows when a device
  * returns. Unchanged presence is not renewed; probes find unresponsive replicas (gossip/prober.ts).
  *
- *            rumour             silence           3 s without a newer rumour
+ *            presence update             silence           3 s without a newer presence update
  *   unknown ───────▶ here ──────────────▶ silent ────────────────────────────▶ shown as gone
  *                     ▲                     │
- *                     └─── newer rumour ◀───┘       A rumour of `left` is gone at once.
+ *                     └─── newer presence update ◀───┘       A presence update of `left` is gone at once.
  *
- * The caller must check that each rumour is signed by its replica and that the replica is admitted.
+ * The caller must check that each presence update is signed by its replica and that the replica is admitted.
  * Times come from the monotonic `Env.clock`.
  *
  * Invariants (tests cite the numbers):
  * 1. A replica is shown as present for at most `graceMs` after it is reported silent, and for at
  *    most `cutOffMs` after this device finds itself disconnected.
- * 2. Each rumour counts as new only once.
- * 3. Replayed old rumours change nothing, even after a replica has gone silent.
- * 4. A device that receives a rumour about itself that it did not send, or is reported silent,
+ * 2. Each presence update counts as new only once.
+ * 3. Replayed old presence updates change nothing, even after a replica has gone silent.
+ * 4. A device that receives a presence update about itself that it did not send, or is reported silent,
  *    starts a higher incarnation, at most once a second (voice.ts).
  * 5. Only a replica can raise its own version, and no peer can silence a replica that responds.
  */
@@ -25,7 +25,7 @@ import type { Random } from "../env.ts";
 import type { DocumentId, ReplicaId } from "../id/id.ts";
 import { bucketCount, bucketOf, type Mention, printOf } from "../gossip/gossip.ts";
 import { Ring } from "../gossip/ring.ts";
-import { compareRumours, type Rumour } from "../gossip/rumour.ts";
+import { comparePresenceUpdates, type PresenceUpdate } from "../gossip/presence-update.ts";
 import { Voice, voiceTimes } from "./voice.ts";
 
 export const presenceTimes = {
@@ -62,7 +62,7 @@ export interface PresenceOptions {
 
 /** How to react to a mention: a peer's unsigned report of a replica's version or silence. */
 export type Reaction =
-  /** `tell`: send our newer rumour. `ask`: request the peer's newer one. */
+  /** `tell`: send our newer presence update. `ask`: request the peer's newer one. */
   | "tell"
   | "ask"
   /** `warn`: report that it is silent. `warned`: we just learned that. `doubt`: probe it. */
@@ -85,11 +85,11 @@ interface Sighting {
   readonly via: ReplicaId | undefined;
 }
 
-/** One replica's state. There may be thousands, so a message's rumours share a `Sighting`. */
+/** One replica's state. There may be thousands, so a message's presence updates share a `Sighting`. */
 interface Neighbour {
-  rumour: Rumour;
+  presenceUpdate: PresenceUpdate;
   state: State;
-  /** When the rumour arrived. */
+  /** When the presence update arrived. */
   heard: Sighting;
   /** The last sign of life, from any source. */
   sign: Sighting;
@@ -125,7 +125,7 @@ export class Presence {
   /** One fingerprint per bucket, including this device. See `Gossip`. */
   get prints(): readonly number[] {
     const prints = [...this.#prints];
-    const own = this.voice.rumour;
+    const own = this.voice.presenceUpdate;
     if (own !== undefined) {
       const bucket = bucketOf(own.replica);
       const print = printOf(own.replica, own.incarnation, own.version);
@@ -181,18 +181,19 @@ export class Presence {
     }
   }
 
-  /** Returns a replica's newest rumour. It also works for this device. */
-  rumourOf(replica: ReplicaId): Rumour | undefined {
-    if (replica === this.#self) return this.voice.rumour;
+  /** Returns a replica's newest presence update. It also works for this device. */
+  presenceUpdateOf(replica: ReplicaId): PresenceUpdate | undefined {
+    if (replica === this.#self) return this.voice.presenceUpdate;
     const neighbour = this.#neighbours.get(replica);
-    return neighbour?.state === "lost" ? undefined : neighbour?.rumour;
+    return neighbour?.state === "lost" ? undefined : neighbour?.presenceUpdate;
   }
 
   /** Builds the mention of a replica for peers. An unknown replica gets version 0. */
   mentionOf(replica: ReplicaId, now: number): Mention {
-    const rumour = this.rumourOf(replica);
-    if (rumour === undefined) return { replica, incarnation: 0, version: 0, silentS: undefined };
-    const { incarnation, version } = rumour;
+    const presenceUpdate = this.presenceUpdateOf(replica);
+    if (presenceUpdate === undefined)
+      return { replica, incarnation: 0, version: 0, silentS: undefined };
+    const { incarnation, version } = presenceUpdate;
     const neighbour = this.#neighbours.get(replica);
     const isGone = neighbour?.state === "silent" || neighbour?.state === "left";
     const silentS = isGone
@@ -201,60 +202,67 @@ export class Presence {
     return { replica, incarnation, version, silentS };
   }
 
-  /** Whether a rumour would change anything, so that its signature is worth checking. */
-  isNews(rumour: Rumour): boolean {
-    if (rumour.replica === this.#self) return this.voice.isForeign(rumour);
-    const known = this.#neighbours.get(rumour.replica);
+  /** Whether a presence update would change anything, so that its signature is worth checking. */
+  isNews(presenceUpdate: PresenceUpdate): boolean {
+    if (presenceUpdate.replica === this.#self) return this.voice.isForeign(presenceUpdate);
+    const known = this.#neighbours.get(presenceUpdate.replica);
     if (known === undefined) return true;
-    const newer = compareRumours(rumour, known.rumour);
+    const newer = comparePresenceUpdates(presenceUpdate, known.presenceUpdate);
     return newer > 0 || (newer === 0 && known.state === "lost");
   }
 
-  /** Returns the stored rumour of the same replica if it is newer. */
-  newerThan(rumour: Rumour): Rumour | undefined {
-    const known = this.#neighbours.get(rumour.replica)?.rumour;
-    return known !== undefined && compareRumours(rumour, known) < 0 ? known : undefined;
+  /** Returns the stored presence update of the same replica if it is newer. */
+  newerThan(presenceUpdate: PresenceUpdate): PresenceUpdate | undefined {
+    const known = this.#neighbours.get(presenceUpdate.replica)?.presenceUpdate;
+    return known !== undefined && comparePresenceUpdates(presenceUpdate, known) < 0
+      ? known
+      : undefined;
   }
 
   /**
-   * Merges verified rumours.
+   * Merges verified presence updates.
    * @param from the sender, which may be their author or only a forwarder.
-   * @returns the rumours that were new.
+   * @returns the presence updates that were new.
    */
-  hear(rumours: readonly Rumour[], from: ReplicaId, now: number): readonly Rumour[] {
-    const fresh: Rumour[] = [];
+  hear(
+    presenceUpdates: readonly PresenceUpdate[],
+    from: ReplicaId,
+    now: number,
+  ): readonly PresenceUpdate[] {
+    const fresh: PresenceUpdate[] = [];
     const direct: Sighting = { atMs: now, via: undefined };
     const forwarded: Sighting = { atMs: now, via: from };
-    for (const rumour of rumours) {
-      const { replica } = rumour;
+    for (const presenceUpdate of presenceUpdates) {
+      const { replica } = presenceUpdate;
       if (replica === this.#self) {
-        this.voice.hear(rumour);
+        this.voice.hear(presenceUpdate);
         continue;
       }
       const known = this.#neighbours.get(replica);
-      const newer = known === undefined ? 1 : compareRumours(rumour, known.rumour);
+      const newer =
+        known === undefined ? 1 : comparePresenceUpdates(presenceUpdate, known.presenceUpdate);
       if (known !== undefined && newer <= 0) {
         if (newer === 0 && known.state === "lost") {
           this.#setState(replica, known, "here", now);
-          fresh.push(rumour);
+          fresh.push(presenceUpdate);
         }
         continue;
       }
       const sighting = replica === from ? direct : forwarded;
       const neighbour: Neighbour = known ?? {
-        rumour,
+        presenceUpdate,
         state: "lost",
         heard: sighting,
         sign: sighting,
       };
       if (known === undefined) this.#neighbours.set(replica, neighbour);
-      if (neighbour.state === "here") this.#toggleFingerprint(neighbour.rumour);
-      neighbour.rumour = rumour;
+      if (neighbour.state === "here") this.#toggleFingerprint(neighbour.presenceUpdate);
+      neighbour.presenceUpdate = presenceUpdate;
       neighbour.heard = sighting;
       neighbour.sign = sighting;
-      if (neighbour.state === "here") this.#toggleFingerprint(rumour);
-      this.#setState(replica, neighbour, rumour.status === "left" ? "left" : "here", now);
-      fresh.push(rumour);
+      if (neighbour.state === "here") this.#toggleFingerprint(presenceUpdate);
+      this.#setState(replica, neighbour, presenceUpdate.status === "left" ? "left" : "here", now);
+      fresh.push(presenceUpdate);
     }
     if (this.#neighbours.size > this.#replicasMax) this.#forgetBeyondMax();
     return fresh;
@@ -263,13 +271,13 @@ export class Presence {
   /** Handles an unsigned report by `from` about a replica. */
   hearMention(mention: Mention, from: ReplicaId, now: number): Reaction {
     const { replica, silentS } = mention;
-    const known = this.rumourOf(replica);
+    const known = this.presenceUpdateOf(replica);
     if (known === undefined) {
       const lost = this.#neighbours.get(replica);
       if (
         lost !== undefined &&
         silentS === undefined &&
-        compareNumbers(mention, lost.rumour) === 0
+        compareNumbers(mention, lost.presenceUpdate) === 0
       ) {
         this.#setState(replica, lost, "here", now);
         return "found";
@@ -314,7 +322,7 @@ export class Presence {
     const neighbour = this.#neighbours.get(replica);
     if (neighbour === undefined) return false;
     neighbour.sign = { atMs: now, via: undefined };
-    if (neighbour.state !== "lost" || neighbour.rumour.status === "left") return false;
+    if (neighbour.state !== "lost" || neighbour.presenceUpdate.status === "left") return false;
     this.#setState(replica, neighbour, "here", now);
     return true;
   }
@@ -382,7 +390,7 @@ export class Presence {
     return [first, ...others];
   }
 
-  /** Records only the last-seen time of an absent replica, since its rumour is not needed. */
+  /** Records only the last-seen time of an absent replica, since its presence update is not needed. */
   #sawBefore(replica: ReplicaId, atMs: number, via: ReplicaId, now: number): void {
     const known = this.#seenBefore.get(replica)?.atMs ?? now - presenceTimes.seenMs;
     if (atMs <= known || this.#neighbours.has(replica)) return;
@@ -398,19 +406,19 @@ export class Presence {
     const wasHere = neighbour.state === "here";
     neighbour.state = state;
     if (wasHere !== (state === "here")) {
-      this.#toggleFingerprint(neighbour.rumour);
+      this.#toggleFingerprint(neighbour.presenceUpdate);
       if (wasHere) this.#here.remove(replica);
       else this.#here.add(replica);
     }
     this.#expiresAt.delete(replica);
     if (state === "silent") this.#expiresAt.set(replica, now + presenceTimes.graceMs);
-    if (state === "here" && neighbour.rumour.typing) {
+    if (state === "here" && neighbour.presenceUpdate.typing) {
       this.#expiresAt.set(replica, neighbour.heard.atMs + voiceTimes.typingMs);
     }
   }
 
-  /** Adds a rumour to its bucket's fingerprint or removes it, which is the same XOR. */
-  #toggleFingerprint({ replica, incarnation, version }: Rumour): void {
+  /** Adds a presence update to its bucket's fingerprint or removes it, which is the same XOR. */
+  #toggleFingerprint({ replica, incarnation, version }: PresenceUpdate): void {
     const bucket = bucketOf(replica);
     const print = printOf(replica, incarnation, version);
     this.#prints[bucket] = (this.#prints[bucket] ?? 0) ^ print;
@@ -444,9 +452,9 @@ const goneSince = (replica: ReplicaId, { atMs, via }: Sighting): DevicePresence 
   typing: false,
 });
 
-function viewOf({ rumour, heard }: Neighbour, now: number): DevicePresence {
-  const presence = rumour.status === "away" ? "away" : "online";
-  const typing = rumour.typing && now < heard.atMs + voiceTimes.typingMs;
-  const { replica, where } = rumour;
+function viewOf({ presenceUpdate, heard }: Neighbour, now: number): DevicePresence {
+  const presence = presenceUpdate.status === "away" ? "away" : "online";
+  const typing = presenceUpdate.typing && now < heard.atMs + voiceTimes.typingMs;
+  const { replica, where } = presenceUpdate;
   return { replica, heardAtMs: heard.atMs, via: heard.via, presence, where, typing };
 }

@@ -7,7 +7,7 @@ const messagesMax = 64;
 const longRepliesMax = 4;
 /** Probes that verify reports of silence. A partition causes many; others check the rest. */
 const silenceChecksMax = 2;
-/** How long to wait for a requested presence update ("rumour") before asking again. */
+/** How long to wait for a requested presence update before asking again. */
 const askAgainMs = 400;
 
 export class GossipRateLimits {
@@ -29,7 +29,7 @@ export class GossipRateLimits {
     return (this.#messageCounts.get(from) ?? 0) <= longRepliesMax;
   }
 
-  /** Whether to request a rumour. A request to another peer may still be pending. */
+  /** Whether to request a presence update. A request to another peer may still be pending. */
   mayAskFor(replica: ReplicaId, now: number): boolean {
     if (now < (this.#askedAt.get(replica) ?? Number.NEGATIVE_INFINITY) + askAgainMs) return false;
     this.#askedAt.set(replica, now);

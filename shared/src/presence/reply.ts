@@ -1,7 +1,7 @@
 /**
- * Builds the reply to a peer's gossip message. It contains the signed presence updates (rumours)
+ * Builds the reply to a peer's gossip message. It contains the signed presence updates (presence updates)
  * that the peer lacks, and version numbers (mentions) where it is unclear which side is newer (van
- * Renesse et al., LADIS 2008; see gossip/gossip.ts). The size is limited, and the rumours that are
+ * Renesse et al., LADIS 2008; see gossip/gossip.ts). The size is limited, and the presence updates that are
  * most outdated on the peer come first.
  */
 import {
@@ -11,10 +11,10 @@ import {
   type Mention,
   mentionBytesMax,
 } from "../gossip/gossip.ts";
-import { type Rumour, rumourBytesMax } from "../gossip/rumour.ts";
+import { type PresenceUpdate, presenceUpdateBytesMax } from "../gossip/presence-update.ts";
 import type { Random } from "../env.ts";
 import type { ReplicaId } from "../id/id.ts";
-import { whisperPlainBytesMax } from "../sync/sealed-whisper.ts";
+import { ephemeralPlainBytesMax } from "../sync/encrypted-ephemeral.ts";
 import type { News } from "./news.ts";
 import { type Presence, presenceTimes } from "./presence.ts";
 
@@ -22,7 +22,7 @@ const bytesMax = 4_096;
 /** The size limit for a peer that knows few replicas, close to the maximum message size. */
 const newcomerBytesMax = 12_000;
 /** The maximum message size, less some room for fingerprints and counts. */
-const wholeBytesMax = whisperPlainBytesMax - 400;
+const wholeBytesMax = ephemeralPlainBytesMax - 400;
 /** The limit on mentions. A bucket (a range of replica ids) is always mentioned in full. */
 const mentionsMax = 200;
 
@@ -37,7 +37,7 @@ export const knowsNobody = (prints: readonly number[]): boolean =>
 export class Reply {
   readonly #presence: Presence;
   readonly #self: ReplicaId;
-  /** The replicas whose rumours the peer lacks, and how many versions it is behind. */
+  /** The replicas whose presence updates the peer lacks, and how many versions it is behind. */
   readonly #lacking = new Map<ReplicaId, number>();
   readonly #mentioned = new Set<ReplicaId>();
   #whole: readonly number[] = [];
@@ -52,15 +52,15 @@ export class Reply {
     this.#mentioned.add(replica);
   }
 
-  /** Queues a replica's rumour. `known` is the peer's version, if it has one. */
+  /** Queues a replica's presence update. `known` is the peer's version, if it has one. */
   tell(replica: ReplicaId, known?: Mention): void {
-    const rumour = this.#presence.rumourOf(replica);
-    const isClose = known !== undefined && known.incarnation === rumour?.incarnation;
-    const lead = isClose ? rumour.version - known.version : Number.POSITIVE_INFINITY;
+    const presenceUpdate = this.#presence.presenceUpdateOf(replica);
+    const isClose = known !== undefined && known.incarnation === presenceUpdate?.incarnation;
+    const lead = isClose ? presenceUpdate.version - known.version : Number.POSITIVE_INFINITY;
     this.#lacking.set(replica, lead);
   }
 
-  /** Queues the rumours that the peer omitted from the buckets that it listed in full. */
+  /** Queues the presence updates that the peer omitted from the buckets that it listed in full. */
   complete(whole: readonly number[], mentioned: ReadonlySet<ReplicaId>): void {
     if (whole.length === 0) return;
     for (const replica of this.#here()) {
@@ -75,7 +75,7 @@ export class Reply {
 
   /**
    * Compares some of the buckets whose fingerprints differ. If the peer's bucket is empty, sends
-   * the rumours directly. Otherwise mentions every present replica in it.
+   * the presence updates directly. Otherwise mentions every present replica in it.
    */
   compare(theirs: readonly number[], random: Random): void {
     const mine = this.#presence.prints;
@@ -90,7 +90,7 @@ export class Reply {
       if (bytes > this.#bytesMax) break;
       const here = known.get(bucket) ?? [];
       const isNew = theirs[bucket] === 0;
-      bytes += here.length * (isNew ? rumourBytesMax : mentionBytesMax);
+      bytes += here.length * (isNew ? presenceUpdateBytesMax : mentionBytesMax);
       for (const replica of here) {
         if (isNew) this.tell(replica);
         else this.mention(replica);
@@ -118,28 +118,33 @@ export class Reply {
     }
   }
 
-  /** @param to the recipient, which is never sent its own rumour. */
+  /** @param to the recipient, which is never sent its own presence update. */
   finish(to: ReplicaId, now: number): Gossip {
     const presence = this.#presence;
     this.#lacking.delete(to);
     if (!presence.isHere(to)) this.mention(to);
-    const rumours: Rumour[] = [];
+    const presenceUpdates: PresenceUpdate[] = [];
     // This is the paper's "scuttle depth" ordering.
     const furthest = [...this.#lacking].sort(([, a], [, b]) => b - a);
-    for (const [replica] of furthest.slice(0, Math.floor(this.#bytesMax / rumourBytesMax))) {
-      const rumour = presence.rumourOf(replica);
-      if (rumour === undefined) continue;
-      rumours.push(rumour);
+    for (const [replica] of furthest.slice(
+      0,
+      Math.floor(this.#bytesMax / presenceUpdateBytesMax),
+    )) {
+      const presenceUpdate = presence.presenceUpdateOf(replica);
+      if (presenceUpdate === undefined) continue;
+      presenceUpdates.push(presenceUpdate);
       if (presence.isSilent(replica)) this.mention(replica);
     }
-    const room = Math.floor((wholeBytesMax - rumours.length * rumourBytesMax) / mentionBytesMax);
+    const room = Math.floor(
+      (wholeBytesMax - presenceUpdates.length * presenceUpdateBytesMax) / mentionBytesMax,
+    );
     return {
       prints: [joinedPrint(presence.prints)],
       whole: this.#whole,
       mentions: [...this.#mentioned]
         .slice(0, Math.min(room, mentionsMax))
         .map((replica) => presence.mentionOf(replica, now)),
-      rumours,
+      presenceUpdates,
     };
   }
 

@@ -1,17 +1,17 @@
 /**
- * Produces this device's own presence updates (rumours). They are ordered by (incarnation,
+ * Produces this device's own presence updates (presence updates). They are ordered by (incarnation,
  * version), and each change increments the version. If a peer has a higher one or reports this
  * device as silent, the device refutes that by raising its incarnation, which outranks all earlier
  * versions.
  */
 import type { DocumentId, ReplicaId } from "../id/id.ts";
 import {
-  compareRumours,
+  comparePresenceUpdates,
   type PresenceStatus,
-  type Rumour,
-  type RumourContent,
-  rumourCountMax,
-} from "../gossip/rumour.ts";
+  type PresenceUpdate,
+  type PresenceUpdateContent,
+  presenceUpdateCountMax,
+} from "../gossip/presence-update.ts";
 
 export const voiceTimes = {
   /** Changes within this interval are merged, which allows twenty updates per second. */
@@ -34,7 +34,7 @@ export class Voice {
   #own: OwnPresence = { status: "online", where: undefined, typing: false };
   #incarnation: number;
   #version = 0;
-  #lastRumour: Rumour | undefined;
+  #lastPresenceUpdate: PresenceUpdate | undefined;
   #lastUpdateAt = Number.NEGATIVE_INFINITY;
   #refutedAt = Number.NEGATIVE_INFINITY;
   #mustRefute = false;
@@ -43,16 +43,16 @@ export class Voice {
   /** @param incarnation should exceed the last one, as wall-clock ms do. If not, peers fix it. */
   constructor(self: ReplicaId, incarnation: number) {
     this.#self = self;
-    this.#incarnation = Math.min(Math.max(0, Math.floor(incarnation)), rumourCountMax);
+    this.#incarnation = Math.min(Math.max(0, Math.floor(incarnation)), presenceUpdateCountMax);
   }
 
   get own(): OwnPresence {
     return this.#own;
   }
 
-  /** The newest signed rumour. */
-  get rumour(): Rumour | undefined {
-    return this.#lastRumour;
+  /** The newest signed presence update. */
+  get presenceUpdate(): PresenceUpdate | undefined {
+    return this.#lastPresenceUpdate;
   }
 
   set(own: OwnPresence): void {
@@ -64,9 +64,9 @@ export class Voice {
 
   /**
    * Returns the update to sign and send if one is due: a change, a refutation or a typing renewal.
-   * Each returned update has a new version. Pass the signed rumour to `said`.
+   * Each returned update has a new version. Pass the signed presence update to `said`.
    */
-  due(now: number): RumourContent | undefined {
+  due(now: number): PresenceUpdateContent | undefined {
     if (now < this.dueAtMs) return undefined;
     if (this.#mustRefute) {
       this.#mustRefute = false;
@@ -82,11 +82,14 @@ export class Voice {
     return this.#own.typing ? this.#lastUpdateAt + renewTypingMs : Number.POSITIVE_INFINITY;
   }
 
-  /** Records a signed rumour. Returns false if it is not newer than the previous one. */
-  said(rumour: Rumour): boolean {
-    if (this.#lastRumour !== undefined && compareRumours(rumour, this.#lastRumour) <= 0)
+  /** Records a signed presence update. Returns false if it is not newer than the previous one. */
+  said(presenceUpdate: PresenceUpdate): boolean {
+    if (
+      this.#lastPresenceUpdate !== undefined &&
+      comparePresenceUpdates(presenceUpdate, this.#lastPresenceUpdate) <= 0
+    )
       return false;
-    this.#lastRumour = rumour;
+    this.#lastPresenceUpdate = presenceUpdate;
     return true;
   }
 
@@ -98,27 +101,28 @@ export class Voice {
   }
 
   /**
-   * Handles a rumour signed with this device's key. Refutations are rate-limited, so that two
+   * Handles a presence update signed with this device's key. Refutations are rate-limited, so that two
    * copies of a profile do not flood each other.
    */
-  hear(rumour: Rumour): void {
-    if (!this.isForeign(rumour)) return;
-    this.#goBeyond(rumour.incarnation, rumour.version);
+  hear(presenceUpdate: PresenceUpdate): void {
+    if (!this.isForeign(presenceUpdate)) return;
+    this.#goBeyond(presenceUpdate.incarnation, presenceUpdate.version);
     this.#mustRefute = true;
   }
 
-  /** Whether a rumour is newer than our own, or has the same version but different content. */
-  isForeign(rumour: Rumour): boolean {
-    if (rumour.incarnation !== this.#incarnation) return rumour.incarnation > this.#incarnation;
-    if (rumour.version !== this.#version) return rumour.version > this.#version;
-    const said = this.#lastRumour;
+  /** Whether a presence update is newer than our own, or has the same version but different content. */
+  isForeign(presenceUpdate: PresenceUpdate): boolean {
+    if (presenceUpdate.incarnation !== this.#incarnation)
+      return presenceUpdate.incarnation > this.#incarnation;
+    if (presenceUpdate.version !== this.#version) return presenceUpdate.version > this.#version;
+    const said = this.#lastPresenceUpdate;
     const isSameNumber =
-      said?.incarnation === rumour.incarnation && said.version === rumour.version;
-    return isSameNumber && compareRumours(rumour, said) !== 0;
+      said?.incarnation === presenceUpdate.incarnation && said.version === presenceUpdate.version;
+    return isSameNumber && comparePresenceUpdates(presenceUpdate, said) !== 0;
   }
 
-  #nextUpdate(now: number): RumourContent {
-    if (this.#version === rumourCountMax) this.#goBeyond(this.#incarnation, this.#version);
+  #nextUpdate(now: number): PresenceUpdateContent {
+    if (this.#version === presenceUpdateCountMax) this.#goBeyond(this.#incarnation, this.#version);
     this.#version++;
     this.#lastUpdateAt = now;
     this.#changed = false;
@@ -129,12 +133,12 @@ export class Voice {
 
   /** Moves past the given version. At the maximum incarnation, only the version can still grow. */
   #goBeyond(incarnation: number, version: number): void {
-    if (incarnation < rumourCountMax) {
+    if (incarnation < presenceUpdateCountMax) {
       this.#incarnation = incarnation + 1;
       this.#version = 0;
     } else {
-      this.#incarnation = rumourCountMax;
-      this.#version = Math.min(version, rumourCountMax - 1);
+      this.#incarnation = presenceUpdateCountMax;
+      this.#version = Math.min(version, presenceUpdateCountMax - 1);
     }
   }
 }

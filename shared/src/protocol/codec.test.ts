@@ -4,14 +4,14 @@ import { concatBytes, fromHex, toHex } from "../bytes/bytes.ts";
 import { isMalformed } from "../bytes/malformed.ts";
 import { Writer } from "../bytes/writer.ts";
 import { epochId, registerName, replicaId, spaceTag } from "../id/id.ts";
-import type { Entry, Run } from "../log/entry.ts";
+import type { Entry, Batch } from "../log/entry.ts";
 import {
   decodeFrame,
   decodeItems,
   encodeFrame,
   encodeItems,
-  frameOfRun,
-  runOfFrame,
+  frameOfBatch,
+  batchOfFrame,
 } from "./codec.ts";
 import { codeOfFault } from "./codes.ts";
 import { entriesLength, writeEntries } from "./items.ts";
@@ -25,12 +25,15 @@ const otherEpoch = epochId(filled(8, 0xc1));
 const signature = filled(64, 0x5e);
 const hash = filled(32, 0xaa);
 
-const sealed = (length: number): Entry["body"] => ({ kind: "sealed", sealed: filled(length, 1) });
+const encrypted = (length: number): Entry["body"] => ({
+  kind: "encrypted",
+  encrypted: filled(length, 1),
+});
 const continues = (distance: number): Entry["writer"] => ({ kind: "continues", distance });
 const opens: Entry["writer"] = { kind: "opens", nonce: filled(16, 0xd0) };
-const plainEntry: Entry = { epoch, writer: continues(1), body: sealed(40) };
+const plainEntry: Entry = { epoch, writer: continues(1), body: encrypted(40) };
 
-const runOf = (...entries: Entry[]): Run => ({ replica, first: 2, entries, signature });
+const batchOf = (...entries: Entry[]): Batch => ({ replica, first: 2, entries, signature });
 
 /** The decoding error for `hex`, as "fault: message". */
 function refusal(hex: string | Uint8Array): string {
@@ -40,7 +43,7 @@ function refusal(hex: string | Uint8Array): string {
 
 describe("a batch of one ordinary entry", () => {
   it("is encoded as an `entry` frame, with 4 bytes besides the body and signature", () => {
-    const bytes = frameOfRun(1, epoch, runOf(plainEntry));
+    const bytes = frameOfBatch(1, epoch, batchOf(plainEntry));
     expect(toHex(bytes)).toBe("13" + "01" + "02" + "01" + "01".repeat(40) + "5e".repeat(64));
     // The buffer is returned as built, neither oversized nor copied.
     expect(bytes.buffer.byteLength).toBe(bytes.length);
@@ -49,39 +52,39 @@ describe("a batch of one ordinary entry", () => {
       log: 1,
       seq: 2,
       distance: 1,
-      sealed: filled(40, 1),
+      encrypted: filled(40, 1),
       signature,
     });
   });
 
   it.each([
     ["introduces a new encryption nonce", { ...plainEntry, writer: opens }],
-    ["is erased", { ...plainEntry, body: { kind: "hollow", hash, length: 40 } }],
+    ["is erased", { ...plainEntry, body: { kind: "erased", hash, length: 40 } }],
     ["uses another key than the log's default", { ...plainEntry, epoch: otherEpoch }],
   ] satisfies [string, Entry][])("is encoded as an `entries` frame if it %s", (_, entry) => {
-    const frame = decodeFrame(frameOfRun(1, epoch, runOf(entry)));
+    const frame = decodeFrame(frameOfBatch(1, epoch, batchOf(entry)));
     expect(frame).toMatchObject({ type: "entries", log: 1, first: 2 });
   });
 });
 
 describe("a batch of several entries", () => {
   it("encodes a key id only where the key changes", () => {
-    const run = runOf(
+    const batch = batchOf(
       plainEntry,
       { ...plainEntry, epoch: otherEpoch },
       { ...plainEntry, epoch: otherEpoch, writer: opens },
       plainEntry,
     );
-    const frame = decodeFrame(frameOfRun(1, epoch, run)) as Extract<Frame, { type: "entries" }>;
+    const frame = decodeFrame(frameOfBatch(1, epoch, batch)) as Extract<Frame, { type: "entries" }>;
     const named = (items: readonly Item[]) => items.map((item) => item.epoch);
     expect(named(frame.items)).toEqual([undefined, otherEpoch, undefined, epoch]);
-    const elsewhere = decodeFrame(frameOfRun(1, otherEpoch, run)) as typeof frame;
+    const elsewhere = decodeFrame(frameOfBatch(1, otherEpoch, batch)) as typeof frame;
     expect(named(elsewhere.items)).toEqual([epoch, otherEpoch, undefined, epoch]);
   });
 });
 
 const epochs = fc.constantFrom(epoch, otherEpoch);
-const runs: fc.Arbitrary<Run> = fc
+const batches: fc.Arbitrary<Batch> = fc
   .record({
     first: fc.oneof(fc.integer({ min: 1, max: 3 }), fc.integer({ min: 1, max: 2 ** 50 })),
     shapes: fc.array(
@@ -92,8 +95,8 @@ const runs: fc.Arbitrary<Run> = fc
         body: fc.oneof(
           fc
             .uint8Array({ maxLength: 50 })
-            .map((bytes): Entry["body"] => ({ kind: "sealed", sealed: bytes })),
-          fc.nat(65_536).map((length): Entry["body"] => ({ kind: "hollow", hash, length })),
+            .map((bytes): Entry["body"] => ({ kind: "encrypted", encrypted: bytes })),
+          fc.nat(65_536).map((length): Entry["body"] => ({ kind: "erased", hash, length })),
         ),
       }),
       { minLength: 1, maxLength: 8 },
@@ -114,35 +117,35 @@ const runs: fc.Arbitrary<Run> = fc
 describe("a batch of entries", () => {
   it("round-trips through a frame, whatever the log's default key id", async () => {
     await fc.assert(
-      fc.property(runs, epochs, (run, alias) => {
-        const frame = decodeFrame(frameOfRun(7, alias, run));
+      fc.property(batches, epochs, (batch, alias) => {
+        const frame = decodeFrame(frameOfBatch(7, alias, batch));
         expect(!isMalformed(frame) && (frame.type === "entry" || frame.type === "entries")).toBe(
           true,
         );
         const entriesFrame = frame as Extract<Frame, { type: "entry" | "entries" }>;
-        expect(runOfFrame(replica, alias, entriesFrame)).toEqual(run);
+        expect(batchOfFrame(replica, alias, entriesFrame)).toEqual(batch);
         // Framed by hand it has the same bytes.
-        expect(toHex(encodeFrame(entriesFrame))).toBe(toHex(frameOfRun(7, alias, run)));
+        expect(toHex(encodeFrame(entriesFrame))).toBe(toHex(frameOfBatch(7, alias, batch)));
       }),
     );
   });
 
   it("round-trips through a stored row, which includes its key id", async () => {
     await fc.assert(
-      fc.property(runs, (run) => {
-        const row = encodeItems(run.first, run.entries);
-        expect(decodeItems(run.first, row)).toEqual(run.entries);
+      fc.property(batches, (batch) => {
+        const row = encodeItems(batch.first, batch.entries);
+        expect(decodeItems(batch.first, row)).toEqual(batch.entries);
       }),
     );
   });
 
   it("encodes to the predicted number of bytes", async () => {
     await fc.assert(
-      fc.property(runs, fc.boolean(), (run, isKnown) => {
-        const epochBefore = isKnown ? run.entries[0]?.epoch : undefined;
+      fc.property(batches, fc.boolean(), (batch, isKnown) => {
+        const epochBefore = isKnown ? batch.entries[0]?.epoch : undefined;
         const writer = new Writer();
-        writeEntries(writer, run.first, run.entries, epochBefore);
-        expect(entriesLength(run.entries, epochBefore)).toBe(writer.length);
+        writeEntries(writer, batch.first, batch.entries, epochBefore);
+        expect(entriesLength(batch.entries, epochBefore)).toBe(writer.length);
       }),
     );
   });
@@ -158,44 +161,50 @@ describe("a batch of entries", () => {
   });
 
   it("is decoded into views, so that nothing is copied", () => {
-    const bytes = frameOfRun(1, otherEpoch, runOf({ ...plainEntry, writer: opens }, plainEntry));
+    const bytes = frameOfBatch(
+      1,
+      otherEpoch,
+      batchOf({ ...plainEntry, writer: opens }, plainEntry),
+    );
     const frame = decodeFrame(bytes) as Extract<Frame, { type: "entries" }>;
     expect(frame.signature.buffer).toBe(bytes.buffer);
     for (const { body } of frame.items) {
-      expect(body.kind === "sealed" && body.sealed.buffer).toBe(bytes.buffer);
+      expect(body.kind === "encrypted" && body.encrypted.buffer).toBe(bytes.buffer);
     }
   });
 });
 
 describe("the largest allowed batch", () => {
-  const largest = (bodies: number): Run =>
-    runOf(
-      ...Array.from({ length: limits.runEntriesMax - 3 }, (_, index): Entry => ({
+  const largest = (bodies: number): Batch =>
+    batchOf(
+      ...Array.from({ length: limits.batchEntriesMax - 3 }, (_, index): Entry => ({
         epoch: index % 2 === 0 ? otherEpoch : epoch,
         writer: opens,
-        body: { kind: "hollow", hash, length: 65_536 },
+        body: { kind: "erased", hash, length: 65_536 },
       })),
-      { ...plainEntry, body: sealed(65_536) },
-      { ...plainEntry, body: sealed(65_536) },
-      { ...plainEntry, body: sealed(bodies - 2 * 65_536) },
+      { ...plainEntry, body: encrypted(65_536) },
+      { ...plainEntry, body: encrypted(65_536) },
+      { ...plainEntry, body: encrypted(bodies - 2 * 65_536) },
     );
 
   it("fits a frame", () => {
-    const run = largest(limits.runBytesMax);
-    const bytes = frameOfRun(Number.MAX_SAFE_INTEGER, epoch, run);
+    const batch = largest(limits.batchBytesMax);
+    const bytes = frameOfBatch(Number.MAX_SAFE_INTEGER, epoch, batch);
     expect(bytes.length).toBeLessThanOrEqual(limits.frameBytesMax);
     const frame = decodeFrame(bytes) as Extract<Frame, { type: "entries" }>;
-    expect(runOfFrame(replica, epoch, frame)).toEqual(run);
+    expect(batchOfFrame(replica, epoch, frame)).toEqual(batch);
   });
 
   it("cannot be encoded with one more entry or byte", () => {
-    const crowded = runOf(...Array.from({ length: limits.runEntriesMax + 1 }, () => plainEntry));
-    expect(() => frameOfRun(1, epoch, crowded)).toThrow(RangeError);
-    expect(() => frameOfRun(1, epoch, largest(limits.runBytesMax + 1))).toThrow(RangeError);
-    const tooLong = runOf({ ...plainEntry, body: sealed(limits.bodyBytesMax + 1) });
-    expect(() => frameOfRun(1, epoch, tooLong)).toThrow(RangeError);
-    expect(() => frameOfRun(1, otherEpoch, tooLong)).toThrow(RangeError);
-    expect(() => frameOfRun(1, epoch, runOf())).toThrow(RangeError);
+    const crowded = batchOf(
+      ...Array.from({ length: limits.batchEntriesMax + 1 }, () => plainEntry),
+    );
+    expect(() => frameOfBatch(1, epoch, crowded)).toThrow(RangeError);
+    expect(() => frameOfBatch(1, epoch, largest(limits.batchBytesMax + 1))).toThrow(RangeError);
+    const tooLong = batchOf({ ...plainEntry, body: encrypted(limits.bodyBytesMax + 1) });
+    expect(() => frameOfBatch(1, epoch, tooLong)).toThrow(RangeError);
+    expect(() => frameOfBatch(1, otherEpoch, tooLong)).toThrow(RangeError);
+    expect(() => frameOfBatch(1, epoch, batchOf())).toThrow(RangeError);
   });
 
   it("is rejected by the decoder with one more entry or byte", () => {
@@ -208,12 +217,12 @@ describe("the largest allowed batch", () => {
     const long = "00" + "01" + "808004" + "01".repeat(65_536);
     expect(entries("03", long.repeat(3))).toBe("taken: entries");
     expect(entries("04", long.repeat(3) + "00" + "01" + "01" + "01")).toBe(
-      "size: a run of 196609 bytes of bodies",
+      "size: a batch of 196609 bytes of bodies",
     );
     expect(entries("01", "00" + "01" + "818004" + "01".repeat(65_537))).toBe(
       "size: a body of 65537 bytes",
     );
-    expect(entries("00", "")).toBe("form: a run without entries");
+    expect(entries("00", "")).toBe("form: a batch without entries");
     expect(refusal("13" + "01" + "02" + "01" + "01".repeat(65_537 + 64))).toBe(
       "size: a body of 65537 bytes",
     );
@@ -331,9 +340,13 @@ describe("a frame is refused", () => {
       "1801" + h32 + over(178 + 65_537),
       "size: a body of 65537 bytes where 65536 are the most",
     ],
-    ["whisper: shorter than its header", "1901" + h32 + over(181), "form: shorter than its head"],
     [
-      "whisper: a body of 16,385 bytes",
+      "ephemeral message: shorter than its header",
+      "1901" + h32 + over(181),
+      "form: shorter than its head",
+    ],
+    [
+      "ephemeral message: a body of 16,385 bytes",
       "1901" + h32 + over(182 + 16_385),
       "size: a body of 16385 bytes where 16384 are the most",
     ],
@@ -393,7 +406,7 @@ describe("a frame at its limits is accepted:", () => {
       hashes: Array.from({ length: 4_096 }, () => hash),
     },
     { type: "register", space: 1, publicKey, register: filled(178 + 65_536) },
-    { type: "whisper", space: 1, publicKey, whisper: filled(182 + 16_384) },
+    { type: "ephemeral", space: 1, publicKey, ephemeral: filled(182 + 16_384) },
     {
       type: "hello",
       space: 2 ** 53 - 1,
@@ -442,19 +455,19 @@ describe("encoding an invalid frame throws:", () => {
   const bugs: [string, Frame][] = [
     [
       "a short signature",
-      { type: "entry", log: 1, seq: 2, distance: 1, sealed: hash, signature: hash },
+      { type: "entry", log: 1, seq: 2, distance: 1, encrypted: hash, signature: hash },
     ],
     [
       "a distance of 0 to the entry with the nonce",
-      { type: "entry", log: 1, seq: 2, distance: 0, sealed: hash, signature },
+      { type: "entry", log: 1, seq: 2, distance: 0, encrypted: hash, signature },
     ],
     [
       "a reference to a nonce before the start of the log",
-      { type: "entry", log: 1, seq: 2, distance: 2, sealed: hash, signature },
+      { type: "entry", log: 1, seq: 2, distance: 2, encrypted: hash, signature },
     ],
     [
       "a body too long",
-      { type: "entry", log: 1, seq: 2, distance: 1, sealed: filled(65_537), signature },
+      { type: "entry", log: 1, seq: 2, distance: 1, encrypted: filled(65_537), signature },
     ],
     ["an empty batch", { type: "entries", log: 1, first: 1, items: [], signature }],
     ["a short digest", { type: "digest", space: 1, logs: filled(16), registers: filled(15) }],

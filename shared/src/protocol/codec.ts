@@ -7,7 +7,7 @@ import { Malformed } from "../bytes/malformed.ts";
 import { decode, type Reader } from "../bytes/reader.ts";
 import { varintLength, Writer } from "../bytes/writer.ts";
 import type { EpochId, ReplicaId } from "../id/id.ts";
-import { type Entry, type Run, signatureBytes } from "../log/entry.ts";
+import { type Entry, type Batch, signatureBytes } from "../log/entry.ts";
 import { type FrameByType, type FrameType, layouts } from "./frames.ts";
 import {
   assertBodyLength,
@@ -36,40 +36,44 @@ export function decodeFrame(bytes: Uint8Array): Frame | Malformed {
 }
 
 /**
- * Encodes `run` under the sender's log number, as a compact `entry` frame if possible.
+ * Encodes `batch` under the sender's log number, as a compact `entry` frame if possible.
  * `epochOfAlias` is the key generation that was announced with that number.
  */
-export function frameOfRun(log: number, epochOfAlias: EpochId, run: Run): Uint8Array<ArrayBuffer> {
-  const only = run.entries.length === 1 ? run.entries[0] : undefined;
+export function frameOfBatch(
+  log: number,
+  epochOfAlias: EpochId,
+  batch: Batch,
+): Uint8Array<ArrayBuffer> {
+  const only = batch.entries.length === 1 ? batch.entries[0] : undefined;
   if (
-    only?.body.kind === "sealed" &&
+    only?.body.kind === "encrypted" &&
     only.writer.kind === "continues" &&
     only.epoch === epochOfAlias
   ) {
-    return entryFrame(log, run, only.writer.distance, only.body.sealed);
+    return entryFrame(log, batch, only.writer.distance, only.body.encrypted);
   }
-  const numbers = 1 + varintLength(log) + varintLength(run.first);
-  const writer = new Writer(numbers + entriesLength(run.entries, epochOfAlias) + signatureBytes)
+  const numbers = 1 + varintLength(log) + varintLength(batch.first);
+  const writer = new Writer(numbers + entriesLength(batch.entries, epochOfAlias) + signatureBytes)
     .u8(layouts.entries.number)
     .varint(log)
-    .varint(run.first);
-  writeEntries(writer, run.first, run.entries, epochOfAlias);
-  return finish(writer.fixed(run.signature, signatureBytes));
+    .varint(batch.first);
+  writeEntries(writer, batch.first, batch.entries, epochOfAlias);
+  return finish(writer.fixed(batch.signature, signatureBytes));
 }
 
-/** Extracts the run from a frame, given the replica and epoch that its log number stands for. */
-export function runOfFrame(
+/** Extracts the batch from a frame, given the replica and epoch that its log number stands for. */
+export function batchOfFrame(
   replica: ReplicaId,
   epochOfAlias: EpochId,
   frame: Extract<Frame, { type: "entry" | "entries" }>,
-): Run | Malformed {
+): Batch | Malformed {
   const { signature } = frame;
   if (frame.type === "entry") {
-    const { seq, distance, sealed } = frame;
+    const { seq, distance, encrypted } = frame;
     const entry: Entry = {
       epoch: epochOfAlias,
       writer: { kind: "continues", distance },
-      body: { kind: "sealed", sealed },
+      body: { kind: "encrypted", encrypted },
     };
     return { replica, first: seq, entries: [entry], signature };
   }
@@ -94,21 +98,21 @@ export function decodeItems(first: number, bytes: Uint8Array): Entry[] | Malform
 /** This is the hot path, so it allocates exactly the frame's size. */
 function entryFrame(
   log: number,
-  run: Run,
+  batch: Batch,
   distance: number,
-  sealed: Uint8Array,
+  encrypted: Uint8Array,
 ): Uint8Array<ArrayBuffer> {
-  const seq = run.first;
+  const seq = batch.first;
   assertDistance(seq, distance);
-  assertBodyLength(sealed.length);
+  assertBodyLength(encrypted.length);
   const numbers = varintLength(log) + varintLength(seq) + varintLength(distance);
-  return new Writer(1 + numbers + sealed.length + signatureBytes)
+  return new Writer(1 + numbers + encrypted.length + signatureBytes)
     .u8(layouts.entry.number)
     .varint(log)
     .varint(seq)
     .varint(distance)
-    .raw(sealed)
-    .fixed(run.signature, signatureBytes)
+    .raw(encrypted)
+    .fixed(batch.signature, signatureBytes)
     .finish();
 }
 

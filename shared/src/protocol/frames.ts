@@ -22,14 +22,14 @@ import { digestBytes } from "../log/digest.ts";
 import { hashBytes, signatureBytes } from "../log/entry.ts";
 import { registerHeadBytes } from "../log/register.ts";
 import { publicKeyBytes } from "../log/replica-key.ts";
-import { truncationBytesMax } from "../log/truncation.ts";
+import { pruneCommandBytesMax } from "../log/prune-command.ts";
 import { accessCertificateBytes } from "./access-certificate.ts";
 import { accessNonceBytes, numberOfMode, readMode } from "./access.ts";
 import { type Code, isCode } from "./codes.ts";
 import { assertBodyLength, assertDistance, readDistance, readItems, writeItems } from "./items.ts";
 import { limits } from "./limits.ts";
 import type { Frame, HeadRow, Party, VersionRow } from "./messages.ts";
-import { whisperHeadBytes } from "./whisper.ts";
+import { ephemeralHeadBytes } from "./ephemeral.ts";
 import { inboxLimits } from "../log/addressed.ts";
 
 export type FrameType = Frame["type"];
@@ -222,12 +222,12 @@ export const layouts: { readonly [T in FrameType]: Layout<FrameByType[T]> } = {
     number: 0x13,
     write(writer, frame) {
       assertDistance(frame.seq, frame.distance);
-      assertBodyLength(frame.sealed.length);
+      assertBodyLength(frame.encrypted.length);
       writer
         .varint(frame.log)
         .varint(frame.seq)
         .varint(frame.distance)
-        .raw(frame.sealed)
+        .raw(frame.encrypted)
         .fixed(frame.signature, signatureBytes);
     },
     read(reader) {
@@ -237,8 +237,15 @@ export const layouts: { readonly [T in FrameType]: Layout<FrameByType[T]> } = {
       const length = reader.remaining - signatureBytes;
       if (length < 0) throw new Malformed("entry without a signature");
       if (length > limits.bodyBytesMax) throw new Malformed(`a body of ${length} bytes`, "size");
-      const sealed = reader.raw(length);
-      return { type: "entry", log, seq, distance, sealed, signature: reader.raw(signatureBytes) };
+      const encrypted = reader.raw(length);
+      return {
+        type: "entry",
+        log,
+        seq,
+        distance,
+        encrypted,
+        signature: reader.raw(signatureBytes),
+      };
     },
   },
 
@@ -356,28 +363,28 @@ export const layouts: { readonly [T in FrameType]: Layout<FrameByType[T]> } = {
   register: {
     number: 0x18,
     write(writer, frame) {
-      assertSealed(frame.register.length, registerHeadBytes, limits.registerBytesMax);
+      assertEncrypted(frame.register.length, registerHeadBytes, limits.registerBytesMax);
       writer.varint(frame.space).fixed(frame.publicKey, publicKeyBytes).raw(frame.register);
     },
     read: (reader) => ({
       type: "register",
       space: reader.varint(),
       publicKey: reader.raw(publicKeyBytes),
-      register: readSealed(reader, registerHeadBytes, limits.registerBytesMax),
+      register: readEncrypted(reader, registerHeadBytes, limits.registerBytesMax),
     }),
   },
 
-  whisper: {
+  ephemeral: {
     number: 0x19,
     write(writer, frame) {
-      assertSealed(frame.whisper.length, whisperHeadBytes, limits.whisperBytesMax);
-      writer.varint(frame.space).fixed(frame.publicKey, publicKeyBytes).raw(frame.whisper);
+      assertEncrypted(frame.ephemeral.length, ephemeralHeadBytes, limits.ephemeralBytesMax);
+      writer.varint(frame.space).fixed(frame.publicKey, publicKeyBytes).raw(frame.ephemeral);
     },
     read: (reader) => ({
-      type: "whisper",
+      type: "ephemeral",
       space: reader.varint(),
       publicKey: reader.raw(publicKeyBytes),
-      whisper: readSealed(reader, whisperHeadBytes, limits.whisperBytesMax),
+      ephemeral: readEncrypted(reader, ephemeralHeadBytes, limits.ephemeralBytesMax),
     }),
   },
 
@@ -549,28 +556,28 @@ export const layouts: { readonly [T in FrameType]: Layout<FrameByType[T]> } = {
     }),
   },
 
-  truncate: {
+  command: {
     number: 0x28,
     write(writer, frame) {
-      assertMost(frame.order.length, truncationBytesMax);
-      writer.varint(frame.space).varint(frame.request).bytes(frame.order);
+      assertMost(frame.command.length, pruneCommandBytesMax);
+      writer.varint(frame.space).varint(frame.request).bytes(frame.command);
     },
     read(reader) {
       const [space, request] = [reader.varint(), reader.varint()];
-      return { type: "truncate", space, request, order: reader.bytes(truncationBytesMax) };
+      return { type: "command", space, request, command: reader.bytes(pruneCommandBytesMax) };
     },
   },
 
   rotation: {
     number: 0x29,
     write(writer, frame) {
-      assertMost(frame.rotation.length, truncationBytesMax);
+      assertMost(frame.rotation.length, pruneCommandBytesMax);
       writer.varint(frame.yourSpace).bytes(frame.rotation);
     },
     read: (reader) => ({
       type: "rotation",
       yourSpace: reader.varint(),
-      rotation: reader.bytes(truncationBytesMax),
+      rotation: reader.bytes(pruneCommandBytesMax),
     }),
   },
 };
@@ -631,7 +638,7 @@ function readSeq(reader: Reader): number {
 }
 
 /** Reads the rest of the frame as the header and body of a register or ephemeral message. */
-function readSealed(reader: Reader, headBytes: number, bodyBytesMax: number): Uint8Array {
+function readEncrypted(reader: Reader, headBytes: number, bodyBytesMax: number): Uint8Array {
   const length = reader.remaining - headBytes;
   if (length < 0) throw new Malformed("shorter than its head");
   if (length > bodyBytesMax) {
@@ -704,7 +711,7 @@ function assertList(items: readonly unknown[], least: number, most: number): voi
   assertMost(items.length, most);
 }
 
-function assertSealed(length: number, headBytes: number, bodyBytesMax: number): void {
+function assertEncrypted(length: number, headBytes: number, bodyBytesMax: number): void {
   assertOrder(headBytes, length);
   assertMost(length - headBytes, bodyBytesMax);
 }

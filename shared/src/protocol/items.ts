@@ -16,12 +16,12 @@ import {
 import { limits } from "./limits.ts";
 import type { Item } from "./messages.ts";
 
-const flags = { hollow: 1, opens: 2, epoch: 4 } as const;
-const flagsAll = flags.hollow | flags.opens | flags.epoch;
+const flags = { erased: 1, opens: 2, epoch: 4 } as const;
+const flagsAll = flags.erased | flags.opens | flags.epoch;
 
 /** Writes `items`, the first of which has seq `first`. */
 export function writeItems(writer: Writer, first: number, items: readonly Item[]): void {
-  assertRun(first, items);
+  assertBatch(first, items);
   writer.varint(items.length);
   let seq = first;
   for (const item of items) writeItem(writer, seq++, item, item.epoch);
@@ -34,7 +34,7 @@ export function writeEntries(
   entries: readonly Entry[],
   epochBefore: EpochId | undefined,
 ): void {
-  assertRun(first, entries);
+  assertBatch(first, entries);
   writer.varint(entries.length);
   let seq = first;
   let epoch = epochBefore;
@@ -52,8 +52,8 @@ export function entriesLength(entries: readonly Entry[], epochBefore: EpochId | 
     length += 1 + (epoch === before ? 0 : idBytes.epoch);
     before = epoch;
     length += writer.kind === "opens" ? sessionNonceBytes : varintLength(writer.distance);
-    if (body.kind === "hollow") length += varintLength(body.length) + hashBytes;
-    else length += varintLength(body.sealed.length) + body.sealed.length;
+    if (body.kind === "erased") length += varintLength(body.length) + hashBytes;
+    else length += varintLength(body.encrypted.length) + body.encrypted.length;
   }
   return length;
 }
@@ -62,15 +62,15 @@ export function entriesLength(entries: readonly Entry[], epochBefore: EpochId | 
 export function readItems(reader: Reader, first: number): Item[] {
   let seq = first;
   let bodyBytes = 0;
-  const items = reader.list(limits.runEntriesMax, (from) => {
+  const items = reader.list(limits.batchEntriesMax, (from) => {
     const item = readItem(from, seq++);
-    if (item.body.kind === "sealed") bodyBytes += item.body.sealed.length;
+    if (item.body.kind === "encrypted") bodyBytes += item.body.encrypted.length;
     return item;
   });
-  if (items.length === 0) throw new Malformed("a run without entries");
+  if (items.length === 0) throw new Malformed("a batch without entries");
   if (seq > Number.MAX_SAFE_INTEGER) throw new Malformed("seq above 2^53 − 1");
-  if (bodyBytes > limits.runBytesMax) {
-    throw new Malformed(`a run of ${bodyBytes} bytes of bodies`, "size");
+  if (bodyBytes > limits.batchBytesMax) {
+    throw new Malformed(`a batch of ${bodyBytes} bytes of bodies`, "size");
   }
   return items;
 }
@@ -110,17 +110,17 @@ export function assertBodyLength(length: number): void {
     throw new RangeError(`An entry body of ${length} bytes is too large.`);
 }
 
-function assertRun(first: number, entries: readonly Pick<Entry, "body">[]): void {
+function assertBatch(first: number, entries: readonly Pick<Entry, "body">[]): void {
   let bodyBytes = 0;
-  for (const { body } of entries) if (body.kind === "sealed") bodyBytes += body.sealed.length;
+  for (const { body } of entries) if (body.kind === "encrypted") bodyBytes += body.encrypted.length;
   const fits =
     first >= 1 &&
     entries.length >= 1 &&
-    entries.length <= limits.runEntriesMax &&
-    bodyBytes <= limits.runBytesMax;
+    entries.length <= limits.batchEntriesMax &&
+    bodyBytes <= limits.batchBytesMax;
   if (!fits) {
     throw new RangeError(
-      `A run of ${entries.length} entries and ${bodyBytes} bytes is out of range.`,
+      `A batch of ${entries.length} entries and ${bodyBytes} bytes is out of range.`,
     );
   }
 }
@@ -133,7 +133,7 @@ function writeItem(
 ): void {
   const { writer: session, body } = item;
   writer.u8(
-    (body.kind === "hollow" ? flags.hollow : 0) |
+    (body.kind === "erased" ? flags.erased : 0) |
       (session.kind === "opens" ? flags.opens : 0) |
       (epoch === undefined ? 0 : flags.epoch),
   );
@@ -143,11 +143,11 @@ function writeItem(
     assertDistance(seq, session.distance);
     writer.varint(session.distance);
   }
-  const length = body.kind === "hollow" ? body.length : body.sealed.length;
+  const length = body.kind === "erased" ? body.length : body.encrypted.length;
   assertBodyLength(length);
   writer.varint(length);
-  if (body.kind === "hollow") writer.fixed(body.hash, hashBytes);
-  else writer.raw(body.sealed);
+  if (body.kind === "erased") writer.fixed(body.hash, hashBytes);
+  else writer.raw(body.encrypted);
 }
 
 function readItem(reader: Reader, seq: number): Item {
@@ -158,13 +158,13 @@ function readItem(reader: Reader, seq: number): Item {
     bits & flags.opens
       ? { kind: "opens", nonce: reader.raw(sessionNonceBytes) }
       : { kind: "continues", distance: readDistance(reader, seq) };
-  return { epoch, writer, body: readBody(reader, (bits & flags.hollow) !== 0) };
+  return { epoch, writer, body: readBody(reader, (bits & flags.erased) !== 0) };
 }
 
-function readBody(reader: Reader, hollow: boolean): EntryBody {
+function readBody(reader: Reader, erased: boolean): EntryBody {
   const length = reader.varint();
   if (length > limits.bodyBytesMax) throw new Malformed(`a body of ${length} bytes`, "size");
-  return hollow
-    ? { kind: "hollow", length, hash: reader.raw(hashBytes) }
-    : { kind: "sealed", sealed: reader.raw(length) };
+  return erased
+    ? { kind: "erased", length, hash: reader.raw(hashBytes) }
+    : { kind: "encrypted", encrypted: reader.raw(length) };
 }

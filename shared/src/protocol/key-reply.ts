@@ -9,7 +9,7 @@ import { decode } from "../bytes/reader.ts";
 import { Writer } from "../bytes/writer.ts";
 import { bytesOfId, idBytes, replicaId, type ReplicaId } from "../id/id.ts";
 import { signatureBytes } from "../log/entry.ts";
-import { truncationBytesMax } from "../log/truncation.ts";
+import { pruneCommandBytesMax } from "../log/prune-command.ts";
 
 export const keyReplyVersion = 8;
 export const keyReplyLabel = "skein/key-reply/1";
@@ -35,6 +35,6 @@ export const parseKeyReply = (bytes: Uint8Array): KeyReply | Malformed =>
     const version = reader.u8();
     if (version !== keyReplyVersion) throw new Malformed(`order version ${version}`, "version");
     const to = replicaId(reader.raw(idBytes.replica));
-    const rotation = reader.bytes(truncationBytesMax);
+    const rotation = reader.bytes(pruneCommandBytesMax);
     return { to, rotation, signature: reader.raw(signatureBytes) };
   });

@@ -3,7 +3,7 @@
  * format version. All peers must reject the same data, so they are not configurable.
  */
 import { blobListMax } from "../log/blob.ts";
-import { runEntriesMax } from "../log/entry.ts";
+import { batchEntriesMax } from "../log/entry.ts";
 import { operationsMax } from "../log/plain.ts";
 
 export const limits = {
@@ -14,10 +14,10 @@ export const limits = {
   /** Operations in one entry, so that no single entry stalls a frame. */
   operationsMax,
   /** The entries that one entry may depend on. With more writers, some imply the others. */
-  /** Entries in one run (a batch under one signature). A store never returns more at once. */
-  runEntriesMax,
-  /** The total size of a run's bodies. It leaves room in the frame for the item headers. */
-  runBytesMax: 196_608,
+  /** Entries in one batch under one signature. A store never returns more at once. */
+  batchEntriesMax,
+  /** The total size of a batch's bodies. It leaves room in the frame for the item headers. */
+  batchBytesMax: 196_608,
   /** A post's text. */
   postBytesMax: 16_384,
   /** Names of spaces, members, devices. */
@@ -50,7 +50,7 @@ export const limits = {
   /** Registers per replica: a few fixed ones, and a read mark for each document. */
   registersMax: 4_096,
   /** The size of an ephemeral message's encrypted body. */
-  whisperBytesMax: 16_384,
+  ephemeralBytesMax: 16_384,
   /** Blobs in one `keep` or `lacking`. */
   blobsMax: blobListMax,
   /** Pending blob requests per side of a session. Each reply can fill a frame. */

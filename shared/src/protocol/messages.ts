@@ -67,7 +67,7 @@ export type Frame =
       readonly log: number;
       readonly seq: number;
       readonly distance: number;
-      readonly sealed: Uint8Array;
+      readonly encrypted: Uint8Array;
       readonly signature: Uint8Array;
     }
   | {
@@ -119,10 +119,10 @@ export type Frame =
       readonly register: Uint8Array;
     }
   | {
-      readonly type: "whisper";
+      readonly type: "ephemeral";
       readonly space: number;
       readonly publicKey: Uint8Array;
-      readonly whisper: Uint8Array;
+      readonly ephemeral: Uint8Array;
     }
   | {
       readonly type: "hashes";
@@ -206,10 +206,10 @@ export type Frame =
     }
   | {
       /** Answered by `done`. */
-      readonly type: "truncate";
+      readonly type: "command";
       readonly space: number;
       readonly request: number;
-      readonly order: Uint8Array;
+      readonly command: Uint8Array;
     }
   | {
       /** A key rotation that the peer missed. A relay sends it before refusing the old keys. */

@@ -4,7 +4,7 @@
  * members' key grants encrypted with the previous content key. It is signed with the new admin key,
  * so only an owner can replace it.
  *
- *   version 4 ‖ suite ‖ space 16 ‖ list(access certificate 214) ‖ sealed bytes ‖ signature 64 by the admin key
+ *   version 4 ‖ suite ‖ space 16 ‖ list(access certificate 214) ‖ encrypted bytes ‖ signature 64 by the admin key
  *   of the last certificate
  */
 import { isMalformed, Malformed } from "../bytes/malformed.ts";
@@ -14,13 +14,13 @@ import { bytesOfId, idBytes, spaceTag, type SpaceTag } from "../id/id.ts";
 import { signatureBytes } from "../log/entry.ts";
 import { type Refusal, refused } from "../log/refusal.ts";
 import { readSuiteId, type SuiteId, type VerifyingSuite } from "../log/suite.ts";
-import { truncationBytesMax } from "../log/truncation.ts";
+import { pruneCommandBytesMax } from "../log/prune-command.ts";
 import { accessCertificateBytes, parseAccessCertificate } from "./access-certificate.ts";
 
 /** It continues the numbering of the other signed relay commands, which are sent the same way. */
 export const rotationVersion = 4;
 export const rotationLabel = "skein/rotation/1";
-const rotationBytesMax = truncationBytesMax;
+const rotationBytesMax = pruneCommandBytesMax;
 /** A record usually has one certificate. A device that was offline for long may need many. */
 export const rotationCertificatesMax = 127;
 
@@ -29,7 +29,7 @@ export interface RotationStatement {
   readonly space: SpaceTag;
   /** One or more certificates, oldest first. Only a reply to a key request may skip some. */
   readonly certificates: readonly Uint8Array[];
-  readonly sealed: Uint8Array;
+  readonly encrypted: Uint8Array;
 }
 
 export interface Rotation extends RotationStatement {
@@ -42,7 +42,7 @@ export const rotationStatement = (rotation: RotationStatement): Uint8Array<Array
     .u8(rotation.suite)
     .raw(bytesOfId(rotation.space))
     .list(rotation.certificates, (to, each) => to.fixed(each, accessCertificateBytes))
-    .bytes(rotation.sealed)
+    .bytes(rotation.encrypted)
     .finish();
 
 export const encodeRotation = (rotation: Rotation): Uint8Array<ArrayBuffer> =>
@@ -58,8 +58,8 @@ export const parseRotation = (bytes: Uint8Array): Rotation | Malformed =>
       each.raw(accessCertificateBytes),
     );
     if (certificates.length === 0) throw new Malformed("a change of keys without keys");
-    const sealed = reader.bytes(rotationBytesMax);
-    return { suite, space, certificates, sealed, signature: reader.raw(signatureBytes) };
+    const encrypted = reader.bytes(rotationBytesMax);
+    return { suite, space, certificates, encrypted, signature: reader.raw(signatureBytes) };
   });
 
 /**

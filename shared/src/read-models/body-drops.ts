@@ -26,7 +26,7 @@ export interface BodyDropsOptions {
   ) => Promise<{ readonly by: DropsBy; readonly secret: SigningKey } | undefined>;
   readonly clock: Clock;
   /** Resolves to false if the relay did not carry out the order. */
-  readonly send: (order: Uint8Array) => Promise<boolean>;
+  readonly send: (command: Uint8Array) => Promise<boolean>;
 }
 
 export async function signedDrop(
@@ -40,7 +40,7 @@ export async function signedDrop(
 }
 
 /** Sends all orders that are due. Resolves to false if some must be retried later. */
-export async function orderDrops(options: BodyDropsOptions): Promise<boolean> {
+export async function commandDrops(options: BodyDropsOptions): Promise<boolean> {
   const { kv, suite, space, clock, keyOf, send } = options;
   for (;;) {
     const pending = await dueRelayErasures(kv, space, clock.now(), bodyDropEntriesMax);

@@ -21,12 +21,15 @@ export async function deleteCatalogTexts(
 ): Promise<void> {
   if (documents.length === 0) return;
   const erased = new Set<DocumentId | undefined>(documents);
-  const scope = [stores.documents, stores.tails, stores.snapshots, stores.pending, stores.parked];
+  const scope = [stores.documents, stores.tails, stores.snapshots, stores.pending, stores.deferred];
   await kv.write(scope, "relaxed", async (tx) => {
     if (erased.has(firstCatalog)) await restartTail(tx, space, firstCatalog);
     // `skein/browser` parks them first.
-    for (const { key, value } of await tx.range(stores.parked, beginningWith(space, catalogFields)))
-      if (erased.has(noteOfTexts(value as KeptOperation))) tx.delete(stores.parked, key);
+    for (const { key, value } of await tx.range(
+      stores.deferred,
+      beginningWith(space, catalogFields),
+    ))
+      if (erased.has(noteOfTexts(value as KeptOperation))) tx.delete(stores.deferred, key);
     const { updates } = await documentState(tx, space, catalogFields);
     const left = updates.filter((update) => !erased.has(noteOfTexts(update)));
     if (left.length === updates.length) return;

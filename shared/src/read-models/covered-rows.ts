@@ -3,11 +3,11 @@
  * and erasure find them here. Installing a snapshot deletes these rows together with the messages.
  */
 import type { ReplicaId, SpaceTag } from "../id/id.ts";
-import type { OpenedEntry } from "../device/delivery.ts";
+import type { DecryptedEntry } from "../device/delivery.ts";
 import type { Key, Kv, Reading, Writing } from "../device/kv.ts";
 import { stores } from "../device/stores.ts";
 
-export interface CoveredEntry extends OpenedEntry {
+export interface CoveredEntry extends DecryptedEntry {
   /** The hash of the previous entry. A prune order cites it in order to keep this entry. */
   readonly previous: Uint8Array;
 }

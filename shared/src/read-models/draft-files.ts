@@ -3,7 +3,7 @@
  * with the draft text. Their chunks are in the file store (file-store.ts).
  */
 import { type AttachedFile, objectsOf } from "../chat/file.ts";
-import { nameOfObject } from "../crypto/sealed-object.ts";
+import { nameOfObject } from "../crypto/encrypted-object.ts";
 import type { BlobId, DocumentId, SpaceTag } from "../id/id.ts";
 import { beginningWith } from "../device/key.ts";
 import type { Kv } from "../device/kv.ts";

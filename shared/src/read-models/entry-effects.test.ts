@@ -17,14 +17,14 @@ it("stores message edits and attachments with their messages, and sets unknown o
     ...kinds.slice(0, 7).map(() => "amendment"),
     "file",
     ...kinds.slice(8, 14).map(() => "amendment"),
-    "parked",
+    "deferred",
   ]);
 });
 
 it("operations that name a note version are stored in full on a device, and as opaque data in snapshots", () => {
   for (const kind of [0x41, 0x42, 0x43]) {
     expect(modelOf(kind)).toBe("whole");
-    expect(manifestModelOf(kind)).toBe("parked");
+    expect(manifestModelOf(kind)).toBe("deferred");
   }
-  expect(modelOf(0x44)).toBe("parked");
+  expect(modelOf(0x44)).toBe("deferred");
 });

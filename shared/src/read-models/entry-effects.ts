@@ -19,7 +19,7 @@ export interface Effects {
   readonly files: ReadonlyMap<DocumentId, readonly PlacedFile[]>;
   readonly updates: ReadonlyMap<DocumentId, readonly TailUpdate[]>;
   readonly operations: ReadonlyMap<DocumentId, readonly KeptOperation[]>;
-  readonly parked: ReadonlyMap<DocumentId, readonly KeptOperation[]>;
+  readonly deferred: ReadonlyMap<DocumentId, readonly KeptOperation[]>;
 }
 
 export function effectsOf(
@@ -37,6 +37,6 @@ export function effectsOf(
     files: rows("file", codecs.file),
     updates: rows("tail", codecs.tail),
     operations: rows("whole", codecs.whole),
-    parked: rows("parked", codecs.parked),
+    deferred: rows("deferred", codecs.deferred),
   };
 }

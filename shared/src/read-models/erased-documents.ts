@@ -4,7 +4,7 @@ import type { DocumentId, ReplicaId, SpaceTag } from "../id/id.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
 import { amendmentStores } from "./amendment-rows.ts";
 import { deleteChunkRows } from "./chunk-rows.ts";
-import type { OpenedEntry } from "../device/delivery.ts";
+import type { DecryptedEntry } from "../device/delivery.ts";
 import { putRelayErasure } from "./expiry-queue.ts";
 import { erasureStores, eraseInSegment } from "./erasure.ts";
 import { beginningWith } from "../device/key.ts";
@@ -12,7 +12,7 @@ import type { Kv, Writing } from "../device/kv.ts";
 import { stores } from "../device/stores.ts";
 import { indexPartOf } from "./note-index-rows.ts";
 
-export type EntryPosition = Pick<OpenedEntry, "replica" | "seq" | "hash">;
+export type EntryPosition = Pick<DecryptedEntry, "replica" | "seq" | "hash">;
 
 /** Their keys start with [space, document]. */
 const documentStores = [
@@ -21,7 +21,7 @@ const documentStores = [
   stores.snapshots,
   stores.versions,
   stores.operations,
-  stores.parked,
+  stores.deferred,
   stores.channels,
   stores.messages,
   ...amendmentStores,
@@ -66,10 +66,10 @@ export async function eraseEntries(
   suite: VerifyingSuite,
   space: SpaceTag,
   entries: readonly EntryPosition[],
-  mayOrder: (log: ReplicaId) => boolean,
+  mayCommand: (log: ReplicaId) => boolean,
 ): Promise<void> {
   for (const [replica, all] of Map.groupBy(entries, (entry) => entry.replica)) {
-    if (mayOrder(replica)) await queueRelayErasure(kv, space, all);
+    if (mayCommand(replica)) await queueRelayErasure(kv, space, all);
     const hashes = new Map(all.map(({ seq, hash }) => [seq, hash]));
     for (const seq of hashes.keys()) {
       const erased = await kv.write(erasureStores, "relaxed", (tx) =>

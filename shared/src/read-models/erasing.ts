@@ -25,9 +25,9 @@ import { putAmendment, removeAmendment } from "./amendment-rows.ts";
 import { type MessageColumns, packMessages, unpackMessages } from "./columns.ts";
 import { deleteChunkRows } from "./chunk-rows.ts";
 import { deleteCovered } from "./covered-rows.ts";
-import type { OpenedEntry } from "../device/delivery.ts";
+import type { DecryptedEntry } from "../device/delivery.ts";
 import { queuedErasures } from "./erasure-queue.ts";
-import { disappears, type ExpiringOptions, openStored } from "./expiring.ts";
+import { disappears, type ExpiringOptions, decryptStored } from "./expiring.ts";
 import { putRelayErasure } from "./expiry-queue.ts";
 import { erasureStores, eraseEntryBody, undo, undoneStores } from "./erasure.ts";
 import { beginningWith, partOf } from "../device/key.ts";
@@ -48,7 +48,7 @@ export interface Erased {
   readonly facts: readonly Delivered<Amendment>[];
   readonly files: readonly PlacedFile[];
   /** The entries whose bodies are erased. */
-  readonly entries: readonly OpenedEntry[];
+  readonly entries: readonly DecryptedEntry[];
   /** What replaces the other messages in those entries. */
   readonly reposts: readonly Repost[];
 }
@@ -62,7 +62,7 @@ interface Found extends Reposted {
 
 export interface ErasingOptions extends Pick<
   ExpiringOptions,
-  "kv" | "store" | "keyring" | "mayOrder"
+  "kv" | "store" | "keyring" | "mayCommand"
 > {
   readonly authors: Authors;
   /** Removes related data that could not be found afterwards. False postpones the erasure. */
@@ -126,7 +126,7 @@ async function requeueSharedEntries(options: ErasingOptions): Promise<void> {
   if (done.length === 0) return;
   const rows: (readonly [Key, number])[] = [];
   for (const { message } of done) {
-    const [entry] = await openStored(options, message.replica, message.seq, 1).catch(
+    const [entry] = await decryptStored(options, message.replica, message.seq, 1).catch(
       (error: unknown) => {
         // A damaged entry cannot be read by anyone who gets it from here.
         if (error instanceof DamagedEntries) return [];
@@ -173,10 +173,10 @@ async function collect(
     const files = beside.files.filter(({ id, file }) =>
       ids.has(keyOfId({ ...id, index: id.index - (isFile ? 0 : file.back) })),
     );
-    const entries: OpenedEntry[] = [];
+    const entries: DecryptedEntry[] = [];
     try {
       for (const stamp of [...stamps, ...edits]) {
-        const [entry] = await openStored(options, stamp.id.replica, stamp.id.seq, 1);
+        const [entry] = await decryptStored(options, stamp.id.replica, stamp.id.seq, 1);
         if (entry?.plain?.document !== channel) continue;
         const position = keyOfId({ ...stamp.id, index: 0 });
         if (holdsOnly(entry, stamp, message)) entries.push(entry);
@@ -197,7 +197,7 @@ async function collect(
 }
 
 /** Whether the entry holds only the post, edit or file at `stamp`, and not other imported messages. */
-function holdsOnly({ plain }: OpenedEntry, stamp: Stamp, message: Stamp): boolean {
+function holdsOnly({ plain }: DecryptedEntry, stamp: Stamp, message: Stamp): boolean {
   if (plain?.lamport !== stamp.lamport || stamp.id.index >= plain.operations.length) return false;
   const isPost = stamp.lamport === message.lamport;
   return plain.operations.every((operation, index) => {
@@ -223,7 +223,7 @@ async function carryOut(
   { erased: found, needed, ...reposted }: Found,
   nowMs: number,
 ): Promise<boolean> {
-  const { kv, keyring, mayOrder, beforeErasing, onErased } = options;
+  const { kv, keyring, mayCommand, beforeErasing, onErased } = options;
   const { suite, space } = keyring;
   for (const erased of found) if (!(await beforeErasing(erased))) return false;
   // They queue the entry again.
@@ -247,7 +247,7 @@ async function carryOut(
         deleteCovered(tx, space, entry);
         // Expiry skips erased entries, so it would never remove the placeholder.
         if (plain !== undefined && disappears(entry)) await undo(tx, space, entry, plain);
-        if (mayOrder?.(replica) === true)
+        if (mayCommand?.(replica) === true)
           putRelayErasure(tx, space, { replica, seq, hash, dueMs: 0 });
       }
       await replaceRows(tx, space, erased, nowMs);

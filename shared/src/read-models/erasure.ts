@@ -1,6 +1,6 @@
 /**
  * Cancels messages that have never left this device. The entry keeps its place in the hash chain,
- * but its body is erased ("hollow") and its effects are undone. Only messages and amendments can be
+ * but its body is erased and its effects are undone. Only messages and amendments can be
  * cancelled, because CRDT documents depend on all their changes.
  *
  * Invariant: an entry is erased in the same transaction that checks that the unsent marker
@@ -22,10 +22,10 @@ import type { VerifyingSuite } from "../log/suite.ts";
 import { amendmentStores, removeAmendment } from "./amendment-rows.ts";
 import { deleteChunkRows } from "./chunk-rows.ts";
 import { packMessages, unpackMessages, type MessageColumns } from "./columns.ts";
-import type { OpenedEntry } from "../device/delivery.ts";
+import type { DecryptedEntry } from "../device/delivery.ts";
 import { beginningWith } from "../device/key.ts";
 import type { Kv, Writing } from "../device/kv.ts";
-import { segmentAfter, segmentHashes, type StoredRun } from "../device/log-segments.ts";
+import { segmentAfter, segmentHashes, type StoredBatch } from "../device/log-segments.ts";
 import { channelCounts } from "./message-rows.ts";
 import type { ChannelCounts } from "../device/snapshot/channel-format.ts";
 import { headRow, readSegmentWith } from "../device/segment-rows.ts";
@@ -64,7 +64,7 @@ const isOfMessages = (kind: number): boolean =>
  * message would return without its files. Nor does a file without a message, because a note's text
  * still refers to it. Nor do imported messages that share an entry, because all of them would go.
  */
-export function isCancellableEntry(entry: Pick<OpenedEntry, "plain">): boolean {
+export function isCancellableEntry(entry: Pick<DecryptedEntry, "plain">): boolean {
   const operations = entry.plain?.operations ?? [];
   return (
     isErasableEntry(entry) &&
@@ -83,13 +83,13 @@ export async function eraseUnsentEntries(
   kv: Kv,
   suite: VerifyingSuite,
   space: SpaceTag,
-  entries: readonly OpenedEntry[],
-): Promise<readonly OpenedEntry[]> {
+  entries: readonly DecryptedEntry[],
+): Promise<readonly DecryptedEntry[]> {
   const scope = [stores.leadership, stores.applied, ...erasureStores, ...undoneStores];
   return kv.write(scope, "strict", async (tx) => {
     const unsent = await unsentMarkerIn(tx, space);
     const applied = (await tx.get(stores.applied, space)) as AppliedState | undefined;
-    const erased: OpenedEntry[] = [];
+    const erased: DecryptedEntry[] = [];
     for (const entry of entries) {
       const { replica, seq, hash, plain } = entry;
       const isUnsent = unsent?.log === replica && seq >= unsent.from;
@@ -111,7 +111,7 @@ export async function eraseUnsentEntries(
 export async function undo(
   tx: Writing,
   space: SpaceTag,
-  { replica, seq }: Pick<OpenedEntry, "replica" | "seq">,
+  { replica, seq }: Pick<DecryptedEntry, "replica" | "seq">,
   { lamport, document, operations }: Plain,
 ): Promise<void> {
   const times = [lamport];
@@ -157,7 +157,7 @@ export async function eraseInSegment(
   if (head === undefined || seq < head.from || seq > head.to) return [];
   const read = await readSegmentWith({ tx, suite, space, replica, head }, seq);
   if ("detail" in read) return [];
-  const { begin, segment, runs } = read;
+  const { begin, segment, batches } = read;
   const signer = signerOf({ replica, ...(head.branch && { branch: head.branch }) });
   const found = new Set<number>();
   for (const [at, held] of segmentHashes(suite, space, signer, read).entries()) {
@@ -165,19 +165,19 @@ export async function eraseInSegment(
     if (hash !== undefined && equalBytes(held, hash)) found.add(begin + at);
   }
   if (found.size === 0) return [];
-  const emptied: StoredRun[] = [];
-  for (const run of runs) {
-    if (!run.entries.some((_, at) => found.has(run.first + at))) {
-      emptied.push(run);
+  const emptied: StoredBatch[] = [];
+  for (const batch of batches) {
+    if (!batch.entries.some((_, at) => found.has(batch.first + at))) {
+      emptied.push(batch);
       continue;
     }
-    const entries = run.entries.map((entry, at) =>
-      found.has(run.first + at) ? withoutBody(suite, entry) : entry,
+    const entries = batch.entries.map((entry, at) =>
+      found.has(batch.first + at) ? withoutBody(suite, entry) : entry,
     );
-    const erased = { ...run, entries };
+    const erased = { ...batch, entries };
     emptied.push(erased);
     // Erase the spare copy too, or a repair could restore the text.
-    const spare = await tx.get(stores.spares, [space, signer, run.first]);
+    const spare = await tx.get(stores.spares, [space, signer, batch.first]);
     if (spare !== undefined) putSpare(tx, suite, space, signer, erased);
   }
   const rewritten = segmentAfter(suite, segment.previous, emptied);
@@ -187,9 +187,9 @@ export async function eraseInSegment(
 
 function withoutBody(suite: VerifyingSuite, entry: Entry): Entry {
   const { body } = entry;
-  if (body.kind === "hollow") return entry;
-  const hash = suite.hash(labels.body, body.sealed);
-  return { ...entry, body: { kind: "hollow", hash, length: body.sealed.length } };
+  if (body.kind === "erased") return entry;
+  const hash = suite.hash(labels.body, body.encrypted);
+  return { ...entry, body: { kind: "erased", hash, length: body.encrypted.length } };
 }
 
 async function removeMessage(

@@ -13,7 +13,7 @@ import type { ReplicaId } from "../id/id.ts";
 import { DamagedEntries } from "../log/damage.ts";
 import { clockKind } from "../log/plain.ts";
 import { deleteCovered, readCovered } from "./covered-rows.ts";
-import type { OpenedEntry } from "../device/delivery.ts";
+import type { DecryptedEntry } from "../device/delivery.ts";
 import type { DueEntry } from "./expiry-rows.ts";
 import { dueEntries, deleteExpiry, putRelayErasure, postponeExpiry } from "./expiry-queue.ts";
 import {
@@ -25,7 +25,7 @@ import {
   undoneStores,
 } from "./erasure.ts";
 import type { Kv } from "../device/kv.ts";
-import { openHeld } from "../device/open-held.ts";
+import { decryptHeld } from "../device/decrypt-held.ts";
 import type { DeviceStore } from "../device/store.ts";
 import { stores } from "../device/stores.ts";
 
@@ -37,20 +37,20 @@ export interface ExpiringOptions {
    * Deletes related data before the entries are erased, because the tab may crash in between.
    * Resolve to false to postpone the erasure.
    */
-  readonly beforeGoing?: (entries: readonly OpenedEntry[]) => Promise<boolean>;
+  readonly beforeGoing?: (entries: readonly DecryptedEntry[]) => Promise<boolean>;
   /** Can delay erasure past `dueMs`, because other devices may not have the entry yet. */
   readonly goesAtMs?: (log: ReplicaId, seq: number, dueMs: number) => number;
   /** Whether this device may order a relay to erase entries of that log. The default is no. */
-  readonly mayOrder?: (log: ReplicaId) => boolean;
+  readonly mayCommand?: (log: ReplicaId) => boolean;
 }
 
 /** Entries erased per transaction. Small batches let views update and other tabs write. */
 const batchSize = 64;
 /** The read-ahead for one entry, because the following entries are usually due too. */
-const runBytes = 16_384;
+const batchBytes = 16_384;
 
 export interface Expired {
-  readonly entries: readonly OpenedEntry[];
+  readonly entries: readonly DecryptedEntry[];
   /** More entries may be due. */
   readonly isMore: boolean;
 }
@@ -67,23 +67,23 @@ export const declaredExpiryMs = ({ operations }: Content): number =>
 
 /** Erases a batch of due entries, oldest first. Corrupted entries wait until they are repaired. */
 export async function expire(options: ExpiringOptions, nowMs: number): Promise<Expired> {
-  const { kv, keyring, beforeGoing, mayOrder } = options;
+  const { kv, keyring, beforeGoing, mayCommand } = options;
   const { suite, space } = keyring;
   const due = await kv.read([stores.expiries], (tx) => dueEntries(tx, space, nowMs, dueMax));
-  const found = new Map<DueEntry, OpenedEntry | undefined>();
-  const read = new Map<ReplicaId, readonly OpenedEntry[]>();
+  const found = new Map<DueEntry, DecryptedEntry | undefined>();
+  const read = new Map<ReplicaId, readonly DecryptedEntry[]>();
   for (const each of due) {
     if (found.size === batchSize) break;
     const { replica, seq } = each;
-    const isWanted = (entry: OpenedEntry) => entry.seq === seq;
+    const isWanted = (entry: DecryptedEntry) => entry.seq === seq;
     if (read.get(replica)?.some(isWanted) !== true) {
-      const opened = await openUnlessCorrupted(options, replica, seq);
+      const opened = await decryptUnlessCorrupted(options, replica, seq);
       if (opened === "damaged") continue;
       read.set(replica, opened);
     }
     found.set(each, read.get(replica)?.find(isWanted));
   }
-  const expiring: OpenedEntry[] = [];
+  const expiring: DecryptedEntry[] = [];
   const postponed = new Map<DueEntry, number>();
   for (const [each, entry] of found) {
     if (entry?.plain === undefined || !disappears(entry)) continue;
@@ -97,7 +97,7 @@ export async function expire(options: ExpiringOptions, nowMs: number): Promise<E
     [stores.expiries, ...erasureStores, ...undoneStores],
     "relaxed",
     async (tx) => {
-      const erased: OpenedEntry[] = [];
+      const erased: DecryptedEntry[] = [];
       for (const [each, entry] of found) {
         const untilMs = postponed.get(each);
         if (untilMs !== undefined) {
@@ -109,7 +109,7 @@ export async function expire(options: ExpiringOptions, nowMs: number): Promise<E
         await eraseEntryBody(tx, suite, space, entry.replica, entry.seq, entry.hash);
         deleteCovered(tx, space, entry);
         await undo(tx, space, entry, entry.plain);
-        if (mayOrder?.(entry.replica) === true) {
+        if (mayCommand?.(entry.replica) === true) {
           const { replica, seq, hash } = entry;
           putRelayErasure(tx, space, { replica, seq, hash, dueMs: declaredExpiryMs(entry.plain) });
         }
@@ -128,19 +128,19 @@ export async function expire(options: ExpiringOptions, nowMs: number): Promise<E
 export async function unexpiredEntries(
   options: ExpiringOptions,
   isWithin: (replica: ReplicaId, seq: number) => boolean,
-  isRelevant: (entry: OpenedEntry) => boolean = () => true,
-): Promise<readonly OpenedEntry[]> {
+  isRelevant: (entry: DecryptedEntry) => boolean = () => true,
+): Promise<readonly DecryptedEntry[]> {
   const { space } = options.keyring;
   const all = await options.kv.read([stores.expiries], (tx) =>
     dueEntries(tx, space, Number.MAX_SAFE_INTEGER - 1),
   );
   const within = all.filter(({ replica, seq }) => isWithin(replica, seq));
-  const found: OpenedEntry[] = [];
+  const found: DecryptedEntry[] = [];
   for (const [replica, rows] of Map.groupBy(within, (each) => each.replica)) {
     let readTo = 0;
     const seqs = new Set(rows.map(({ seq }) => seq).toSorted((a, b) => a - b));
     for (const seq of seqs) {
-      const opened = seq > readTo ? await openUnlessCorrupted(options, replica, seq) : [];
+      const opened = seq > readTo ? await decryptUnlessCorrupted(options, replica, seq) : [];
       if (opened === "damaged") continue;
       readTo = opened.at(-1)?.seq ?? readTo;
       found.push(
@@ -155,25 +155,25 @@ export async function unexpiredEntries(
 const dueMax = 16 * batchSize;
 
 /** Reads and decrypts stored entries, including disappearing ones pruned from the log. */
-export async function openStored(
+export async function decryptStored(
   options: Pick<ExpiringOptions, "kv" | "store" | "keyring">,
   replica: ReplicaId,
   seq: number,
   bytesMax: number,
-): Promise<readonly OpenedEntry[]> {
-  const held = await openHeld(options, replica, seq, bytesMax);
+): Promise<readonly DecryptedEntry[]> {
+  const held = await decryptHeld(options, replica, seq, bytesMax);
   if (held.length > 0) return held;
   const covered = await readCovered(options.kv, options.keyring.space, { replica, seq });
   return covered === undefined ? [] : [covered];
 }
 
-async function openUnlessCorrupted(
+async function decryptUnlessCorrupted(
   options: ExpiringOptions,
   replica: ReplicaId,
   seq: number,
-): Promise<readonly OpenedEntry[] | "damaged"> {
+): Promise<readonly DecryptedEntry[] | "damaged"> {
   try {
-    return await openStored(options, replica, seq, runBytes);
+    return await decryptStored(options, replica, seq, batchBytes);
   } catch (error) {
     if (error instanceof DamagedEntries) return "damaged";
     throw error;

@@ -25,7 +25,7 @@ export const codecs = {
   file: fileFrom,
   tail: updateFrom,
   whole: kept,
-  parked: kept,
+  deferred: kept,
 } as const;
 
 const table: readonly { readonly kinds: readonly number[]; readonly model: Model }[] = [

@@ -30,7 +30,7 @@ const chatModels: ReadonlySet<string> = new Set(["channel", "amendment", "file"]
 
 export const chatProjection: Projection = {
   stores: [...chatStores, stores.words, stores.expiries],
-  placementOf: (kind) => (chatModels.has(modelOf(kind)) ? "projected" : "parked"),
+  placementOf: (kind) => (chatModels.has(modelOf(kind)) ? "projected" : "deferred"),
   apply: place,
   restoreCounts: (tx, space, channel, counts) => tx.put(stores.channels, [space, channel], counts),
   async restoreMessages(tx, space, channel, messages, appliedAtMs) {
@@ -43,14 +43,14 @@ export const chatProjection: Projection = {
 
 export const catalogProjection: Projection = {
   stores: [],
-  placementOf: (kind) => (modelOf(kind) === "fields" ? "projected" : "parked"),
+  placementOf: (kind) => (modelOf(kind) === "fields" ? "projected" : "deferred"),
   apply: appendItemFields,
 };
 
 /** Named and moved versions are stored as they are. */
 export const historyProjection: Projection = {
   stores: [],
-  placementOf: (kind) => (modelOf(kind) === "whole" ? "whole" : "parked"),
+  placementOf: (kind) => (modelOf(kind) === "whole" ? "whole" : "deferred"),
   apply: () => [],
 };
 
@@ -63,7 +63,8 @@ export const appProjection: Projection = combineProjections([
 /** The projection of an app version that knows fewer kinds. */
 export const projectionOf = (known: ModelOf): Projection => ({
   ...appProjection,
-  placementOf: (kind) => (known(kind) === "parked" ? "parked" : appProjection.placementOf(kind)),
+  placementOf: (kind) =>
+    known(kind) === "deferred" ? "deferred" : appProjection.placementOf(kind),
 });
 
 /** The stores that `project` changes. */

@@ -146,7 +146,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         const broken: Operation = { kind: 0x30, payload: filled(3, 0xff) };
         await device.apply(new TestSpace().write(ana, documents.channel, [broken]));
         expect(await device.models.channel(space, documents.channel)).toBeUndefined();
-        expect(await device.models.documents.parked(space)).toEqual([]);
+        expect(await device.models.documents.deferred(space)).toEqual([]);
       });
 
       test("is read page by page in both directions, and message by message", async () => {
@@ -663,7 +663,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
       expect(await models.amendments(space, channel, at, at)).toEqual([
         { id, lamport: at, op: answer },
       ]);
-      expect(await models.documents.parked(space)).toEqual([]);
+      expect(await models.documents.deferred(space)).toEqual([]);
       expect(await models.channel(space, channel)).toMatchObject({ count: 4 });
     });
 
@@ -708,16 +708,16 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
           told.write(ana, documents.channel, [{ kind, payload: utf8(`kind ${kind}`) }]);
         }
         await device.apply(...told.entries);
-        const parked = await device.models.documents.parked(space);
-        expect(parked.map(({ kind, document }) => [kind, document])).toEqual(
+        const deferred = await device.models.documents.deferred(space);
+        expect(deferred.map(({ kind, document }) => [kind, document])).toEqual(
           [0x3f, 0x4f, 0x0f, 0x99, 70_000].map((kind) => [kind, documents.channel]),
         );
-        expect(parked[0]?.payload).toEqual(utf8("kind 63"));
+        expect(deferred[0]?.payload).toEqual(utf8("kind 63"));
         expect(await device.models.channel(space, documents.channel)).toBeUndefined();
-        const [, ...others] = parked;
+        const [, ...others] = deferred;
         expect(others).toHaveLength(4);
-        expect(await device.store.replayParked(space, device.epoch)).toBe("applied");
-        expect(await device.models.documents.parked(space)).toEqual(parked);
+        expect(await device.store.replayDeferred(space, device.epoch)).toBe("applied");
+        expect(await device.models.documents.deferred(space)).toEqual(deferred);
       });
 
       test("are applied by a version that knows them, as if they had never been deferred", async () => {
@@ -732,10 +732,12 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         entries.push(told.write(ana, documents.note, [unknown]));
         // Their log, which provides the nonces of the writer sessions.
         const log = new TestLog(ana);
-        const [first] = log.run(1).entries;
-        if (first === undefined) throw new Error("a run of one entry has one");
+        const [first] = log.batch(1).entries;
+        if (first === undefined) throw new Error("a batch of one entry has one");
         const opens = { ...first, writer: { kind: "opens" as const, nonce: nonceOf(ana) } };
-        await new DeviceLog(device.kv, testSuite).append(space, [new TestLog(ana).runOf([opens])]);
+        await new DeviceLog(device.kv, testSuite).append(space, [
+          new TestLog(ana).batchOf([opens]),
+        ]);
         // The state that a version which knew none of these kinds would have left.
         await device.apply(
           ...entries.map((entry) => ({
@@ -747,17 +749,17 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
             ),
           })),
         );
-        await device.kv.write([stores.parked], "strict", async (tx) => {
-          for (const { key, value } of await tx.range(stores.parked, all)) {
+        await device.kv.write([stores.deferred], "strict", async (tx) => {
+          for (const { key, value } of await tx.range(stores.deferred, all)) {
             const row = value as KeptOperation;
-            tx.put(stores.parked, key, { ...row, kind: row.kind - 0x1_0000 });
+            tx.put(stores.deferred, key, { ...row, kind: row.kind - 0x1_0000 });
           }
         });
-        expect(await device.models.documents.parked(space)).toHaveLength(5);
+        expect(await device.models.documents.deferred(space)).toHaveLength(5);
 
-        expect(await device.store.replayParked(space, device.epoch)).toBe("applied");
-        const parked = await device.models.documents.parked(space);
-        expect(parked.map(({ kind }) => kind)).toEqual([0x99]);
+        expect(await device.store.replayDeferred(space, device.epoch)).toBe("applied");
+        const deferred = await device.models.documents.deferred(space);
+        expect(deferred.map(({ kind }) => kind)).toEqual([0x99]);
         const knowing = await leader();
         await knowing.apply(...entries);
         for (const document of Object.values(documents)) {
@@ -773,7 +775,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
           );
           expect(now).toEqual(asIf);
         }
-        expect(await device.store.replayParked(space, device.epoch)).toBe("applied");
+        expect(await device.store.replayDeferred(space, device.epoch)).toBe("applied");
         expect(await allMessages(device.models, documents.channel)).toHaveLength(2);
       });
     });

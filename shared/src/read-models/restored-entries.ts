@@ -20,11 +20,11 @@ export async function restoreEntries(
   replica: ReplicaId,
   bodies: readonly SuppliedBody[],
 ): Promise<boolean> {
-  const remaining = new Map(bodies.map(({ seq, sealed }) => [seq, sealed]));
+  const remaining = new Map(bodies.map(({ seq, encrypted }) => [seq, encrypted]));
   const restore = (entry: Entry, seq: number): Entry => {
-    const sealed = remaining.get(seq);
-    const fits = sealed !== undefined && restores(suite, sealed, entry.body);
-    return fits ? { ...entry, body: { kind: "sealed", sealed } } : entry;
+    const encrypted = remaining.get(seq);
+    const fits = encrypted !== undefined && restores(suite, encrypted, entry.body);
+    return fits ? { ...entry, body: { kind: "encrypted", encrypted } } : entry;
   };
   for (const seq of remaining.keys()) {
     const written = await kv.write([stores.heads, stores.segments], "relaxed", async (tx) => {
@@ -32,14 +32,14 @@ export async function restoreEntries(
       if (head === undefined || seq < head.from || seq > head.to) return undefined;
       const read = await readSegmentWith({ tx, suite, space, replica, head }, seq);
       if ("detail" in read) return undefined;
-      const runs = read.runs.map((run) => ({
-        ...run,
-        entries: run.entries.map((entry, at) => restore(entry, run.first + at)),
+      const batches = read.batches.map((batch) => ({
+        ...batch,
+        entries: batch.entries.map((entry, at) => restore(entry, batch.first + at)),
       }));
-      if (runs.some((run) => bodyBytes(run) > limits.runBytesMax)) return undefined;
-      const segment = segmentAfter(suite, read.segment.previous, runs);
+      if (batches.some((batch) => bodyBytes(batch) > limits.batchBytesMax)) return undefined;
+      const segment = segmentAfter(suite, read.segment.previous, batches);
       tx.put(stores.segments, [space, replica, read.begin], segment);
-      return runs.flatMap(({ first, entries }) => entries.map((_, at) => first + at));
+      return batches.flatMap(({ first, entries }) => entries.map((_, at) => first + at));
     });
     if (written === undefined) return false;
     for (const each of written) remaining.delete(each);

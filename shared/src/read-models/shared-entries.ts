@@ -12,7 +12,7 @@ import { keyOfId, type Stamp } from "../crdt/crdt.ts";
 import { type Authors, distanceToPost, signedId } from "../crdt/op/amendment.ts";
 import { missingMessages, type Repost, stampsOf } from "../crdt/op/erasure.ts";
 import { orderKey } from "../crdt/order-key.ts";
-import type { OpenedEntry } from "../device/delivery.ts";
+import type { DecryptedEntry } from "../device/delivery.ts";
 import type { Writing } from "../device/kv.ts";
 import type { DocumentId, SpaceTag } from "../id/id.ts";
 import { clockKind } from "../log/plain.ts";
@@ -25,7 +25,7 @@ import { invalidateSearchIndex } from "./search-index-rows.ts";
  */
 export function neededReposts(
   authors: Authors,
-  { replica, seq, plain }: OpenedEntry,
+  { replica, seq, plain }: DecryptedEntry,
   erased: readonly Stamp[],
   reposts: readonly Repost[],
 ): Repost["op"][] | undefined {

@@ -9,7 +9,7 @@ import { isMalformed, Malformed } from "../bytes/malformed.ts";
 import { decode, type Reader } from "../bytes/reader.ts";
 import { Writer } from "../bytes/writer.ts";
 import type { VersionVector } from "../clock/version-vector.ts";
-import { type ObjectRef, readObjectRef, writeObjectRef } from "../crypto/sealed-object.ts";
+import { type ObjectRef, readObjectRef, writeObjectRef } from "../crypto/encrypted-object.ts";
 import {
   bytesOfId,
   documentId,

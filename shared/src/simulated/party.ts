@@ -5,7 +5,7 @@
  */
 import type { VersionVector } from "../clock/version-vector.ts";
 import { Keyring } from "../crypto/keyring.ts";
-import type { EntrySealer } from "../crypto/seal.ts";
+import type { EntryEncryptor } from "../crypto/entry-cipher.ts";
 import type { SigningKey, SigningPair, Suite } from "../crypto/suite.ts";
 import type { ModelOf } from "../read-models/operation-kinds.ts";
 import { appStore } from "../read-models/device-store.ts";
@@ -89,10 +89,10 @@ export class Tab implements ReplicaHost {
   readonly writer: Writer;
   readonly keyring: Keyring;
   readonly board: RegisterValues;
-  readonly sealer: EntrySealer;
+  readonly encryptor: EntryEncryptor;
   replica: Replica | undefined;
   /** Publishes the values kept outside the log ("registers") while this tab is the leader. */
-  desk: OwnRegisterStore | undefined;
+  registerStore: OwnRegisterStore | undefined;
   /** The last own seq that each peer has reported as stored. */
   readonly storedBy = new Map<Session, number>();
   readonly applied: ReadyEntry[] = [];
@@ -116,10 +116,10 @@ export class Tab implements ReplicaHost {
   onChange: () => void = () => {};
   /** Called when that replica's register values may have changed. */
   onBoard: (replica: ReplicaId) => void = () => {};
-  onWhispered: (publicKey: Uint8Array, whisper: Uint8Array, from: Session) => Promise<void> =
+  onEphemeralSent: (publicKey: Uint8Array, ephemeral: Uint8Array, from: Session) => Promise<void> =
     async () => {};
-  /** Signs and sends an order to truncate. */
-  onOrder: SnapshotMaintenanceHost["order"] = async () => false;
+  /** Signs and sends a command to prune. */
+  onPruneCommand: SnapshotMaintenanceHost["command"] = async () => false;
   onListing: (session: Session, listed: Listed) => void = () => {};
   /** The blob store that serves peers' requests. */
   shelf: BlobShelf = noShelf;
@@ -137,7 +137,7 @@ export class Tab implements ReplicaHost {
     this.replicaId = replicaIdOf(suite, pair.publicKey);
     this.keyring = new Keyring(suite, space.tag, space.contentKey);
     this.board = new RegisterValues(this.keyring);
-    this.sealer = {
+    this.encryptor = {
       keyring: this.keyring,
       space: space.tag,
       replica: this.replicaId,
@@ -146,7 +146,7 @@ export class Tab implements ReplicaHost {
     };
     this.writer = new Writer({
       env,
-      sealer: this.sealer,
+      encryptor: this.encryptor,
       store: this.store,
       lock,
       leading: () => this.replica?.applier.commits,
@@ -168,9 +168,9 @@ export class Tab implements ReplicaHost {
     const generation = ++this.#generation;
     const leaderEpoch = await this.store.takeLeadership();
     this.leaderEpoch = leaderEpoch;
-    await this.store.replayParked(space.tag, leaderEpoch);
+    await this.store.replayDeferred(space.tag, leaderEpoch);
     const base = await readReplicaBase(this.store, space.tag, this.replicaId);
-    const desk = new OwnRegisterStore(env, this.sealer, pace);
+    const registerStore = new OwnRegisterStore(env, this.encryptor, pace);
     await this.board.know(topics);
     for (const topic of topics) {
       const name = await this.keyring.registerName(topicName(topic));
@@ -178,10 +178,10 @@ export class Tab implements ReplicaHost {
       const own = base.registers.find(
         (register) => register.replica === this.replicaId && register.name === name,
       );
-      if (own !== undefined) await desk.readBack(topic, own);
+      if (own !== undefined) await registerStore.readBack(topic, own);
     }
     for (const register of base.registers.filter(isAddressed)) {
-      if (register.replica === this.replicaId) await desk.takeBack(register);
+      if (register.replica === this.replicaId) await registerStore.takeBack(register);
     }
     for (const register of base.registers) await this.board.take(register);
     if (snapshots !== undefined)
@@ -196,7 +196,7 @@ export class Tab implements ReplicaHost {
         leaderEpoch,
         keyring: this.keyring,
         gate: gate ?? openGate,
-        registers: desk,
+        registers: registerStore,
         shelf: this.shelf,
         host: this,
         onBug,
@@ -209,17 +209,17 @@ export class Tab implements ReplicaHost {
     }
     this.deposed = false;
     this.#vector = base.applied.vector;
-    this.desk = desk;
+    this.registerStore = registerStore;
     this.replica = replica;
     if (snapshots !== undefined)
-      await this.#keepSnapshots(snapshots, replica, desk, base.isPartial);
+      await this.#keepSnapshots(snapshots, replica, registerStore, base.isPartial);
     return replica;
   }
 
   async #keepSnapshots(
     { policy, engines, isOwner, memberOf, ownStoredTo, cutLimits }: SnapshotOptions,
     replica: Replica,
-    desk: OwnRegisterStore,
+    registerStore: OwnRegisterStore,
     isPartial: boolean,
   ): Promise<void> {
     const { env, kv, space, gate, onBug } = this.#options;
@@ -234,7 +234,7 @@ export class Tab implements ReplicaHost {
       models: new DocumentReads(kv),
       shelf: new SnapshotStore(kv, space.tag),
       board: this.board,
-      desk,
+      registerStore,
       noticeName: await this.keyring.registerName(topicName({ kind: "snapshot" })),
       replica,
       isPartial,
@@ -248,7 +248,7 @@ export class Tab implements ReplicaHost {
         memberOf: memberOf ?? ((replica) => replica as string as MemberId),
         onOwnAtStake: () => this.forks.push(this.replicaId),
         engines,
-        order: (number, snapshot, rows) => this.onOrder(number, snapshot, rows),
+        command: (number, snapshot, rows) => this.onPruneCommand(number, snapshot, rows),
         onArrived: (author, witnesses) => this.arrivals.push({ author, witnesses }),
         onComing: () => this.onChange(),
         onFilled: () => {},
@@ -288,7 +288,7 @@ export class Tab implements ReplicaHost {
     this.keeper = undefined;
     this.replica?.close();
     this.replica = undefined;
-    this.desk = undefined;
+    this.registerStore = undefined;
   }
 
   // ReplicaHost
@@ -306,7 +306,7 @@ export class Tab implements ReplicaHost {
     this.onChange();
   }
   onRegister(register: StoredRegister): void {
-    const { desk } = this;
+    const { registerStore } = this;
     const topic = register.replica === this.replicaId ? this.#topics.get(register.name) : undefined;
     this.board
       .take(register)
@@ -314,16 +314,16 @@ export class Tab implements ReplicaHost {
         this.onBoard(register.replica);
         this.keeper?.onNotice();
         // An own register may predate a restore, so merge its value and version number.
-        if (topic !== undefined) await desk?.readBack(topic, register);
+        if (topic !== undefined) await registerStore?.readBack(topic, register);
         if (register.replica === this.replicaId && isAddressed(register)) {
-          await desk?.takeBack(register);
+          await registerStore?.takeBack(register);
           this.onChange();
         }
       })
       .catch(this.#options.onBug);
   }
-  onWhisper(session: Session, publicKey: Uint8Array, whisper: Uint8Array): void {
-    this.onWhispered(publicKey, whisper, session).catch(this.#options.onBug);
+  onEphemeral(session: Session, publicKey: Uint8Array, ephemeral: Uint8Array): void {
+    this.onEphemeralSent(publicKey, ephemeral, session).catch(this.#options.onBug);
   }
   onOwnStored(session: Session, seq: number): void {
     this.storedBy.set(session, seq);
@@ -356,7 +356,7 @@ export class Tab implements ReplicaHost {
     this.keeper?.close();
     this.keeper = undefined;
     this.replica = undefined;
-    this.desk = undefined;
+    this.registerStore = undefined;
     this.onFenced();
   }
 }

@@ -11,14 +11,14 @@ import type { Random } from "../env.ts";
 import type {
   AgreementKey,
   AgreementPair,
-  SealingKey,
+  EncryptionKey,
   SigningKey,
   SigningPair,
   Suite,
 } from "../crypto/suite.ts";
 import { getOrInsert } from "../bytes/maps.ts";
 
-/** Thrown by `seal`: an invariant of the simulation is broken. */
+/** Thrown by `encrypt`: an invariant of the simulation is broken. */
 export class NonceReused extends Error {
   override readonly name = "NonceReused";
 }
@@ -87,27 +87,27 @@ export function toySuite(random: Random, ledger = new NonceLedger()): Suite {
       const bytes = derive(secret, label, context);
       absorb(prime2, [bytes]);
       const key: ToyKey = { bytes, cover: lane0, nonces: ledger.of(bytes) };
-      return Promise.resolve(key as unknown as SealingKey);
+      return Promise.resolve(key as unknown as EncryptionKey);
     },
     deriveBytes: (secret, label, context) => Promise.resolve(derive(secret, label, context)),
 
-    seal(handle, nonce, plain, aad) {
+    encrypt(handle, nonce, plain, aad) {
       const key = handle as unknown as ToyKey;
-      const sealed = new Uint8Array(plain.length + tagBytes);
-      absorbSealed(key.bytes, nonce, plain, aad);
+      const encrypted = new Uint8Array(plain.length + tagBytes);
+      absorbEncrypted(key.bytes, nonce, plain, aad);
       assertFresh(key.nonces, nonce, fingerprint());
-      squeezeInto(sealed, plain.length);
-      cover(key, nonce, plain, plain.length, sealed);
-      return Promise.resolve(sealed);
+      squeezeInto(encrypted, plain.length);
+      cover(key, nonce, plain, plain.length, encrypted);
+      return Promise.resolve(encrypted);
     },
-    open(handle, nonce, sealed, aad) {
+    decrypt(handle, nonce, encrypted, aad) {
       const key = handle as unknown as ToyKey;
-      const length = sealed.length - tagBytes;
+      const length = encrypted.length - tagBytes;
       if (length < 0) return nothing;
       const plain = new Uint8Array(length);
-      cover(key, nonce, sealed, length, plain);
-      absorbSealed(key.bytes, nonce, plain, aad);
-      return squeezesTo(sealed, length) ? Promise.resolve(plain) : nothing;
+      cover(key, nonce, encrypted, length, plain);
+      absorbEncrypted(key.bytes, nonce, plain, aad);
+      return squeezesTo(encrypted, length) ? Promise.resolve(plain) : nothing;
     },
   };
 }
@@ -127,7 +127,7 @@ function derive(secret: Uint8Array, label: string, context: Uint8Array): Uint8Ar
 }
 
 /** The tag depends on everything, and on where one part ends and the next begins. */
-function absorbSealed(
+function absorbEncrypted(
   key: Uint8Array,
   nonce: Uint8Array,
   plain: Uint8Array,
@@ -137,12 +137,12 @@ function absorbSealed(
 }
 
 /** Encrypting the same input again is a harmless retry. A different input throws. */
-function assertFresh(nonces: Map<NonceName, number>, nonce: Uint8Array, sealed: number): void {
+function assertFresh(nonces: Map<NonceName, number>, nonce: Uint8Array, encrypted: number): void {
   const name = nameOf(nonce);
   const before = nonces.get(name);
-  if (before === undefined) nonces.set(name, sealed);
-  else if (before !== sealed) {
-    throw new NonceReused(`two different things were sealed under nonce ${toHex(nonce)}`);
+  if (before === undefined) nonces.set(name, encrypted);
+  else if (before !== encrypted) {
+    throw new NonceReused(`two different things were encrypted under nonce ${toHex(nonce)}`);
   }
 }
 

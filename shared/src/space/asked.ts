@@ -30,8 +30,8 @@ export interface Asked {
   readonly seed: Uint8Array;
   readonly token: InviteToken;
   readonly relay: string;
-  readonly anteroom: Uint8Array;
-  readonly desk: Uint8Array;
+  readonly lobby: Uint8Array;
+  readonly requestKey: Uint8Array;
   readonly role: Role;
   readonly spaceName: string;
   readonly inviterName: string;
@@ -56,8 +56,8 @@ export const encodeAsked = (asked: Asked): Uint8Array<ArrayBuffer> =>
     .fixed(asked.token.code, inviteCodeBytes)
     .fixed(asked.token.secret, inviteSecretBytes)
     .text(asked.relay)
-    .fixed(asked.anteroom, seedBytes)
-    .fixed(asked.desk, publicKeyBytes)
+    .fixed(asked.lobby, seedBytes)
+    .fixed(asked.requestKey, publicKeyBytes)
     .u8(numberOfRole[asked.role])
     .text(asked.spaceName)
     .text(asked.inviterName)
@@ -79,8 +79,8 @@ export const decodeAsked = (bytes: Uint8Array): Asked | Malformed =>
         secret: reader.raw(inviteSecretBytes).slice(),
       },
       relay: reader.text(addressBytesMax),
-      anteroom: reader.raw(seedBytes).slice(),
-      desk: reader.raw(publicKeyBytes).slice(),
+      lobby: reader.raw(seedBytes).slice(),
+      requestKey: reader.raw(publicKeyBytes).slice(),
       role: readRole(reader),
       spaceName: reader.text(limits.nameBytesMax),
       inviterName: reader.text(limits.nameBytesMax),

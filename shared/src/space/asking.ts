@@ -1,6 +1,6 @@
 /**
  * Encrypts join requests and their replies, for invite links that need approval (docs/protocol.md
- * section 10.4). Such a link contains no key of the space. It opens an *anteroom*, a separate space
+ * section 10.4). Such a link contains no key of the space. It opens a *lobby*, a separate space
  * with only registers (signed values, one per device and name). The requester leaves a request
  * there that only members can read, and an owner leaves the reply. So the two need not be online
  * together, and relays see only a space with some registers.
@@ -11,7 +11,7 @@ import { decode } from "../bytes/reader.ts";
 import { Writer } from "../bytes/writer.ts";
 import { seedBytes } from "../crypto/access-keys.ts";
 import { type Introduction, introductionBytes, verifyIntroduction } from "../crypto/identity.ts";
-import { openWithKey, sealToKey } from "../crypto/sealing-to-key.ts";
+import { decryptWithKey, encryptToKey } from "../crypto/encrypt-to-key.ts";
 import type { AgreementPair, Suite } from "../crypto/suite.ts";
 import type { Random } from "../env.ts";
 import { bytesOfId, type ReplicaId, type SpaceTag } from "../id/id.ts";
@@ -24,7 +24,7 @@ import type { InviteId } from "./membership-operation.ts";
 import { type NewSpace, spaceOfSecret } from "./new-space.ts";
 
 const labels = {
-  anteroom: "skein/anteroom/1",
+  lobby: "skein/anteroom/1",
   answer: "skein/asking-answer/1",
   answerSecret: "skein/asking-answer-secret/1",
 } as const;
@@ -38,35 +38,37 @@ const format = 1;
 const nonceBytes = 12;
 const nothing = new Uint8Array(0);
 
-export const anteroomOf = (suite: Suite, secret: Uint8Array): Promise<NewSpace> =>
-  spaceOfSecret(suite, secret, labels.anteroom);
+export const lobbyOf = (suite: Suite, secret: Uint8Array): Promise<NewSpace> =>
+  spaceOfSecret(suite, secret, labels.lobby);
 
-// A "desk" holds the members' secrets for a link, and is stored as a setting of their space.
+// The members' secrets for a link are stored as a setting of their space.
 
-export interface Desk {
-  /** The secret from which the anteroom is derived. */
+export interface LobbyKeys {
+  /** The secret from which the lobby is derived. */
   readonly secret: Uint8Array;
   /** The seed of the X25519 pair that decrypts requests. */
   readonly agreementSeed: Uint8Array;
 }
 
-const deskPrefix = "asking/";
+const lobbySettingPrefix = "asking/";
 
-export const deskKey = (invite: InviteId): string => deskPrefix + invite;
+export const lobbySetting = (invite: InviteId): string => lobbySettingPrefix + invite;
 
 /** Returns undefined if the setting's key is not that of a link. */
-export const inviteOfDesk = (key: string): InviteId | undefined =>
-  /^asking\/[0-9a-f]{64}$/.test(key) ? (key.slice(deskPrefix.length) as InviteId) : undefined;
+export const inviteOfLobbySetting = (key: string): InviteId | undefined =>
+  /^asking\/[0-9a-f]{64}$/.test(key)
+    ? (key.slice(lobbySettingPrefix.length) as InviteId)
+    : undefined;
 
-export const newDesk = (random: Random): Desk => ({
+export const newLobbyKeys = (random: Random): LobbyKeys => ({
   secret: random.bytes(seedBytes),
   agreementSeed: random.bytes(seedBytes),
 });
 
-export const encodeDesk = ({ secret, agreementSeed }: Desk): Uint8Array<ArrayBuffer> =>
+export const encodeLobbyKeys = ({ secret, agreementSeed }: LobbyKeys): Uint8Array<ArrayBuffer> =>
   new Writer().u8(format).fixed(secret, seedBytes).fixed(agreementSeed, seedBytes).finish();
 
-export const decodeDesk = (bytes: Uint8Array): Desk | Malformed =>
+export const decodeLobbyKeys = (bytes: Uint8Array): LobbyKeys | Malformed =>
   decode(bytes, (reader) => {
     if (reader.u8() !== format)
       throw new Malformed("The approval link's format is unsupported.", "version");
@@ -76,8 +78,8 @@ export const decodeDesk = (bytes: Uint8Array): Desk | Malformed =>
 // Requests
 
 export interface AskingPlace {
-  readonly anteroom: SpaceTag;
-  /** The requester's replica in the anteroom. */
+  readonly lobby: SpaceTag;
+  /** The requester's replica in the lobby. */
   readonly asker: ReplicaId;
 }
 
@@ -91,10 +93,10 @@ export interface Request {
 
 const requestBytesMax = 1_024;
 
-/** Encrypts a request for the public key `desk`. Returns undefined if that key is invalid. */
-export async function sealRequest(
+/** Encrypts a request for the public key `requestKey`. Returns undefined if that key is invalid. */
+export async function encryptRequest(
   suite: Suite,
-  desk: Uint8Array,
+  requestKey: Uint8Array,
   place: AskingPlace,
   { name, introduction, answerSecret }: Request,
 ): Promise<Uint8Array<ArrayBuffer> | undefined> {
@@ -103,36 +105,37 @@ export async function sealRequest(
     .fixed(introduction, introductionBytes)
     .text(name)
     .finish();
-  const box = await sealToKey(suite, desk, plain, aadOf(place));
+  const box = await encryptToKey(suite, requestKey, plain, aadOf(place));
   return (
-    box && new Writer().u8(format).fixed(box.ephemeral, publicKeyBytes).bytes(box.sealed).finish()
+    box &&
+    new Writer().u8(format).fixed(box.ephemeral, publicKeyBytes).bytes(box.encrypted).finish()
   );
 }
 
 /** The value that replaces a cancelled request. */
 export const noRequest = Uint8Array.of(0);
 
-export interface OpenedRequest extends Omit<Request, "introduction"> {
+export interface DecryptedRequest extends Omit<Request, "introduction"> {
   readonly introduction: Introduction;
 }
 
 /** Undefined unless this is a valid, signed request. `bytes` may include padding. */
-export async function openRequest(
+export async function decryptRequest(
   suite: Suite,
-  desk: AgreementPair,
+  requestKey: AgreementPair,
   place: AskingPlace,
   bytes: Uint8Array,
-): Promise<OpenedRequest | undefined> {
+): Promise<DecryptedRequest | undefined> {
   const box = decode(bytes, (reader) => {
     if (reader.u8() !== format)
       throw new Malformed("The join request's format is unsupported.", "version");
     const ephemeral = reader.raw(publicKeyBytes);
-    const sealed = reader.bytes(requestBytesMax);
+    const encrypted = reader.bytes(requestBytesMax);
     reader.rest();
-    return { ephemeral, sealed };
+    return { ephemeral, encrypted };
   });
   if (isMalformed(box)) return undefined;
-  const plain = await openWithKey(suite, desk, box.ephemeral, box.sealed, aadOf(place));
+  const plain = await decryptWithKey(suite, requestKey, box.ephemeral, box.encrypted, aadOf(place));
   const request =
     plain &&
     decode(plain, (reader) => ({
@@ -141,8 +144,8 @@ export async function openRequest(
       name: reader.text(limits.nameBytesMax),
     }));
   if (request === undefined || isMalformed(request) || request.name.trim() === "") return undefined;
-  const { anteroom, asker } = place;
-  const introduction = await verifyIntroduction(suite, anteroom, asker, request.introduction);
+  const { lobby, asker } = place;
+  const introduction = await verifyIntroduction(suite, lobby, asker, request.introduction);
   return isRefusal(introduction) ? undefined : { ...request, introduction };
 }
 
@@ -152,7 +155,7 @@ export type RequestAnswer =
   | { readonly kind: "declined" }
   | { readonly kind: "let in"; readonly keys: InviteKeys };
 
-export async function sealAnswer(
+export async function encryptAnswer(
   suite: Suite,
   random: Random,
   place: AskingPlace,
@@ -165,18 +168,18 @@ export async function sealAnswer(
       : concatBytes(Uint8Array.of(1), encodeKeys(answer.keys));
   const key = await suite.deriveKey(answerSecret, labels.answer, aadOf(place));
   const nonce = random.bytes(nonceBytes);
-  const sealed = await suite.seal(key, nonce, plain, nothing);
-  return new Writer().u8(format).raw(nonce).bytes(sealed).finish();
+  const encrypted = await suite.encrypt(key, nonce, plain, nothing);
+  return new Writer().u8(format).raw(nonce).bytes(encrypted).finish();
 }
 
 /** Undefined unless the reply is from someone who read the request. `bytes` may be padded. */
-export async function openAnswer(
+export async function decryptAnswer(
   suite: Suite,
   place: AskingPlace,
   answerSecret: Uint8Array,
   bytes: Uint8Array,
 ): Promise<RequestAnswer | undefined> {
-  const sealed = decode(bytes, (reader) => {
+  const encrypted = decode(bytes, (reader) => {
     if (reader.u8() !== format)
       throw new Malformed("The reply's format is unsupported.", "version");
     const nonce = reader.raw(nonceBytes);
@@ -184,17 +187,17 @@ export async function openAnswer(
     reader.rest();
     return { nonce, body };
   });
-  if (isMalformed(sealed)) return undefined;
+  if (isMalformed(encrypted)) return undefined;
   const key = await suite.deriveKey(answerSecret, labels.answer, aadOf(place));
-  const plain = await suite.open(key, sealed.nonce, sealed.body, nothing);
+  const plain = await suite.decrypt(key, encrypted.nonce, encrypted.body, nothing);
   if (plain?.[0] === 0) return { kind: "declined" };
   if (plain?.[0] !== 1) return undefined;
   const keys = decodeKeys(plain.subarray(1));
   return typeof keys === "string" ? undefined : { kind: "let in", keys };
 }
 
-const aadOf = ({ anteroom, asker }: AskingPlace): Uint8Array<ArrayBuffer> =>
-  concatBytes(bytesOfId(anteroom), bytesOfId(asker));
+const aadOf = ({ lobby, asker }: AskingPlace): Uint8Array<ArrayBuffer> =>
+  concatBytes(bytesOfId(lobby), bytesOfId(asker));
 
 /** Derives the reply's secret from the request's seed, which all the requester's devices have. */
 export const answerSecretOf = (suite: Suite, { seed }: Pick<Asked, "seed">): Promise<Uint8Array> =>

@@ -8,14 +8,14 @@ import type { Malformed } from "../bytes/malformed.ts";
 import { decode, type Reader } from "../bytes/reader.ts";
 import { Writer } from "../bytes/writer.ts";
 import type { Role } from "../crypto/access-keys.ts";
-import type { SealedToKey } from "../crypto/sealing-to-key.ts";
+import type { EncryptedToKey } from "../crypto/encrypt-to-key.ts";
 import { bytesOfId, deviceId, type DeviceId, idBytes } from "../id/id.ts";
 import { plainBytesMax } from "../log/plain.ts";
 import { publicKeyBytes } from "../log/replica-key.ts";
 import { accessCertificateBytes } from "../protocol/access-certificate.ts";
 import { limits } from "../protocol/limits.ts";
 
-export interface Grant extends SealedToKey {
+export interface Grant extends EncryptedToKey {
   readonly recipient: DeviceId;
 }
 
@@ -40,18 +40,18 @@ export const decodeEpoch = (payload: Uint8Array): EpochOperation | Malformed =>
     grants: reader.list(limits.rowsMax, readGrant),
   }));
 
-export const writeGrant = (to: Writer, { recipient, ephemeral, sealed }: Grant): Writer =>
-  to.raw(bytesOfId(recipient)).fixed(ephemeral, publicKeyBytes).bytes(sealed);
+export const writeGrant = (to: Writer, { recipient, ephemeral, encrypted }: Grant): Writer =>
+  to.raw(bytesOfId(recipient)).fixed(ephemeral, publicKeyBytes).bytes(encrypted);
 
 export const readGrant = (from: Reader): Grant => ({
   recipient: deviceId(from.raw(idBytes.device)),
   ephemeral: from.raw(publicKeyBytes).slice(),
-  sealed: from.bytes(plainBytesMax).slice(),
+  encrypted: from.bytes(plainBytesMax).slice(),
 });
 
 /** Infers a grant's role from its length, since only the recipient can decrypt it. */
-export function roleOfGrant({ sealed }: Pick<Grant, "sealed">): Role | undefined {
-  return roleByLength.get(sealed.length);
+export function roleOfGrant({ encrypted }: Pick<Grant, "encrypted">): Role | undefined {
+  return roleByLength.get(encrypted.length);
 }
 
 /** A grant holds the role, the content key, one to three seeds and the authentication tag. */
@@ -77,12 +77,12 @@ export interface Denial {
 export const denialGrant = ({ device, reason }: Denial): Grant => ({
   recipient: device,
   ephemeral: new Uint8Array(publicKeyBytes),
-  sealed: Uint8Array.of(denialReasons.indexOf(reason) + 1),
+  encrypted: Uint8Array.of(denialReasons.indexOf(reason) + 1),
 });
 
 export const denialsAmong = (grants: readonly Grant[]): Denial[] =>
-  grants.flatMap(({ recipient: device, sealed }) => {
-    const reason = sealed.length === 1 ? denialReasons[(sealed[0] ?? 0) - 1] : undefined;
+  grants.flatMap(({ recipient: device, encrypted }) => {
+    const reason = encrypted.length === 1 ? denialReasons[(encrypted[0] ?? 0) - 1] : undefined;
     return reason === undefined ? [] : [{ device, reason }];
   });
 
@@ -98,9 +98,9 @@ export const grantsToNobody = (payload: Uint8Array): boolean =>
 export const retiredGrant: Grant = {
   recipient: nobody,
   ephemeral: new Uint8Array(publicKeyBytes),
-  sealed: new Uint8Array(),
+  encrypted: new Uint8Array(),
 };
 
 /** Whether the record of who holds these keys was dropped, so that anyone may. */
 export const isRetired = ({ grants }: Pick<EpochOperation, "grants">): boolean =>
-  grants.some(({ recipient, sealed }) => sealed.length === 0 && recipient === nobody);
+  grants.some(({ recipient, encrypted }) => encrypted.length === 0 && recipient === nobody);

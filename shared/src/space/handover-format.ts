@@ -13,7 +13,7 @@ export interface Handover {
 
 export interface Box {
   readonly ephemeral: Uint8Array;
-  readonly sealed: Uint8Array;
+  readonly encrypted: Uint8Array;
 }
 
 const format = 1;
@@ -21,7 +21,7 @@ export const codeBytes = 8;
 const secretBytes = 16;
 const ephemeralBytes = 32;
 export const plainBytes = codeBytes + secretBytes + 1;
-export const sealedBytes = plainBytes + 16;
+export const encryptedBytes = plainBytes + 16;
 /** The limit on recipient devices per handover. */
 export const boxesMax = 512;
 const handoversMax = 256;
@@ -41,8 +41,8 @@ export function encodeHandovers(handovers: readonly Handover[]): Uint8Array<Arra
     .u8(format)
     .list(fitting, (to, { boxes, keys }) =>
       to
-        .list(boxes, (into, { ephemeral, sealed }) =>
-          into.fixed(ephemeral, ephemeralBytes).fixed(sealed, sealedBytes),
+        .list(boxes, (into, { ephemeral, encrypted }) =>
+          into.fixed(ephemeral, ephemeralBytes).fixed(encrypted, encryptedBytes),
         )
         .bytes(keys),
     )
@@ -56,7 +56,7 @@ export const decodeHandovers = (bytes: Uint8Array): readonly Handover[] | Malfor
     const handovers = reader.list(handoversMax, (from) => ({
       boxes: from.list(boxesMax, (box) => ({
         ephemeral: box.raw(ephemeralBytes).slice(),
-        sealed: box.raw(sealedBytes).slice(),
+        encrypted: box.raw(encryptedBytes).slice(),
       })),
       keys: from.bytes(limits.inviteBytesMax).slice(),
     }));
@@ -70,4 +70,4 @@ export const decodeHandovers = (bytes: Uint8Array): readonly Handover[] | Malfor
 
 /** An upper bound on the encoded size. */
 const sizeOf = ({ boxes, keys }: Handover): number =>
-  boxes.length * (ephemeralBytes + sealedBytes) + keys.length + 8;
+  boxes.length * (ephemeralBytes + encryptedBytes) + keys.length + 8;

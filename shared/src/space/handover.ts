@@ -6,7 +6,7 @@
  */
 import { compareBytes } from "../bytes/bytes.ts";
 import { Writer } from "../bytes/writer.ts";
-import { openWithKey, sealToKey } from "../crypto/sealing-to-key.ts";
+import { decryptWithKey, encryptToKey } from "../crypto/encrypt-to-key.ts";
 import type { AgreementPair, Suite } from "../crypto/suite.ts";
 import type { Random } from "../env.ts";
 import { bytesOfId, type ReplicaId, type SpaceTag } from "../id/id.ts";
@@ -16,9 +16,9 @@ import {
   codeBytes,
   type Handover,
   plainBytes,
-  sealedBytes,
+  encryptedBytes,
 } from "./handover-format.ts";
-import { type InviteKeys, openKeys, sealKeys } from "./invite-bundle.ts";
+import { type InviteKeys, decryptKeys, encryptKeys } from "./invite-bundle.ts";
 import { newInviteToken } from "./invite-link.ts";
 import { numberOfSpaceKind, type SpaceKind } from "./membership-operation.ts";
 
@@ -38,7 +38,7 @@ export interface HandedOver {
 }
 
 /** @param recipients the devices' agreement keys, at most `boxesMax`. */
-export async function sealHandover(
+export async function encryptHandover(
   suite: Suite,
   random: Random,
   place: HandoverPlace,
@@ -53,33 +53,33 @@ export async function sealHandover(
     .finish();
   const boxes: Box[] = [];
   for (const recipient of recipients) {
-    const box = await sealToKey(suite, recipient, plain, aadOf(place));
+    const box = await encryptToKey(suite, recipient, plain, aadOf(place));
     if (box !== undefined) boxes.push(box);
   }
   // Pad with decoys to a power of two, which hides the exact number cheaply.
   while (boxes.length < boxesMax && !Number.isInteger(Math.log2(boxes.length || 3))) {
     const { publicKey: ephemeral } = await suite.newAgreementPair();
-    boxes.push({ ephemeral, sealed: random.bytes(sealedBytes) });
+    boxes.push({ ephemeral, encrypted: random.bytes(encryptedBytes) });
   }
   boxes.sort((a, b) => compareBytes(a.ephemeral, b.ephemeral));
-  return { boxes, keys: await sealKeys(suite, random, token, keys) };
+  return { boxes, keys: await encryptKeys(suite, random, token, keys) };
 }
 
 /** Returns undefined if the handover is for other devices or is corrupted. */
-export async function openHandover(
+export async function decryptHandover(
   suite: Suite,
   place: HandoverPlace,
   recipient: AgreementPair,
   { boxes, keys }: Handover,
 ): Promise<HandedOver | undefined> {
-  for (const { ephemeral, sealed } of boxes) {
-    const plain = await openWithKey(suite, recipient, ephemeral, sealed, aadOf(place));
+  for (const { ephemeral, encrypted } of boxes) {
+    const plain = await decryptWithKey(suite, recipient, ephemeral, encrypted, aadOf(place));
     if (plain?.length !== plainBytes) continue;
     const [secretAt, kindAt] = [codeBytes, plainBytes - 1];
     const token = { code: plain.subarray(0, secretAt), secret: plain.subarray(secretAt, kindAt) };
     const kind = kinds.find((each) => numberOfSpaceKind[each] === plain[kindAt]);
     if (kind === undefined) continue;
-    const opened = await openKeys(suite, token, keys);
+    const opened = await decryptKeys(suite, token, keys);
     if (typeof opened !== "string") return { kind, keys: opened };
   }
   return undefined;

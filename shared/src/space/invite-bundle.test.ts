@@ -8,10 +8,10 @@ import {
   type InviteKeys,
   inviteLabels,
   type InvitePreview,
-  openKeys,
-  openPreview,
-  sealKeys,
-  sealPreview,
+  decryptKeys,
+  decryptPreview,
+  encryptKeys,
+  encryptPreview,
 } from "./invite-bundle.ts";
 import { inviteCodeHash, newInviteToken } from "./invite-link.ts";
 
@@ -39,37 +39,44 @@ const keys: InviteKeys = {
   addresses: ["https://notes.example", "https://192.168.1.7:8443"],
 };
 
-let sealedPreview: Uint8Array<ArrayBuffer>;
-let sealedKeys: Uint8Array<ArrayBuffer>;
+let encryptedPreview: Uint8Array<ArrayBuffer>;
+let encryptedKeys: Uint8Array<ArrayBuffer>;
 
 beforeAll(async () => {
-  sealedPreview = await sealPreview(suite, random, token, preview);
-  sealedKeys = await sealKeys(suite, random, token, keys);
+  encryptedPreview = await encryptPreview(suite, random, token, preview);
+  encryptedKeys = await encryptKeys(suite, random, token, keys);
 });
 
 /** Encrypts arbitrary plaintext as a bundle, as the protocol specifies. */
-async function sealedAs(label: string, plain: Uint8Array): Promise<Uint8Array> {
+async function encryptedAs(label: string, plain: Uint8Array): Promise<Uint8Array> {
   const nonce = random.bytes(12);
   const key = await suite.deriveKey(token.secret, label, token.code);
-  return concatBytes(nonce, await suite.seal(key, nonce, plain, new Uint8Array(0)));
+  return concatBytes(nonce, await suite.encrypt(key, nonce, plain, new Uint8Array(0)));
 }
 
 describe("an invite's key bundle", () => {
   it("decrypts to its original content", async () => {
-    expect(await openPreview(suite, token, sealedPreview)).toEqual(preview);
-    expect(await openKeys(suite, token, sealedKeys)).toEqual(keys);
-    const endless = await sealPreview(suite, random, token, { ...preview, expiresMs: undefined });
-    expect(await openPreview(suite, token, endless)).toEqual({ ...preview, expiresMs: undefined });
+    expect(await decryptPreview(suite, token, encryptedPreview)).toEqual(preview);
+    expect(await decryptKeys(suite, token, encryptedKeys)).toEqual(keys);
+    const endless = await encryptPreview(suite, random, token, {
+      ...preview,
+      expiresMs: undefined,
+    });
+    expect(await decryptPreview(suite, token, endless)).toEqual({
+      ...preview,
+      expiresMs: undefined,
+    });
   });
 
   it("names the member whom it brings back, in format 3", async () => {
     const returning = { ...preview, expiresMs: undefined, returningName: "Ben" };
     const stored = fromHex("030342656e0647617264656e03416e610200");
-    const sealed = [
-      await sealedAs(inviteLabels.preview, stored),
-      await sealPreview(suite, random, token, returning),
+    const encrypted = [
+      await encryptedAs(inviteLabels.preview, stored),
+      await encryptPreview(suite, random, token, returning),
     ];
-    for (const each of sealed) expect(await openPreview(suite, token, each)).toEqual(returning);
+    for (const each of encrypted)
+      expect(await decryptPreview(suite, token, each)).toEqual(returning);
   });
 
   it("contains the key seeds for its role", async () => {
@@ -79,8 +86,8 @@ describe("an invite's key bundle", () => {
       { role: "editor", read, write },
       owner,
     ] as const) {
-      const sealed = await sealKeys(suite, random, token, { ...keys, seeds });
-      expect(await openKeys(suite, token, sealed)).toEqual({ ...keys, seeds });
+      const encrypted = await encryptKeys(suite, random, token, { ...keys, seeds });
+      expect(await decryptKeys(suite, token, encrypted)).toEqual({ ...keys, seeds });
     }
   });
 
@@ -90,30 +97,32 @@ describe("an invite's key bundle", () => {
       { code: other.code, secret: token.secret },
     ];
     for (const wrong of halfs) {
-      expect(await openPreview(suite, wrong, sealedPreview)).toBe("damaged");
-      expect(await openKeys(suite, wrong, sealedKeys)).toBe("damaged");
+      expect(await decryptPreview(suite, wrong, encryptedPreview)).toBe("damaged");
+      expect(await decryptKeys(suite, wrong, encryptedKeys)).toBe("damaged");
     }
-    expect(await openPreview(suite, token, sealedKeys)).toBe("damaged");
-    expect(await openKeys(suite, token, sealedPreview)).toBe("damaged");
+    expect(await decryptPreview(suite, token, encryptedKeys)).toBe("damaged");
+    expect(await decryptKeys(suite, token, encryptedPreview)).toBe("damaged");
   });
 
   it("is reported as damaged if any byte is wrong or missing", async () => {
-    for (let at = 0; at < sealedPreview.length; at++) {
-      const tampered = sealedPreview.map((byte, index) => (index === at ? byte ^ 1 : byte));
-      expect(await openPreview(suite, token, tampered), `byte ${at}`).toBe("damaged");
-      expect(await openPreview(suite, token, sealedPreview.subarray(0, at))).toBe("damaged");
+    for (let at = 0; at < encryptedPreview.length; at++) {
+      const tampered = encryptedPreview.map((byte, index) => (index === at ? byte ^ 1 : byte));
+      expect(await decryptPreview(suite, token, tampered), `byte ${at}`).toBe("damaged");
+      expect(await decryptPreview(suite, token, encryptedPreview.subarray(0, at))).toBe("damaged");
     }
-    for (let at = 0; at < sealedKeys.length; at++) {
-      const tampered = sealedKeys.map((byte, index) => (index === at ? byte ^ 1 : byte));
-      expect(await openKeys(suite, token, tampered), `byte ${at}`).toBe("damaged");
+    for (let at = 0; at < encryptedKeys.length; at++) {
+      const tampered = encryptedKeys.map((byte, index) => (index === at ? byte ^ 1 : byte));
+      expect(await decryptKeys(suite, token, tampered), `byte ${at}`).toBe("damaged");
     }
   });
 
   it("in an unknown format is reported as coming from a newer version", async () => {
     const later = Uint8Array.of(4, 1, 2, 3);
     const { preview: ofPreview, keys: ofKeys } = inviteLabels;
-    expect(await openPreview(suite, token, await sealedAs(ofPreview, later))).toBe("newer version");
-    expect(await openKeys(suite, token, await sealedAs(ofKeys, later))).toBe("newer version");
+    expect(await decryptPreview(suite, token, await encryptedAs(ofPreview, later))).toBe(
+      "newer version",
+    );
+    expect(await decryptKeys(suite, token, await encryptedAs(ofKeys, later))).toBe("newer version");
   });
 
   it("is reported as damaged if it decrypts to malformed content", async () => {
@@ -140,10 +149,10 @@ describe("an invite's key bundle", () => {
       concatBytes(Uint8Array.of(1, 2, 0, 0), seed(1), seed(2), seed(0), seed(4), new Uint8Array(1)),
     ];
     for (const plain of wrong) {
-      expect(await openPreview(suite, token, await sealedAs(inviteLabels.preview, plain))).toBe(
-        "damaged",
-      );
-      expect(await openKeys(suite, token, await sealedAs(inviteLabels.keys, plain))).toBe(
+      expect(
+        await decryptPreview(suite, token, await encryptedAs(inviteLabels.preview, plain)),
+      ).toBe("damaged");
+      expect(await decryptKeys(suite, token, await encryptedAs(inviteLabels.keys, plain))).toBe(
         "damaged",
       );
     }
@@ -159,21 +168,21 @@ describe("an invite's key bundle", () => {
       { contentKeys: many(128, seed(1)), certificates: many(32, certificate) },
     ];
     for (const change of tooMuch) {
-      const sealing = sealKeys(suite, random, token, { ...keys, ...change });
-      await expect(sealing).rejects.toThrow(RangeError);
+      const encrypting = encryptKeys(suite, random, token, { ...keys, ...change });
+      await expect(encrypting).rejects.toThrow(RangeError);
     }
     const spaceName = "x".repeat(limits.nameBytesMax + 1);
-    const sealing = sealPreview(suite, random, token, { ...preview, spaceName });
-    await expect(sealing).rejects.toThrow(RangeError);
+    const encrypting = encryptPreview(suite, random, token, { ...preview, spaceName });
+    await expect(encrypting).rejects.toThrow(RangeError);
     const full: InviteKeys = {
       ...keys,
       certificates: many(32, certificate),
       contentKeys: many(30, seed(1)),
       addresses: many(8, "https://notes.example"),
     };
-    const sealed = await sealKeys(suite, random, token, full);
-    expect(sealed.length).toBeLessThanOrEqual(limits.inviteBytesMax);
-    expect(await openKeys(suite, token, sealed)).toEqual(full);
+    const encrypted = await encryptKeys(suite, random, token, full);
+    expect(encrypted.length).toBeLessThanOrEqual(limits.inviteBytesMax);
+    expect(await decryptKeys(suite, token, encrypted)).toEqual(full);
   });
 
   it("is stored at the relay under an id that does not reveal the secret", () => {

@@ -16,7 +16,7 @@ import {
   seedBytes,
 } from "../crypto/access-keys.ts";
 import { contentKeyBytes } from "../crypto/keyring.ts";
-import { tagBytes } from "../crypto/seal.ts";
+import { tagBytes } from "../crypto/entry-cipher.ts";
 import type { Suite } from "../crypto/suite.ts";
 import type { Random } from "../env.ts";
 import { publicKeyBytes } from "../log/replica-key.ts";
@@ -54,10 +54,10 @@ export interface InvitePreview {
 }
 
 export interface AskingAt {
-  /** The secret of the anteroom, the space that holds join requests. */
+  /** The secret of the lobby, the space that holds join requests. */
   readonly secret: Uint8Array;
   /** The X25519 public key for which requests are encrypted. */
-  readonly desk: Uint8Array;
+  readonly requestKey: Uint8Array;
 }
 
 export interface InviteKeys {
@@ -81,7 +81,7 @@ export const countOfKeys = ({ contentKeys }: Pick<InviteKeys, "contentKeys">): n
 export type BundleRefusal = "damaged" | "newer version";
 
 /** Rejects with `RangeError` if the preview exceeds the relay's limit. */
-export async function sealPreview(
+export async function encryptPreview(
   suite: Suite,
   random: Random,
   token: InviteToken,
@@ -99,21 +99,21 @@ export async function sealPreview(
   }
   writer.u8(numberOfRole[preview.role]).varint(preview.expiresMs ?? 0);
   if (asking !== undefined) {
-    writer.fixed(asking.secret, seedBytes).fixed(asking.desk, publicKeyBytes);
+    writer.fixed(asking.secret, seedBytes).fixed(asking.requestKey, publicKeyBytes);
   }
-  return seal(suite, random, inviteLabels.preview, token, writer.finish());
+  return encrypt(suite, random, inviteLabels.preview, token, writer.finish());
 }
 
-export const openPreview = (
+export const decryptPreview = (
   suite: Suite,
   token: InviteToken,
-  sealed: Uint8Array,
+  encrypted: Uint8Array,
 ): Promise<InvitePreview | BundleRefusal> =>
-  open(suite, inviteLabels.preview, token, sealed, {
+  decrypt(suite, inviteLabels.preview, token, encrypted, {
     [format]: readPreview,
     [askingFormat]: (reader) => ({
       ...readPreview(reader),
-      asking: { secret: reader.raw(seedBytes), desk: reader.raw(publicKeyBytes) },
+      asking: { secret: reader.raw(seedBytes), requestKey: reader.raw(publicKeyBytes) },
     }),
     [returningFormat]: (reader) => ({
       returningName: reader.text(limits.nameBytesMax),
@@ -130,20 +130,20 @@ function readPreview(reader: Reader): InvitePreview {
 }
 
 /** Rejects with `RangeError` if the keys exceed the relay's limit. */
-export const sealKeys = async (
+export const encryptKeys = async (
   suite: Suite,
   random: Random,
   token: InviteToken,
   keys: InviteKeys,
 ): Promise<Uint8Array<ArrayBuffer>> =>
-  seal(suite, random, inviteLabels.keys, token, encodeKeys(keys));
+  encrypt(suite, random, inviteLabels.keys, token, encodeKeys(keys));
 
-export const openKeys = (
+export const decryptKeys = (
   suite: Suite,
   token: InviteToken,
-  sealed: Uint8Array,
+  encrypted: Uint8Array,
 ): Promise<InviteKeys | BundleRefusal> =>
-  open(suite, inviteLabels.keys, token, sealed, { [format]: readKeys });
+  decrypt(suite, inviteLabels.keys, token, encrypted, { [format]: readKeys });
 
 /**
  * Encodes all keys of a space as plaintext, which must stay secret. Throws a `RangeError` if they
@@ -197,7 +197,7 @@ function readSeeds(reader: Reader, role: Role): AccessSeeds {
   return role === "editor" ? { role, read, write } : { role, read, write, admin };
 }
 
-async function seal(
+async function encrypt(
   suite: Suite,
   random: Random,
   label: string,
@@ -209,20 +209,20 @@ async function seal(
     throw new RangeError(`An invite of ${length} bytes is too large.`);
   const key = await suite.deriveKey(secret, label, code);
   const nonce = random.bytes(nonceBytes);
-  return concatBytes(nonce, await suite.seal(key, nonce, plain, new Uint8Array(0)));
+  return concatBytes(nonce, await suite.encrypt(key, nonce, plain, new Uint8Array(0)));
 }
 
-async function open<T extends object>(
+async function decrypt<T extends object>(
   suite: Suite,
   label: string,
   { code, secret }: InviteToken,
-  sealed: Uint8Array,
+  encrypted: Uint8Array,
   readers: ReadersByFormat<T>,
 ): Promise<T | BundleRefusal> {
-  if (sealed.length < nonceBytes + tagBytes) return "damaged";
+  if (encrypted.length < nonceBytes + tagBytes) return "damaged";
   const key = await suite.deriveKey(secret, label, code);
-  const [nonce, body] = [sealed.subarray(0, nonceBytes), sealed.subarray(nonceBytes)];
-  const plain = await suite.open(key, nonce, body, new Uint8Array(0));
+  const [nonce, body] = [encrypted.subarray(0, nonceBytes), encrypted.subarray(nonceBytes)];
+  const plain = await suite.decrypt(key, nonce, body, new Uint8Array(0));
   return plain === undefined ? "damaged" : decodePlain(plain, readers);
 }
 

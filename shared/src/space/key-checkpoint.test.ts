@@ -39,7 +39,7 @@ const numbered = (n: number): Keys => chain[n - 1] ?? founding;
 const grant = {
   recipient: deviceId(random.bytes(16)),
   ephemeral: random.bytes(32),
-  sealed: random.bytes(113),
+  encrypted: random.bytes(113),
 };
 const epoch = ({ certificate }: Pick<Keys, "certificate">): RawOperation => ({
   kind: membershipKinds.epoch,

@@ -45,7 +45,7 @@ export async function signKeyCheckpoint(
   const { secret } = await suite.signingPairFromSeed(admin);
   const bridges = concatBytes(...unlogged.slice(-bridgesMax));
   const signature = await suite.sign(secret, label, concatBytes(newest.hash, bridges));
-  const grant = { ...retiredGrant, sealed: concatBytes(signature, bridges) };
+  const grant = { ...retiredGrant, encrypted: concatBytes(signature, bridges) };
   return { kind: membershipKinds.epoch, payload: encodeEpoch(newest.bytes, [grant]) };
 }
 
@@ -59,10 +59,10 @@ export function parseKeyCheckpoint(
   if (isMalformed(epoch)) return undefined;
   const [[newest], [grant]] = [linksOf(suite, [epoch.certificate]), epoch.grants];
   if (newest === undefined || grant === undefined) return undefined;
-  const { sealed } = grant;
-  if (sealed.length % accessCertificateBytes !== signatureBytes) return undefined;
-  const signature = sealed.subarray(0, signatureBytes);
-  return { newest, signature, bridges: sealed.subarray(signatureBytes) };
+  const { encrypted } = grant;
+  if (encrypted.length % accessCertificateBytes !== signatureBytes) return undefined;
+  const signature = encrypted.subarray(0, signatureBytes);
+  return { newest, signature, bridges: encrypted.subarray(signatureBytes) };
 }
 
 /**

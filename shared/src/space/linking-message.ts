@@ -34,7 +34,7 @@ export type LinkingMessage =
   | { readonly kind: "commit"; readonly commitment: Uint8Array }
   | { readonly kind: "answer"; readonly nonce: Uint8Array; readonly member: IdentityKeys }
   | { readonly kind: "reveal"; readonly nonce: Uint8Array; readonly device: IdentityKeys }
-  | { readonly kind: "grant"; readonly ephemeral: Uint8Array; readonly sealed: Uint8Array }
+  | { readonly kind: "grant"; readonly ephemeral: Uint8Array; readonly encrypted: Uint8Array }
   | { readonly kind: "done" }
   | { readonly kind: "end"; readonly why: LinkingEnding };
 
@@ -56,7 +56,7 @@ export function encodeLinkingMessage(message: LinkingMessage): Uint8Array<ArrayB
       writeKeys(writer.fixed(message.nonce, linkingNonceBytes), message.device);
       break;
     case "grant":
-      writer.fixed(message.ephemeral, publicKeyBytes).raw(message.sealed);
+      writer.fixed(message.ephemeral, publicKeyBytes).raw(message.encrypted);
       break;
     case "end":
       writer.u8(endings.indexOf(message.why) + 1);
@@ -84,7 +84,7 @@ export const decodeLinkingMessage = (bytes: Uint8Array): LinkingMessage | Malfor
       case "reveal":
         return { kind, nonce: reader.raw(linkingNonceBytes), device: readKeys(reader) };
       case "grant":
-        return { kind, ephemeral: reader.raw(publicKeyBytes), sealed: reader.rest() };
+        return { kind, ephemeral: reader.raw(publicKeyBytes), encrypted: reader.rest() };
       case "end": {
         const why = endings[reader.u8() - 1];
         if (why === undefined) throw new Malformed("The reason for aborting is unknown.");
@@ -126,7 +126,7 @@ export const decodeLinkingGrant = (bytes: Uint8Array): LinkingGrant | Malformed 
     if (seed.length !== 0 && seed.length !== memberSeedBytes)
       throw new Malformed("The seed has the wrong length.");
     const name = reader.text(limits.nameBytesMax);
-    const personal = decodeKeys(reader.bytes(limits.whisperBytesMax).slice());
+    const personal = decodeKeys(reader.bytes(limits.ephemeralBytesMax).slice());
     if (typeof personal === "string") throw new Malformed(`The keys cannot be read: ${personal}.`);
     return { deviceCertificate, seed: seed.length === 0 ? undefined : seed, name, personal };
   });

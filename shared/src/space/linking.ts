@@ -24,7 +24,7 @@ import {
   verifyDeviceCertificate,
 } from "../crypto/identity.ts";
 import { isSeedOf } from "../crypto/member-seed.ts";
-import { openWithKey, sealToKey } from "../crypto/sealing-to-key.ts";
+import { decryptWithKey, encryptToKey } from "../crypto/encrypt-to-key.ts";
 import type { Suite } from "../crypto/suite.ts";
 import type { Env } from "../env.ts";
 import { bytesOfId, type ReplicaId, type SpaceTag } from "../id/id.ts";
@@ -241,11 +241,11 @@ export class LinkingHost extends LinkingParty {
       throw new Error("The digits were confirmed before they were shown.");
     const { keys, transcript } = this.#device;
     const plain = encodeLinkingGrant(await this.#grant(keys));
-    const sealed = await sealToKey(this.options.suite, keys.agreement, plain, transcript);
+    const encrypted = await encryptToKey(this.options.suite, keys.agreement, plain, transcript);
     if (this.state.kind === "ended") return;
     // The new device's agreement key is invalid.
-    if (sealed === undefined) this.end("forged");
-    else this.say({ kind: "grant", ...sealed });
+    if (encrypted === undefined) this.end("forged");
+    else this.say({ kind: "grant", ...encrypted });
   }
 }
 
@@ -291,11 +291,11 @@ export class LinkingGuest extends LinkingParty {
       }
       case "grant": {
         if (this.#host === undefined || this.#granted !== undefined) return false;
-        const { ephemeral, sealed } = message;
+        const { ephemeral, encrypted } = message;
         const { transcript } = this.#host;
         const { agreement } = this.#device;
         const { suite } = this.options;
-        const plain = await openWithKey(suite, agreement, ephemeral, sealed, transcript);
+        const plain = await decryptWithKey(suite, agreement, ephemeral, encrypted, transcript);
         const grant = plain && decodeLinkingGrant(plain);
         if (grant === undefined || isMalformed(grant)) return false;
         if (!(await this.#isGrantValid(grant))) return false;

@@ -24,11 +24,11 @@ export function charterFor(
   primary: MemberId,
   applied: VersionVector,
 ): Charter {
-  const { ranks, actEntries, memberByReplica, words } = membership;
+  const { ranks, actEntries, memberByReplica, words: rulings } = membership;
   const entries = actEntries
     .filter(({ replica }) => ranks === undefined || memberByReplica.get(replica) === ranks.primary)
     .filter(
-      ({ replica, seq }) => seq <= Math.max(applied.get(replica) ?? 0, words.get(replica) ?? 0),
+      ({ replica, seq }) => seq <= Math.max(applied.get(replica) ?? 0, rulings.get(replica) ?? 0),
     )
     .map(({ entry }) => entry);
   const signers = ranks === undefined ? currentOwners(membership) : [ranks.primary];

@@ -69,8 +69,8 @@ export function evaluateMembership(
 ): Membership {
   const sorted = sortFacts(facts);
   const settle = (given: SortedFacts, terms: readonly Term[] = []): Membership => {
-    const { membership, words, isInDoubt } = evaluate(given, signers, terms, []);
-    return isInDoubt ? evaluate(given, signers, terms, words).membership : membership;
+    const { membership, words: rulings, isInDoubt } = evaluate(given, signers, terms, []);
+    return isInDoubt ? evaluate(given, signers, terms, rulings).membership : membership;
   };
   const terms = new Terms(sorted, signers, settle, kept);
   const membership = settle(sorted, terms.all);
@@ -177,7 +177,7 @@ function evaluate(
     each.filter((act) => judgement.counts(act));
 
   const said = [...attempted.removed, ...attempted.appointed, ...done.closed, ...done.policy];
-  const words = counting(said);
+  const rulings = counting(said);
   const members = membersOf(judgement, introductions, departures, revoked);
   const logs = [...introductions.keys(), ...signers.keys()].flatMap((log) => {
     const member = authorOf(log);
@@ -191,7 +191,7 @@ function evaluate(
   const hasRival = ({ op: { introduction } }: FactOf<"introduced">) =>
     authorOf(introduction.replica) !== introduction.memberId;
   const isInDoubt =
-    words.some(({ about }) =>
+    rulings.some(({ about }) =>
       written.deviceRevoked.some(({ op }) => op.member === about?.member),
     ) ||
     sorted.introduced.some(hasRival) ||
@@ -223,7 +223,7 @@ function evaluate(
     },
     onlyOwnersInvite: policy.isRestricted,
     endings,
-    words: lastOf(words),
+    words: lastOf(rulings),
     actEntries: actEntriesOf(sorted).filter(({ replica }) => memberByReplica.has(replica)),
     spokenAt: [
       ...said,
@@ -252,7 +252,7 @@ function evaluate(
       ),
     ]),
   };
-  return { membership, words, isInDoubt };
+  return { membership, words: rulings, isInDoubt };
 }
 
 /** Lists every possible admission, valid or not. */
@@ -332,8 +332,8 @@ function revocationsOf(
 ): Revocations {
   const byInvite = Map.groupBy(revoked, ({ op }) => op.invite);
   const byMember = Map.groupBy(removed, ({ op }) => op.member);
-  const words = [...removed, ...appointed].filter((ruling) => judgement.counts(ruling));
-  const rulingsAbout = Map.groupBy(words, ({ op }) => op.member);
+  const rulings = [...removed, ...appointed].filter((ruling) => judgement.counts(ruling));
+  const rulingsAbout = Map.groupBy(rulings, ({ op }) => op.member);
   // Ignore a revoke that its author backdated, as joiners would appear to have known of it.
   const isForged = (act: Act) =>
     rulingsAbout.get(act.by)?.some((ruling) => sights.disowns(ruling, act)) === true;
@@ -430,10 +430,10 @@ function judge(
   // Date the succession after all rulings by the departed owners, however they dated their
   // departure. Valid rulings by owners who were removed earlier also precede it, since other owners
   // existed then.
-  const words = given.acts.filter(
+  const rulings = given.acts.filter(
     (act) => act.about !== undefined && (owners.includes(act.by) || judgement.counts(act)),
   );
-  const since = words.map(stampOf).reduce(later, said);
+  const since = rulings.map(stampOf).reduce(later, said);
   const reason: Admission = { member: heir, rank: owner, act: "heir", since, said, name: "" };
   return judge({ ...given, reasons: [...given.reasons, reason] }, departures);
 }
@@ -562,9 +562,9 @@ function reachOf(
   return reach;
 }
 
-function lastOf(words: readonly Stamp[]): ReadonlyMap<ReplicaId, number> {
+function lastOf(rulings: readonly Stamp[]): ReadonlyMap<ReplicaId, number> {
   const last = new Map<ReplicaId, number>();
-  for (const { id } of words) last.set(id.replica, Math.max(id.seq, last.get(id.replica) ?? 0));
+  for (const { id } of rulings) last.set(id.replica, Math.max(id.seq, last.get(id.replica) ?? 0));
   return last;
 }
 

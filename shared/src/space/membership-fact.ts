@@ -134,7 +134,7 @@ export async function verifyMembershipEntry(
   let introduction: Introduction | undefined;
   for (const { index, kind, payload } of entry.operations) {
     const understood = understandMembership({ kind, payload });
-    if (understood.kind === "parked") continue;
+    if (understood.kind === "deferred") continue;
     const claim =
       understood.kind === "void"
         ? understood.reason

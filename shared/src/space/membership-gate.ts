@@ -24,7 +24,7 @@ import { membershipKinds } from "./membership-operation.ts";
 import { type Evaluate, MembershipRecord } from "./membership-record.ts";
 import type { KeptTerm } from "./membership-terms.ts";
 import type { Membership } from "./membership.ts";
-import type { UnheardWord } from "./unheard-word.ts";
+import type { UnheardRuling } from "./unheard-ruling.ts";
 
 /** A verified and decrypted entry. */
 export interface ExaminedEntry {
@@ -155,11 +155,11 @@ export class MembershipGate {
     const { facts, unfounded } = await verifyMembershipEntry(this.#context, entry);
     const [first] = facts;
     const own = first?.op.kind === "introduced" ? first.op.introduction.memberId : undefined;
-    const isOwnWord = ({ op }: MembershipFact) =>
+    const isOwnRuling = ({ op }: MembershipFact) =>
       op.kind === "introduced" ||
       op.kind === "deviceRevoked" ||
       ((op.kind === "joined" || op.kind === "removed") && op.member === own);
-    this.#record.applyReader(replica, number, facts.filter(isOwnWord));
+    this.#record.applyReader(replica, number, facts.filter(isOwnRuling));
     this.#note(unfounded);
   }
 
@@ -189,7 +189,7 @@ export class MembershipGate {
    */
   async supposing(
     replica: ReplicaId,
-    words: readonly UnheardWord[],
+    rulings: readonly UnheardRuling[],
     admission: readonly MembershipClaim[] = [],
   ): Promise<Membership> {
     const facts = admission.map((op, index): MembershipFact => ({
@@ -197,7 +197,9 @@ export class MembershipGate {
       lamport: this.membership.spokenAt,
       op,
     }));
-    for (const [at, { lamport, operations }] of words.toSorted((a, b) => a.seq - b.seq).entries()) {
+    for (const [at, { lamport, operations }] of rulings
+      .toSorted((a, b) => a.seq - b.seq)
+      .entries()) {
       const verdict = await verifyMembershipEntry(this.#context, {
         replica,
         seq: unseenSeq + at,

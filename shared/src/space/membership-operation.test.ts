@@ -139,7 +139,7 @@ describe("a membership operation", () => {
     const kind = fc.integer({ min: 0x01, max: 0x1b });
     await fc.assert(
       fc.property(kind, fc.uint8Array({ maxLength: 400 }), (number, payload) => {
-        expect(["known", "parked", "void"]).toContain(understood(number, payload).kind);
+        expect(["known", "deferred", "void"]).toContain(understood(number, payload).kind);
       }),
       { numRuns: 500 },
     );
@@ -149,9 +149,9 @@ describe("a membership operation", () => {
     const certificate = new Uint8Array(214);
     const grant = concatBytes(new Uint8Array(16), key, Uint8Array.of(2, 9, 9));
     const payload = concatBytes(certificate, Uint8Array.of(2), grant, grant);
-    expect(understood(0x14, payload)).toEqual({ kind: "parked", raw: { kind: 0x14, payload } });
+    expect(understood(0x14, payload)).toEqual({ kind: "deferred", raw: { kind: 0x14, payload } });
     expect(understood(0x14, payload.subarray(1)).kind).toBe("void");
-    expect(understood(0x1a, Uint8Array.of(1)).kind).toBe("parked");
+    expect(understood(0x1a, Uint8Array.of(1)).kind).toBe("deferred");
   });
 
   it("cannot be encoded with a name that the decoder would reject", () => {

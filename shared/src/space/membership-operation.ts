@@ -1,6 +1,6 @@
 /**
  * Encodes and decodes membership operations (docs/protocol.md section 4.2, kinds `0x01` and `0x10`
- * to `0x1f`). A key rotation (`0x14`) is only checked for its format and reported as "parked",
+ * to `0x1f`). A key rotation (`0x14`) is only checked for its format and reported as "deferred",
  * meaning not interpreted here (see `epochs.ts`). Signatures, certificates and roles are checked
  * later (`membership-fact.ts`, `membership.ts`).
  */
@@ -246,7 +246,7 @@ const writeHashes = (writer: Writer, hashes: readonly string[]): Writer =>
 const readHashes = (reader: Reader, countMax: number): string[] =>
   reader.list(countMax, (from) => toHex(from.raw(witnessedBytes)));
 
-/** Decodes a membership operation. Unknown kinds are parked, and malformed ones are void. */
+/** Decodes a membership operation. Unknown kinds are deferred, and malformed ones are void. */
 export function understandMembership(raw: RawOperation): Understood<MembershipOperation> {
   const known = readersOfKind.get(raw.kind);
   if (known !== undefined) {
@@ -255,7 +255,7 @@ export function understandMembership(raw: RawOperation): Understood<MembershipOp
   }
   const later = checkersOfKind.get(raw.kind);
   const fault = later && decode(raw.payload, later);
-  return isMalformed(fault) ? { kind: "void", reason: fault.message } : { kind: "parked", raw };
+  return isMalformed(fault) ? { kind: "void", reason: fault.message } : { kind: "deferred", raw };
 }
 
 export const numberOfSpaceKind: Readonly<Record<SpaceKind, number>> = {

@@ -10,14 +10,14 @@ import type { Membership } from "./membership.ts";
 /** Adds `seen` (log positions) and `witness` (hashes of the target's entries), for one entry. */
 export function withSight(
   operation: MembershipOperation,
-  { words, memberByReplica, actEntries }: Membership,
+  { words: rulings, memberByReplica, actEntries }: Membership,
   applied: VersionVector,
 ): readonly MembershipOperation[] {
   const theirs = new Map<ReplicaId, number>();
-  const seen = new Map(words);
+  const seen = new Map(rulings);
   if (operation.kind === "remove" || operation.kind === "role") {
     for (const [log, member] of memberByReplica) {
-      const to = Math.max(applied.get(log) ?? 0, words.get(log) ?? 0);
+      const to = Math.max(applied.get(log) ?? 0, rulings.get(log) ?? 0);
       if (member === operation.member && to > 0) theirs.set(log, to);
     }
   }

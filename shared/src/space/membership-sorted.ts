@@ -225,18 +225,18 @@ export class Sights {
 /** Returns a test for whether one of these rulings witnesses an introduction of its target. */
 export function witnessedBy(
   sorted: SortedFacts,
-  words: readonly Stamp[],
+  rulings: readonly Stamp[],
 ): (fact: FactOf<"introduced">) => boolean {
-  const lists = witnessLists(sorted, words);
+  const lists = witnessLists(sorted, rulings);
   return (fact) => lists(fact.op.introduction.memberId, fact);
 }
 
 /** Whether one of these rulings lists the fact's entry as that member's. */
 export function witnessLists(
   { witnessed }: SortedFacts,
-  words: readonly Stamp[],
+  rulings: readonly Stamp[],
 ): (member: MemberId | undefined, fact: MembershipFact) => boolean {
-  const places = new Set(words.map(({ id }) => keyOf(id)));
+  const places = new Set(rulings.map(({ id }) => keyOf(id)));
   const known = new Set(
     witnessed.flatMap(({ id, op }) =>
       places.has(keyOf(id)) ? op.entries.map((entry) => `${op.member} ${entry}`) : [],

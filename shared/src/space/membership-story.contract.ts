@@ -9,7 +9,7 @@ import type { MembershipClaim, MembershipFact } from "./membership-fact.ts";
 import type { InviteId, SeenLog } from "./membership-operation.ts";
 import { evaluateMembership } from "./membership-evaluation.ts";
 import type { Membership } from "./membership.ts";
-import { replacementMark } from "./replacement.ts";
+import { successorMark } from "./replacement.ts";
 
 /** A membership history. Each call appends to its author's log. */
 export class Story {
@@ -71,7 +71,7 @@ export class Story {
 
   replace(replica: ReplicaId, whom: MemberId, successor: MemberId): Stamp {
     const stamp = this.remove(replica, whom);
-    this.#say(replica, { kind: "witnessed", member: replacementMark, entries: [successor] }, 0);
+    this.#say(replica, { kind: "witnessed", member: successorMark, entries: [successor] }, 0);
     return stamp;
   }
 

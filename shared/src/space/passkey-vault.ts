@@ -9,8 +9,8 @@ import { Writer } from "../bytes/writer.ts";
 import { seedBytes } from "../crypto/access-keys.ts";
 import { contentKeyBytes, Keyring } from "../crypto/keyring.ts";
 import { memberSeedBytes } from "../crypto/member-seed.ts";
-import { sealRegister } from "../crypto/seal-register.ts";
-import { openRegister } from "../crypto/sealed-register.ts";
+import { encryptRegister } from "../crypto/encrypt-register.ts";
+import { decryptRegister } from "../crypto/encrypted-register.ts";
 import type { Suite } from "../crypto/suite.ts";
 import type { Random } from "../env.ts";
 import { bytesOfId, type RegisterName, type SpaceTag } from "../id/id.ts";
@@ -45,7 +45,7 @@ export interface PasskeyRecord {
 export const vaultOf = (suite: Suite, secret: Uint8Array): Promise<NewSpace> =>
   spaceOfSecret(suite, secret, labels.space);
 
-export async function sealSeed(
+export async function encryptSeed(
   suite: Suite,
   random: Random,
   { tag, contentKey }: NewSpace,
@@ -58,7 +58,7 @@ export async function sealSeed(
 }
 
 /** The version that replaces the seed. Its key is random, so that it needs no passkey. */
-export function sealEnding(
+export function encryptEnding(
   suite: Suite,
   random: Random,
   tag: SpaceTag,
@@ -83,17 +83,17 @@ async function signVersion(
   const pair = await suite.signingPairFromSeed(
     await suite.deriveBytes(seed, labels.replica, bytesOfId(space)),
   );
-  const sealer = { keyring, space, replica: replicaIdOf(suite, pair.publicKey), ...pair };
-  return sealRegister(sealer, { ...version, nonce: random.bytes(nonceBytes) });
+  const encryptor = { keyring, space, replica: replicaIdOf(suite, pair.publicKey), ...pair };
+  return encryptRegister(encryptor, { ...version, nonce: random.bytes(nonceBytes) });
 }
 
 /** Undefined unless the register holds a seed under this vault's key. */
-export async function openSeed(
+export async function decryptSeed(
   suite: Suite,
   { tag, contentKey }: NewSpace,
   register: Uint8Array,
 ): Promise<Uint8Array<ArrayBuffer> | undefined> {
-  const plain = await openRegister(new Keyring(suite, tag, contentKey), register);
+  const plain = await decryptRegister(new Keyring(suite, tag, contentKey), register);
   if (typeof plain === "string" || plain[0] !== format) return undefined;
   return plain.length > memberSeedBytes ? plain.slice(1, 1 + memberSeedBytes) : undefined;
 }

@@ -9,19 +9,19 @@ import type { FactOf } from "./membership-sorted.ts";
 import type { Membership } from "./membership.ts";
 
 /** A `witness` for this id lists one member: a removal's successor, or whom an invite replaces. */
-export const replacementMark = "e".repeat(32) as MemberId;
+export const successorMark = "e".repeat(32) as MemberId;
 
 /** The operations that make their entry list the member, if there is one. */
 export const naming = (member: MemberId | undefined): RawOperation[] =>
   member === undefined
     ? []
-    : [encodeMembershipOperation({ kind: "witness", member: replacementMark, entries: [member] })];
+    : [encodeMembershipOperation({ kind: "witness", member: successorMark, entries: [member] })];
 
-/** Returns a lookup of the member that an operation's entry lists under `replacementMark`. */
+/** Returns a lookup of the member that an operation's entry lists under `successorMark`. */
 export function markedMembers(
   witnessed: readonly FactOf<"witnessed">[],
 ): (operation: Stamp) => MemberId | undefined {
-  const marks = witnessed.filter(({ op }) => op.member === replacementMark);
+  const marks = witnessed.filter(({ op }) => op.member === successorMark);
   const byEntry = new Map(marks.map(({ id, op }) => [`${id.replica}:${id.seq}`, op.entries[0]]));
   return ({ id }) => byEntry.get(`${id.replica}:${id.seq}`) as MemberId | undefined;
 }

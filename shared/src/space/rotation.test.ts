@@ -13,14 +13,14 @@ import { type NewSpace, newSpace } from "./new-space.ts";
 import {
   contentKeyOf,
   newKeys,
-  openGrants,
-  openOlder,
-  openRotation,
+  decryptGrants,
+  decryptOlder,
+  decryptRotation,
   type OwnKeys,
   type Recipient,
-  sealGrants,
-  sealOlder,
-  sealRotation,
+  encryptGrants,
+  encryptOlder,
+  encryptRotation,
 } from "./rotation.ts";
 
 let next = 1;
@@ -72,10 +72,10 @@ describe("rotated keys", () => {
 
   it("are given only to the listed devices, according to their roles", async () => {
     const keys = await change();
-    const grants = await sealGrants(suite, space.tag, keys, recipients);
+    const grants = await encryptGrants(suite, space.tag, keys, recipients);
     expect(grants.map(roleOfGrant)).toEqual(["owner", "reader"]);
     const open = (name: string, agreement: AgreementPair) =>
-      openGrants(suite, space.tag, own(name, agreement), newestOf(keys), grants);
+      decryptGrants(suite, space.tag, own(name, agreement), newestOf(keys), grants);
     const { contentKey, seeds } = keys;
     expect(await open("a", ana)).toEqual({ contentKey, seeds });
     expect(await open("b", ben)).toEqual({
@@ -94,13 +94,13 @@ describe("rotated keys", () => {
       { ...keys, seeds: others.seeds },
     ];
     for (const wrong of handed) {
-      const grants = await sealGrants(suite, space.tag, wrong, recipients);
+      const grants = await encryptGrants(suite, space.tag, wrong, recipients);
       const bens = own("b", ben);
-      expect(await openGrants(suite, space.tag, bens, newestOf(keys), grants)).toBe("wrong");
+      expect(await decryptGrants(suite, space.tag, bens, newestOf(keys), grants)).toBe("wrong");
       // Wrong keys have no effect next to the right ones.
-      const right = await sealGrants(suite, space.tag, keys, recipients);
+      const right = await encryptGrants(suite, space.tag, keys, recipients);
       const both = [...grants, ...right];
-      expect(await openGrants(suite, space.tag, bens, newestOf(keys), both)).toMatchObject({
+      expect(await decryptGrants(suite, space.tag, bens, newestOf(keys), both)).toMatchObject({
         contentKey: keys.contentKey,
       });
     }
@@ -109,8 +109,8 @@ describe("rotated keys", () => {
   it("are rejected if they come with the space's first certificate but contain a different encryption key", async () => {
     const { certificate, seeds, contentKey } = space;
     const given = async (key: Uint8Array) => {
-      const grants = await sealGrants(suite, space.tag, { seeds, contentKey: key }, recipients);
-      return openGrants(suite, space.tag, own("a", ana), certificate, grants);
+      const grants = await encryptGrants(suite, space.tag, { seeds, contentKey: key }, recipients);
+      return decryptGrants(suite, space.tag, own("a", ana), certificate, grants);
     };
     expect(await given(contentKey)).toMatchObject({ contentKey });
     expect(await given(new Uint8Array(32))).toBe("wrong");
@@ -120,34 +120,34 @@ describe("rotated keys", () => {
     const [first] = recipients;
     if (first === undefined) throw new Error("nobody");
     const odd = { device: device("d"), agreement: new Uint8Array(32), role: "owner" } as const;
-    const grants = await sealGrants(suite, space.tag, await change(), [odd, first]);
+    const grants = await encryptGrants(suite, space.tag, await change(), [odd, first]);
     expect(grants.map(({ recipient }) => recipient)).toEqual([first.device]);
   });
 });
 
 describe("a key rotation record for a relay", () => {
-  const sealed = async () => {
+  const encrypted = async () => {
     const anas = { device: device("a"), agreement: ana.publicKey };
     const keys = await change();
-    const grants = await sealGrants(suite, space.tag, keys, recipients);
+    const grants = await encryptGrants(suite, space.tag, keys, recipients);
     const { certificates, seeds } = keys;
     const by = { certificates, admin: seeds.admin };
-    const older = await sealOlder(suite, space.tag, anas, [space.contentKey, keys.contentKey]);
+    const older = await encryptOlder(suite, space.tag, anas, [space.contentKey, keys.contentKey]);
     const handed = { grants, gone, older };
     const before = space.contentKey;
-    const [record] = await sealRotation(suite, random, space.tag, before, by, handed);
+    const [record] = await encryptRotation(suite, random, space.tag, before, by, handed);
     if (record === undefined) throw new Error("no record");
     return { record, handed, keys };
   };
 
   it("decrypts with the previous content key, and lists who was removed", async () => {
-    const { record, handed, keys } = await sealed();
+    const { record, handed, keys } = await encrypted();
     const rotation = await verifyRotation(suite, space.tag, record);
     if (isRefusal(rotation)) throw new Error(rotation.words);
     expect(rotation.certificates).toEqual(keys.certificates);
-    expect(await openRotation(suite, space.contentKey, rotation)).toEqual(handed);
-    expect(await openRotation(suite, keys.contentKey, rotation)).toBeUndefined();
-    const open = (of: OwnKeys) => openOlder(suite, space.tag, of, handed.older);
+    expect(await decryptRotation(suite, space.contentKey, rotation)).toEqual(handed);
+    expect(await decryptRotation(suite, keys.contentKey, rotation)).toBeUndefined();
+    const open = (of: OwnKeys) => decryptOlder(suite, space.tag, of, handed.older);
     expect(await open(own("a", ana))).toEqual([space.contentKey, keys.contentKey]);
     expect(await open(own("b", ben))).toEqual([]);
     // The relay can read no device id in it.
@@ -156,7 +156,7 @@ describe("a key rotation record for a relay", () => {
   });
 
   it("is refused when an owner has not signed it, and for another space", async () => {
-    const { record } = await sealed();
+    const { record } = await encrypted();
     for (const at of [20, 300, record.length - 1]) {
       const changed = record.with(at, (record[at] ?? 0) ^ 1);
       expect(await verifyRotation(suite, space.tag, changed)).toMatchObject({ kind: "refused" });
@@ -168,13 +168,13 @@ describe("a key rotation record for a relay", () => {
 
   it("is split if there are too many devices for one record", async () => {
     const keys = await change();
-    const [grant] = await sealGrants(suite, space.tag, keys, recipients);
+    const [grant] = await encryptGrants(suite, space.tag, keys, recipients);
     if (grant === undefined) throw new Error("no grant");
     const { certificates, seeds } = keys;
     const by = { certificates, admin: seeds.admin };
     const many = Array.from({ length: 2_500 }, () => grant);
     const handed = { grants: many, gone: [], older: [] };
-    const records = await sealRotation(suite, random, space.tag, space.contentKey, by, handed);
+    const records = await encryptRotation(suite, random, space.tag, space.contentKey, by, handed);
     expect(records).toHaveLength(3);
     for (const record of records) expect(record.length).toBeLessThan(245_760);
   });
@@ -191,7 +191,7 @@ it("finds the encryption key that matches an access certificate, or returns unde
 
 it("a key rotation operation round-trips through its encoding", async () => {
   const keys = await change();
-  const grants = await sealGrants(suite, space.tag, keys, recipients);
+  const grants = await encryptGrants(suite, space.tag, keys, recipients);
   const epoch = { certificate: newestOf(keys), grants };
   expect(decodeEpoch(encodeEpoch(epoch.certificate, grants))).toEqual(epoch);
   expect(isMalformed(decodeEpoch(encodeEpoch(epoch.certificate, grants).subarray(1)))).toBe(true);

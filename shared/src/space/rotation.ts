@@ -16,9 +16,9 @@ import {
   seedBytes,
   seedsForRole,
 } from "../crypto/access-keys.ts";
-import { type EpochGrant, openGrant, sealGrant } from "../crypto/epoch-grant.ts";
+import { type EpochGrant, decryptGrant, encryptGrant } from "../crypto/epoch-grant.ts";
 import { contentKeyBytes } from "../crypto/keyring.ts";
-import { openWithKey, sealToKey } from "../crypto/sealing-to-key.ts";
+import { decryptWithKey, encryptToKey } from "../crypto/encrypt-to-key.ts";
 import type { AgreementPair, Suite } from "../crypto/suite.ts";
 import type { Random } from "../env.ts";
 import {
@@ -118,7 +118,7 @@ export interface Recipient {
 }
 
 /** Encrypts the keys for each recipient. An invalid key, its owner's own fault, is skipped. */
-export async function sealGrants(
+export async function encryptGrants(
   suite: Suite,
   space: SpaceTag,
   { seeds, contentKey }: Pick<NewKeys, "contentKey"> & { readonly seeds: AccessSeeds },
@@ -127,8 +127,8 @@ export async function sealGrants(
   const grants: Grant[] = [];
   for (const { device, agreement, role } of recipients) {
     const grant = { contentKey, seeds: seedsForRole(seeds, role) };
-    const sealed = await sealGrant(suite, space, agreement, grant);
-    if (sealed !== undefined) grants.push({ recipient: device, ...sealed });
+    const encrypted = await encryptGrant(suite, space, agreement, grant);
+    if (encrypted !== undefined) grants.push({ recipient: device, ...encrypted });
   }
   return grants;
 }
@@ -145,7 +145,7 @@ export interface OwnKeys {
  * Returns a copy of the most privileged valid grant for this device. Returns "none" if it can
  * decrypt no grant, and "wrong" if the keys do not match the certificate.
  */
-export async function openGrants(
+export async function decryptGrants(
   suite: Suite,
   space: SpaceTag,
   own: OwnKeys,
@@ -159,7 +159,7 @@ export async function openGrants(
     const best = typeof outcome === "string" ? 0 : numberOfRole[outcome.seeds.role];
     if (grant.recipient !== own.device || role === undefined || numberOfRole[role] <= best)
       continue;
-    const opened = await openGrant(suite, space, own.agreement, grant);
+    const opened = await decryptGrant(suite, space, own.agreement, grant);
     if (opened === undefined) continue;
     const isTheirs =
       named.n === 0
@@ -186,27 +186,32 @@ export async function seedsFit(
 }
 
 /** Encrypts earlier content keys for a device that joined later or was left out. */
-export async function sealOlder(
+export async function encryptOlder(
   suite: Suite,
   space: SpaceTag,
   { device, agreement }: Pick<Recipient, "device" | "agreement">,
   contentKeys: readonly Uint8Array[],
 ): Promise<readonly Grant[]> {
   if (contentKeys.length === 0) return [];
-  const sealed = await sealToKey(suite, agreement, concatBytes(...contentKeys), bytesOfId(space));
-  return sealed === undefined ? [] : [{ recipient: device, ...sealed }];
+  const encrypted = await encryptToKey(
+    suite,
+    agreement,
+    concatBytes(...contentKeys),
+    bytesOfId(space),
+  );
+  return encrypted === undefined ? [] : [{ recipient: device, ...encrypted }];
 }
 
-export async function openOlder(
+export async function decryptOlder(
   suite: Suite,
   space: SpaceTag,
   { device, agreement }: Pick<OwnKeys, "device" | "agreement">,
   older: readonly Grant[],
 ): Promise<readonly Uint8Array[]> {
   const contentKeys: Uint8Array[] = [];
-  for (const { recipient, ephemeral, sealed } of older) {
+  for (const { recipient, ephemeral, encrypted } of older) {
     if (recipient !== device) continue;
-    const plain = await openWithKey(suite, agreement, ephemeral, sealed, bytesOfId(space));
+    const plain = await decryptWithKey(suite, agreement, ephemeral, encrypted, bytesOfId(space));
     if (plain === undefined || plain.length % contentKeyBytes !== 0) continue;
     for (let at = 0; at < plain.length; at += contentKeyBytes) {
       contentKeys.push(plain.slice(at, at + contentKeyBytes));
@@ -227,7 +232,7 @@ export interface Handed {
 }
 
 /** Builds as many records as the grants need. @param before the previous content key. */
-export async function sealRotation(
+export async function encryptRotation(
   suite: Suite,
   random: Random,
   space: SpaceTag,
@@ -246,8 +251,8 @@ export async function sealRotation(
       .finish();
     const nonce = random.bytes(nonceBytes);
     const key = await suite.deriveKey(before, boxLabel, boxContext(suite, certificates));
-    const box = await suite.seal(key, nonce, plain, bytesOfId(space));
-    const statement = { suite: suite.id, space, certificates, sealed: concatBytes(nonce, box) };
+    const box = await suite.encrypt(key, nonce, plain, bytesOfId(space));
+    const statement = { suite: suite.id, space, certificates, encrypted: concatBytes(nonce, box) };
     const signature = await suite.sign(secret, rotationLabel, rotationStatement(statement));
     records.push(encodeRotation({ ...statement, signature }));
   }
@@ -255,15 +260,15 @@ export async function sealRotation(
 }
 
 /** Returns undefined if the record is malformed or was encrypted with another key. */
-export async function openRotation(
+export async function decryptRotation(
   suite: Suite,
   before: Uint8Array,
-  { space, certificates, sealed }: Rotation,
+  { space, certificates, encrypted }: Rotation,
 ): Promise<Handed | undefined> {
   const key = await suite.deriveKey(before, boxLabel, boxContext(suite, certificates));
-  const [nonce, box] = [sealed.subarray(0, nonceBytes), sealed.subarray(nonceBytes)];
+  const [nonce, box] = [encrypted.subarray(0, nonceBytes), encrypted.subarray(nonceBytes)];
   if (nonce.length < nonceBytes) return undefined;
-  const plain = await suite.open(key, nonce, box, bytesOfId(space));
+  const plain = await suite.decrypt(key, nonce, box, bytesOfId(space));
   const handed = plain && decode(plain, readHanded);
   return isMalformed(handed) ? undefined : handed;
 }

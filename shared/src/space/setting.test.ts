@@ -48,7 +48,7 @@ describe("a setting", () => {
     expect(understood(concatBytes(payload, Uint8Array.of(0))).kind).toBe("void");
     expect(understood(Uint8Array.of(0, 1, 1)).kind).toBe("void");
     expect(understood(Uint8Array.of(1, 0xff, 0)).kind).toBe("void");
-    expect(understandSetting({ kind: 0x51, payload }).kind).toBe("parked");
+    expect(understandSetting({ kind: 0x51, payload }).kind).toBe("deferred");
   });
 
   it("cannot be encoded with values that the decoder would reject", () => {

@@ -30,9 +30,9 @@ export function encodeSetting({ key, value = unset }: SetSetting): RawOperation 
   return { kind: setKind, payload: writer.finish() };
 }
 
-/** Decodes an operation. Unknown kinds are "parked" (deferred), and malformed ones "void". */
+/** Decodes an operation. Unknown kinds are "deferred", and malformed ones "void". */
 export function understandSetting(raw: RawOperation): Understood<SetSetting> {
-  if (raw.kind !== setKind) return { kind: "parked", raw };
+  if (raw.kind !== setKind) return { kind: "deferred", raw };
   const op = decode(raw.payload, (reader) => {
     const key = reader.text(limits.settingKeyBytesMax);
     if (key === "") throw new Malformed("The setting has no key.");

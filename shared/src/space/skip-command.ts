@@ -6,12 +6,12 @@
 import { concatBytes, toHex } from "../bytes/bytes.ts";
 import type { EpochGrant } from "../crypto/epoch-grant.ts";
 import { contentKeyBytes } from "../crypto/keyring.ts";
-import type { SealingKey, Suite } from "../crypto/suite.ts";
+import type { EncryptionKey, Suite } from "../crypto/suite.ts";
 import type { Random } from "../env.ts";
 import { bytesOfId, type SpaceTag } from "../id/id.ts";
 import { publicKeyBytes } from "../log/replica-key.ts";
 import { type Grant, nobody, roleOfGrant } from "./epoch-operation.ts";
-import { type Handed, openGrants, type OwnKeys } from "./rotation.ts";
+import { type Handed, decryptGrants, type OwnKeys } from "./rotation.ts";
 
 const skippedLabel = "skein/skipped-keys/1";
 /** Each key encrypts one message, because it depends on a random salt. */
@@ -26,7 +26,7 @@ export interface Skip {
   readonly skipped: readonly Uint8Array[];
 }
 
-export async function sealSkip(
+export async function encryptSkip(
   suite: Suite,
   random: Random,
   space: SpaceTag,
@@ -34,7 +34,7 @@ export async function sealSkip(
 ): Promise<Handed> {
   const salt = random.bytes(publicKeyBytes);
   const key = await skippedKeyOf(suite, contentKey, salt);
-  const sealed = await suite.seal(key, zeroNonce, concatBytes(...skipped), bytesOfId(space));
+  const encrypted = await suite.encrypt(key, zeroNonce, concatBytes(...skipped), bytesOfId(space));
   return {
     grants: grants
       .filter((grant) => roleOfGrant(grant) !== undefined)
@@ -42,7 +42,7 @@ export async function sealSkip(
       // The order of joining would identify the recipients.
       .sort((a, b) => (toHex(a.ephemeral) < toHex(b.ephemeral) ? -1 : 1)),
     gone: [],
-    older: [{ recipient: nobody, ephemeral: salt, sealed }],
+    older: [{ recipient: nobody, ephemeral: salt, encrypted }],
   };
 }
 
@@ -50,7 +50,7 @@ export async function sealSkip(
  * Tries every grant with each of `owns` in turn. Undefined unless one fits the certificate and the
  * skipped keys decrypt, so that the device then fetches the rotations one by one.
  */
-export async function openSkip(
+export async function decryptSkip(
   suite: Suite,
   space: SpaceTag,
   owns: readonly OwnKeys[],
@@ -59,10 +59,16 @@ export async function openSkip(
 ): Promise<(EpochGrant & Pick<Skip, "skipped">) | undefined> {
   if (older === undefined) return undefined;
   for (const own of owns) {
-    const grant = await openGrants(suite, space, { ...own, device: nobody }, certificate, grants);
+    const grant = await decryptGrants(
+      suite,
+      space,
+      { ...own, device: nobody },
+      certificate,
+      grants,
+    );
     if (typeof grant === "string") continue;
     const key = await skippedKeyOf(suite, grant.contentKey, older.ephemeral);
-    const plain = await suite.open(key, zeroNonce, older.sealed, bytesOfId(space));
+    const plain = await suite.decrypt(key, zeroNonce, older.encrypted, bytesOfId(space));
     if (plain === undefined || plain.length % contentKeyBytes !== 0) return undefined;
     const skipped = Array.from({ length: plain.length / contentKeyBytes }, (_, at) =>
       plain.slice(at * contentKeyBytes, (at + 1) * contentKeyBytes),
@@ -76,4 +82,4 @@ const skippedKeyOf = (
   suite: Suite,
   contentKey: Uint8Array,
   salt: Uint8Array,
-): Promise<SealingKey> => suite.deriveKey(contentKey, skippedLabel, salt);
+): Promise<EncryptionKey> => suite.deriveKey(contentKey, skippedLabel, salt);

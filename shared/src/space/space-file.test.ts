@@ -29,5 +29,5 @@ it("a file deletion is encoded as the file's id", () => {
 });
 
 it("operations that add or delete a file are stored in snapshots as opaque data", () => {
-  expect([0x60, 0x61].map(manifestPlacementOf)).toEqual(["parked", "parked"]);
+  expect([0x60, 0x61].map(manifestPlacementOf)).toEqual(["deferred", "deferred"]);
 });

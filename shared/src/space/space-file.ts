@@ -3,7 +3,7 @@ import type { Malformed } from "../bytes/malformed.ts";
 import { decode } from "../bytes/reader.ts";
 import { Writer } from "../bytes/writer.ts";
 import type { RawOperation } from "../crdt/crdt.ts";
-import { type ObjectRef, readObjectRef, writeObjectRef } from "../crypto/sealed-object.ts";
+import { type ObjectRef, readObjectRef, writeObjectRef } from "../crypto/encrypted-object.ts";
 import { blobId, type BlobId, bytesOfId, idBytes } from "../id/id.ts";
 import { addFileKind, deleteFileKind } from "./space-file-kinds.ts";
 

@@ -50,7 +50,7 @@ async function change(
   const grants = to.split("").map((name) => ({
     recipient: `d${log(name as Name).slice(1)}` as DeviceId,
     ephemeral: new Uint8Array(32),
-    sealed: new Uint8Array(145),
+    encrypted: new Uint8Array(145),
   }));
   const [newest = space.certificate] = keys.certificates;
   // Story's device ids cannot be encoded as bytes, so the log's state is built by hand.

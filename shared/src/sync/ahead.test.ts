@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { VerifiedRun } from "../log/store.ts";
+import type { VerifiedBatch } from "../log/store.ts";
 import { codes } from "../protocol/codes.ts";
 import { Author, newEnv, ownAppend, settle, TestParty } from "./parties.contract.ts";
 
@@ -17,17 +17,17 @@ async function begin() {
   const kept: number[] = [];
   const { store } = relay;
   const append = store.append.bind(store);
-  store.append = (space, runs) => {
-    kept.push(...runs.map(({ entries }) => entries.length));
-    return append(space, runs);
+  store.append = (space, batches) => {
+    kept.push(...batches.map(({ entries }) => entries.length));
+    return append(space, batches);
   };
 
   writer.connect(relay);
   reader.connect(relay);
   await settle();
   /** Sends a batch with a wrong signature, as a faulty or malicious device would. */
-  const sayForged = async (run: VerifiedRun): Promise<void> => {
-    await ownAppend(writer, { ...run, signature: run.signature.map((byte) => byte ^ 1) });
+  const sayForged = async (batch: VerifiedBatch): Promise<void> => {
+    await ownAppend(writer, { ...batch, signature: batch.signature.map((byte) => byte ^ 1) });
   };
   return { env, author, relay, writer, reader, kept, sayForged, check: () => check() };
 }

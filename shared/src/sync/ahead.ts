@@ -1,10 +1,10 @@
 /**
  * Buffers entries of one log that a relay has forwarded but not yet verified. They continue the
  * hash chain, and their sender has proven the log's key. A signature covers all earlier entries, so
- * one check of the last run verifies the whole buffer.
+ * one check of the last batch verifies the whole buffer.
  *
  * The entries are stored as bytes. As objects, each takes a kilobyte in fifteen allocations, and
- * copying them paused a busy relay for 40 ms per garbage collection. A run is packed as
+ * copying them paused a busy relay for 40 ms per garbage collection. A batch is packed as
  *
  *   varint entries ‖ varint bytes of bodies ‖ varint listings ‖ list(item) ‖ hash of each ‖ signature
  */
@@ -16,26 +16,26 @@ import {
   bodyBytes,
   type Entry,
   hashBytes,
-  type Run,
-  runEntriesMax,
+  type Batch,
+  batchEntriesMax,
   signatureBytes,
 } from "../log/entry.ts";
-import type { VerifiedRun } from "../log/store.ts";
+import type { VerifiedBatch } from "../log/store.ts";
 import { entriesOfItems, readItems, writeEntries } from "../protocol/items.ts";
 import { limits } from "../protocol/limits.ts";
-import type { Arrival, RunSource } from "./run-source.ts";
+import type { Arrival, BatchSource } from "./batch-source.ts";
 
 /** The initial buffer size, enough for a second of typing. */
 const packedBytes = 2_048;
 
 /** Several received runs, merged into one. */
 interface Taken {
-  readonly run: VerifiedRun;
+  readonly batch: VerifiedBatch;
   readonly arrivals: readonly Arrival[];
 }
 
 export class Ahead {
-  readonly source: RunSource;
+  readonly source: BatchSource;
   /** The sequence number and hash of the last buffered entry. */
   to: number;
   hash: Uint8Array;
@@ -51,14 +51,14 @@ export class Ahead {
   #bytes = 0;
   #entries = 0;
 
-  /** The first run to be added must follow `hash`, and must not be from a fork's branch. */
-  constructor({ source, run, publicKey }: Arrival, to: number, hash: Uint8Array) {
+  /** The first batch to be added must follow `hash`, and must not be from a fork's branch. */
+  constructor({ source, batch, publicKey }: Arrival, to: number, hash: Uint8Array) {
     this.source = source;
     this.to = to;
     this.hash = hash;
-    this.#replica = run.replica;
+    this.#replica = batch.replica;
     this.#publicKey = publicKey;
-    this.#epoch = run.entries[0]?.epoch;
+    this.#epoch = batch.entries[0]?.epoch;
     this.#previous = hash;
   }
 
@@ -66,22 +66,22 @@ export class Ahead {
     return this.#entries === 0;
   }
 
-  /** Whether the buffer has reached the size of one run, all that a frame or database row holds. */
+  /** Whether the buffer has reached the size of one batch, all that a frame or database row holds. */
   get isFull(): boolean {
-    return this.#entries >= runEntriesMax || this.#bytes >= limits.runBytesMax / 2;
+    return this.#entries >= batchEntriesMax || this.#bytes >= limits.batchBytesMax / 2;
   }
 
-  /** @param hashes the hashes of the run's entries. */
-  add({ run, listings }: Arrival, hashes: readonly Uint8Array[]): void {
-    const bytes = bodyBytes(run);
+  /** @param hashes the hashes of the batch's entries. */
+  add({ batch, listings }: Arrival, hashes: readonly Uint8Array[]): void {
+    const bytes = bodyBytes(batch);
     const packed = (this.#packed ??= new Writer(packedBytes));
-    packed.varint(run.entries.length).varint(bytes).varint(listings);
-    writeEntries(packed, run.first, run.entries, this.#epoch);
+    packed.varint(batch.entries.length).varint(bytes).varint(listings);
+    writeEntries(packed, batch.first, batch.entries, this.#epoch);
     for (const hash of hashes) packed.fixed(hash, hashBytes);
-    packed.fixed(run.signature, signatureBytes);
+    packed.fixed(batch.signature, signatureBytes);
     this.#bytes += bytes;
-    this.#entries += run.entries.length;
-    this.to += run.entries.length;
+    this.#entries += batch.entries.length;
+    this.to += batch.entries.length;
     this.hash = hashes[hashes.length - 1] ?? this.hash;
   }
 
@@ -99,15 +99,15 @@ export class Ahead {
     while (reader.remaining > 0) {
       const count = reader.varint();
       const more = reader.varint();
-      if (entries.length + count > runEntriesMax || bytes + more > limits.runBytesMax) break;
+      if (entries.length + count > batchEntriesMax || bytes + more > limits.batchBytesMax) break;
       const listings = reader.varint();
-      const run = this.#read(reader, first + entries.length, hashes);
-      arrivals.push({ source: this.source, run, publicKey, listings });
-      entries.push(...run.entries);
+      const batch = this.#read(reader, first + entries.length, hashes);
+      arrivals.push({ source: this.source, batch, publicKey, listings });
+      entries.push(...batch.entries);
       bytes += more;
       restAt = reader.position;
     }
-    const [last, head] = [arrivals.at(-1)?.run, hashes.at(-1)];
+    const [last, head] = [arrivals.at(-1)?.batch, hashes.at(-1)];
     if (last === undefined || head === undefined) throw new Error("No forwarded run is buffered.");
     this.#packed = restAt < packed.length ? new Writer().raw(packed.subarray(restAt)) : undefined;
     this.#previous = head;
@@ -115,7 +115,7 @@ export class Ahead {
     this.#entries -= entries.length;
     this.turn = "none";
     const { signature } = last;
-    return { run: { replica, first, entries, signature, publicKey, previous, hashes }, arrivals };
+    return { batch: { replica, first, entries, signature, publicKey, previous, hashes }, arrivals };
   }
 
   /** Removes and returns the remaining runs as they were received. */
@@ -125,7 +125,7 @@ export class Ahead {
     return arrivals;
   }
 
-  #read(reader: Reader, first: number, hashes: Uint8Array[]): Run {
+  #read(reader: Reader, first: number, hashes: Uint8Array[]): Batch {
     const entries = entriesOfItems(readItems(reader, first), this.#epoch);
     if (isMalformed(entries)) throw entries;
     for (let left = entries.length; left > 0; left--) hashes.push(reader.raw(hashBytes));

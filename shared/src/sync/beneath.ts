@@ -11,7 +11,7 @@ import { SparseMap } from "../bytes/sparse.ts";
 import { equalBytes } from "../bytes/bytes.ts";
 import type { ReplicaId, SpaceTag } from "../id/id.ts";
 import { chainHashes } from "../log/chain.ts";
-import { type Run, runEntriesMax } from "../log/entry.ts";
+import { type Batch, batchEntriesMax } from "../log/entry.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
 import { flowBytes } from "./flow.ts";
 import type { Holder } from "./log-repair.ts";
@@ -50,7 +50,7 @@ interface Search extends Question {
 }
 
 /** How far below the base to search. An older fork must wait for a snapshot that has it. */
-const depthMax = 16 * runEntriesMax;
+const depthMax = 16 * batchEntriesMax;
 /** The limit on bytes per log and peer, so that the pruned history is not downloaded in full. */
 const bytesMax = 4_194_304;
 /** The limit on attempts when a peer does not reply or is interrupted. */
@@ -100,25 +100,25 @@ export class Beneath {
     requestNextRange(offerer, search);
   }
 
-  /** Whether this run was requested for a search. */
-  awaits(offerer: Offerer, run: Run): boolean {
+  /** Whether this batch was requested for a search. */
+  awaits(offerer: Offerer, batch: Batch): boolean {
     const search = this.#searches.get(offerer);
-    return search?.log === run.replica && search.next === run.first;
+    return search?.log === batch.replica && search.next === batch.first;
   }
 
-  /** Checks a run that it `awaits`. Returns whether the entry at the fork is now verified. */
-  look(offerer: Offerer, run: Run): boolean {
+  /** Checks a batch that it `awaits`. Returns whether the entry at the fork is now verified. */
+  look(offerer: Offerer, batch: Batch): boolean {
     const search = this.#searches.get(offerer);
     if (search === undefined) return false;
     const { log, seq, from, before, base } = search;
-    const count = Math.min(run.entries.length, from - search.next);
-    const part = { ...run, entries: run.entries.slice(0, count) };
+    const count = Math.min(batch.entries.length, from - search.next);
+    const part = { ...batch, entries: batch.entries.slice(0, count) };
     const hashes = chainHashes(this.#suite, this.#space, part, search.hash);
     search.found ??= hashes[0];
     search.hash = hashes.at(-1) ?? search.hash;
     search.next += count;
     const spent = this.#spent.get(offerer) ?? new Map<ReplicaId, number>();
-    const bytes = (spent.get(log) ?? 0) + flowBytes(run);
+    const bytes = (spent.get(log) ?? 0) + flowBytes(batch);
     this.#spent.set(offerer, spent.set(log, bytes));
     if (search.next < from && bytes < bytesMax) {
       if (search.next > search.askedTo) requestNextRange(offerer, search);
@@ -134,10 +134,10 @@ export class Beneath {
   }
 }
 
-/** Requests at most one run's worth at a time, so that new entries are not held up. */
+/** Requests at most one batch's worth at a time, so that new entries are not held up. */
 function requestNextRange(offerer: Offerer, search: Search): void {
   const { log, next, from } = search;
-  search.askedTo = Math.min(from, next + runEntriesMax) - 1;
+  search.askedTo = Math.min(from, next + batchEntriesMax) - 1;
   offerer.lend(log, next, search.askedTo);
 }
 

@@ -8,7 +8,7 @@ import type { Branch } from "../log/branch.ts";
 import type { LogHead } from "../log/store.ts";
 import { limits } from "../protocol/limits.ts";
 import type { Frame } from "../protocol/messages.ts";
-import type { LogStart } from "./run-source.ts";
+import type { LogStart } from "./batch-source.ts";
 import type { Session, SessionOwner } from "./session.ts";
 
 type BranchFrame = Extract<Frame, { type: "branch" }>;

@@ -15,8 +15,8 @@ import type { ReplicaId, SpaceTag } from "../id/id.ts";
 import { type Branch, branchIdOf, containsForkEntry, signerOf, staysInLog } from "../log/branch.ts";
 import { zeroHash } from "../log/chain.ts";
 import { DamagedEntries } from "../log/damage.ts";
-import type { Run } from "../log/entry.ts";
-import type { LogHead, Split, VerifiedRun } from "../log/store.ts";
+import type { Batch } from "../log/entry.ts";
+import type { LogHead, Split, VerifiedBatch } from "../log/store.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
 import { limits } from "../protocol/limits.ts";
 import { Beneath, type Place } from "./beneath.ts";
@@ -57,49 +57,49 @@ export class Branches {
     this.#beneath = new Beneath(options.suite, options.space);
   }
 
-  /** Returns the branch, stored as a separate log, that this run continues into. */
-  within(run: VerifiedRun): Branch | undefined {
+  /** Returns the branch, stored as a separate log, that this batch continues into. */
+  within(batch: VerifiedBatch): Branch | undefined {
     const { holdings, stale } = this.#options;
-    for (const { branch } of holdings.kinOf(run)) {
+    for (const { branch } of holdings.kinOf(batch)) {
       if (branch === undefined) continue;
       // A branch of a branch may start with entries of its parent.
-      if ((run.branch?.seq ?? 0) > branch.seq) continue;
-      if (!containsForkEntry(branch, run.first, run.hashes)) continue;
+      if ((batch.branch?.seq ?? 0) > branch.seq) continue;
+      if (!containsForkEntry(branch, batch.first, batch.hashes)) continue;
       // The proof was stored with the branch, so another relay may have written it to our store.
-      if (holdings.to(run.replica) < branch.seq) stale(branch.signer);
+      if (holdings.to(batch.replica) < branch.seq) stale(branch.signer);
       return branch;
     }
     return undefined;
   }
 
-  /** Whether a verified run (batch of entries) from `session` may start a new branch here. */
-  admit(run: VerifiedRun, session: Session | undefined): Promise<boolean> {
+  /** Whether a verified batch of entries from `session` may start a new branch here. */
+  admit(batch: VerifiedBatch, session: Session | undefined): Promise<boolean> {
     // Admissions run in sequence, so that each counts the earlier ones against the limit.
-    const admitting = this.#admitting.then(() => this.#admits(run, session));
+    const admitting = this.#admitting.then(() => this.#admits(batch, session));
     this.#admitting = admitting.then(
-      (admitted) => admitted && this.#admitted.add(run.replica),
+      (admitted) => admitted && this.#admitted.add(batch.replica),
       () => {},
     );
     return admitting;
   }
 
   /** After a commit, merges any branch now stored twice, and retries those without a proof. */
-  onHeld(run: VerifiedRun): void {
+  onHeld(batch: VerifiedBatch): void {
     const { suite, merge, effects, onFailed } = this.#options;
-    this.#admitted.delete(run.replica);
-    const within = this.within(run);
+    this.#admitted.delete(batch.replica);
+    const within = this.within(batch);
     if (within !== undefined) {
-      merge({ replica: run.replica, branch: within, into: branchIdOf(suite, within) });
+      merge({ replica: batch.replica, branch: within, into: branchIdOf(suite, within) });
     }
-    if (run.branch !== undefined && run.first <= run.branch.seq) {
+    if (batch.branch !== undefined && batch.first <= batch.branch.seq) {
       const looked = (split: Split | undefined): void => {
         if (split !== undefined) merge(split);
       };
-      effects.start(this.#heldTwice(run, run.branch), looked, (error) => {
+      effects.start(this.#heldTwice(batch, batch.branch), looked, (error) => {
         if (!(error instanceof DamagedEntries)) onFailed(error);
       });
     }
-    this.#askAgain(signerOf(run));
+    this.#askAgain(signerOf(batch));
   }
 
   onStoreFailed(): void {
@@ -118,12 +118,12 @@ export class Branches {
     }
   }
 
-  async #admits(run: VerifiedRun, session: Session | undefined): Promise<boolean> {
-    const { branch, replica } = run;
+  async #admits(batch: VerifiedBatch, session: Session | undefined): Promise<boolean> {
+    const { branch, replica } = batch;
     if (branch === undefined) return true;
-    const siblings = this.#options.holdings.kinOf(run);
+    const siblings = this.#options.holdings.kinOf(batch);
     if (siblings.length + this.#admitted.size > limits.branchesMax) return false;
-    const before = run.hashes[branch.seq - run.first - 1] ?? run.previous;
+    const before = batch.hashes[branch.seq - batch.first - 1] ?? batch.previous;
     let isProven = false;
     for (const head of siblings) {
       const place = await this.#placeIn(head, branch);
@@ -155,19 +155,19 @@ export class Branches {
     return base;
   }
 
-  /** Consumes the run and returns true if it was requested to prove a fork below the log's base. */
-  looksBeneath(session: Session, run: Run): boolean {
-    if (!this.#beneath.awaits(session, run)) return false;
-    if (this.#beneath.look(session, run)) this.#askAgain(signerOf(run));
+  /** Consumes the batch and returns true if it was requested to prove a fork below the log's base. */
+  looksBeneath(session: Session, batch: Batch): boolean {
+    if (!this.#beneath.awaits(session, batch)) return false;
+    if (this.#beneath.look(session, batch)) this.#askAgain(signerOf(batch));
     return true;
   }
 
   /** If another log received the new branch's first entry too, the split that moves it. */
-  async #heldTwice(run: VerifiedRun, branch: Branch): Promise<Split | undefined> {
-    for (const head of this.#options.holdings.kinOf(run)) {
+  async #heldTwice(batch: VerifiedBatch, branch: Branch): Promise<Split | undefined> {
+    for (const head of this.#options.holdings.kinOf(batch)) {
       const place = await this.#placeIn(head, branch);
       if (place === undefined || !equalBytes(place.hash, branch.hash)) continue;
-      return { replica: head.replica, branch, into: run.replica };
+      return { replica: head.replica, branch, into: batch.replica };
     }
     return undefined;
   }

@@ -51,7 +51,10 @@ export interface ConnectionHost {
   /** Receives key rotations that this side missed. Without it, they are a protocol error. */
   onRotation?(connection: Connection, mySpace: number, rotation: Uint8Array): void;
   /** Receives an unstored message for a space that refused the peer. False if unexpected. */
-  onOutsideWhisper?(connection: Connection, whisper: Extract<Frame, { type: "whisper" }>): boolean;
+  onOutsideEphemeral?(
+    connection: Connection,
+    ephemeral: Extract<Frame, { type: "ephemeral" }>,
+  ): boolean;
   /** The last callback. `end.by` says which side, or the transport, ended the connection. */
   onEnded(connection: Connection, end: Ending): void;
 }
@@ -308,10 +311,10 @@ export class Connection {
   announce(
     session: Session,
     replica: ReplicaId,
-    epochOfRun: EpochId,
+    epochOfBatch: EpochId,
     publicKey: Uint8Array,
   ): LogNumber {
-    const number = session.logNumbers.numberOf(replica, epochOfRun);
+    const number = session.logNumbers.numberOf(replica, epochOfBatch);
     const { log, epoch } = number;
     if (this.#announced.get(log)?.session !== session) {
       this.#announced.set(log, { session, replica });
@@ -439,7 +442,7 @@ export class Connection {
       default: {
         const session = this.#byTheirSpace(frame.space);
         if (session !== undefined) return session.onFrame(frame);
-        if (frame.type === "whisper" && host.onOutsideWhisper?.(this, frame) === true) return;
+        if (frame.type === "ephemeral" && host.onOutsideEphemeral?.(this, frame) === true) return;
         if (this.#leftTheirSpaces.has(frame.space)) return;
         return this.end(codes.outOfTurn, "space number never announced");
       }

@@ -6,7 +6,7 @@ import type { ReplicaId } from "../id/id.ts";
 import type { LogNumber } from "./connection.ts";
 
 export interface Cursor {
-  /** The last entry that the peer has or that is in flight. The next run starts after it. */
+  /** The last entry that the peer has or that is in flight. The next batch starts after it. */
   sent: number;
   /** The highest entry ever sent in this session. Unlike `sent`, it never goes back. */
   sentMost: number;

@@ -4,7 +4,7 @@
  * validly signed continuations, or branches. A forked log is reported and suspended here, and
  * forks.ts searches for where it forked.
  *
- *   a run does not fit ──hash at our head──▶ differs: forked
+ *   a batch does not fit ──hash at our head──▶ differs: forked
  *                             ├──equal: invalid, or sent from another branch
  *                             └──log has changed: compare again
  */
@@ -48,7 +48,7 @@ export interface DivergenceOptions {
 
 /** An honest peer that splits a log contradicts itself once, or twice with frames in flight. */
 const contradictionsMax = 3;
-/** The limit on hashes in one reply, which is the length of a run. */
+/** The limit on hashes in one reply, which is the length of a batch. */
 const hashesPerReplyMax = 1_024;
 
 export class Divergence {
@@ -92,7 +92,7 @@ export class Divergence {
     else this.forked(replica, first, theirs.slice());
   }
 
-  /** A run that does not continue a shared entry is invalid, unless it is from another branch. */
+  /** A batch that does not continue a shared entry is invalid, unless it is from another branch. */
   #contradicted(replica: ReplicaId, ours: LogHead): void {
     const { hasForked, compare, onWrong } = this.#options;
     const times = (this.#contradictions.get(replica) ?? 0) + 1;

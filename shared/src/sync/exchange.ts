@@ -5,8 +5,8 @@
  *
  * Invariants:
  * 1. `holdings` lists only committed data. Acknowledgements (`stored`) and digests are based on it.
- * 2. A run is forwarded after verification (`forwards: "verified"`, a relay) or after the commit
- *    (`"held"`, a device). As an exception, a relay forwards a run before checking its signature if
+ * 2. A batch is forwarded after verification (`forwards: "verified"`, a relay) or after the commit
+ *    (`"held"`, a device). As an exception, a relay forwards a batch before checking its signature if
  *    it continues the hash chain and its sender has proven the log's key. It does so only to peers
  *    that accept unverified runs (`ahead.ts`).
  * 3. A register is stored and forwarded only if its signature is valid and it is newer.
@@ -23,7 +23,7 @@ import {
 } from "../log/branch.ts";
 import type { Env } from "../env.ts";
 import type { ReplicaId, SpaceTag } from "../id/id.ts";
-import { lastSeq, type Run } from "../log/entry.ts";
+import { lastSeq, type Batch } from "../log/entry.ts";
 import { equalBytes } from "../bytes/bytes.ts";
 import { DamagedEntries, type Repaired } from "../log/damage.ts";
 import { replicaIdOf } from "../log/replica-key.ts";
@@ -33,7 +33,7 @@ import type {
   Split,
   SplitOff,
   StoredRegister,
-  VerifiedRun,
+  VerifiedBatch,
 } from "../log/store.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
 import { codes } from "../protocol/codes.ts";
@@ -47,7 +47,7 @@ import { Intake, type IntakeHost, type IntakeOptions } from "./intake.ts";
 import { type Hole, LogRepair } from "./log-repair.ts";
 import type { BlobShelf } from "./blob-requests.ts";
 import type { Listed } from "./comparison.ts";
-import type { RunSource } from "./run-source.ts";
+import type { BatchSource } from "./batch-source.ts";
 import { Parcel } from "./sending.ts";
 import type { InboxEnd } from "./inbox-handler.ts";
 import { Session, type SessionOwner } from "./session.ts";
@@ -59,8 +59,8 @@ import type { RetirementRules } from "./retirement-rules.ts";
 
 /** The store, scoped to one space. */
 export interface SpaceStore {
-  append(runs: readonly VerifiedRun[]): Promise<readonly Appended[]>;
-  read(replica: ReplicaId, first: number, bytesMax: number): Promise<Run | undefined>;
+  append(batches: readonly VerifiedBatch[]): Promise<readonly Appended[]>;
+  read(replica: ReplicaId, first: number, bytesMax: number): Promise<Batch | undefined>;
   hashes(replica: ReplicaId, first: number, last: number): Promise<readonly Uint8Array[]>;
   putRegisters(registers: readonly StoredRegister[]): Promise<readonly boolean[]>;
   /** Present if other processes also write to the store. */
@@ -68,16 +68,16 @@ export interface SpaceStore {
   /** Splits a fork (two entries signed at one position) into a log and a branch, if supported. */
   split?(split: Split): Promise<SplitOff>;
   /** Present if individual records can be corrupted (log/damage.ts). */
-  repair?(run: VerifiedRun): Promise<Repaired>;
+  repair?(batch: VerifiedBatch): Promise<Repaired>;
   /** Returns the store's spare copies of entries from `first` on, if it keeps any. */
-  readSpares?(replica: ReplicaId, first: number, last: number): Promise<Run | undefined>;
+  readSpares?(replica: ReplicaId, first: number, last: number): Promise<Batch | undefined>;
 }
 
 export interface ExchangeHost {
-  /** Called when a run is verified but not yet committed. It may already have been forwarded. */
-  onVerified(run: VerifiedRun): void;
-  /** Called when a run is committed. */
-  onHeld(run: VerifiedRun): void;
+  /** Called when a batch is verified but not yet committed. It may already have been forwarded. */
+  onVerified(batch: VerifiedBatch): void;
+  /** Called when a batch is committed. */
+  onHeld(batch: VerifiedBatch): void;
   /**
    * Called when a newer register (a signed value that is published outside logs) is committed, and
    * for an addressed one that loses to the stored version, whose receipts still have to be merged.
@@ -85,7 +85,7 @@ export interface ExchangeHost {
   onRegister(register: StoredRegister): void;
   /** Replaces `onRegister` if the register was read from the store before its write returned. */
   onRegisterReadEarly?(register: StoredRegister): void;
-  onWhisper(session: Session, publicKey: Uint8Array, whisper: Uint8Array): void;
+  onEphemeral(session: Session, publicKey: Uint8Array, ephemeral: Uint8Array): void;
   onStored(session: Session, replica: ReplicaId, seq: number): void;
   onCompared(session: Session): void;
   onFork(session: Session, replica: ReplicaId, seq: number, theirHash: Uint8Array): void;
@@ -94,7 +94,7 @@ export interface ExchangeHost {
   /** Called when the store turns out to have entries that another process wrote. */
   onFound(head: LogHead): void;
   onListed(session: Session, listed: Listed): void;
-  onTruncate(session: Session, frame: Extract<Frame, { type: "truncate" }>): void;
+  onCommand(session: Session, frame: Extract<Frame, { type: "command" }>): void;
   onInvite(session: Session, frame: Extract<Frame, { type: "invite" | "uninvite" }>): void;
   onSessionClosed(session: Session): void;
   onStoreFailed(error: unknown): void;
@@ -149,7 +149,7 @@ export class Exchange implements SessionOwner, IntakeHost {
   readonly #forks: Forks | undefined;
   readonly #branches: Branches;
   readonly #reloader: HeadReloader;
-  /** The keys of announced logs that are not stored yet, needed to forward their first runs. */
+  /** The keys of announced logs that are not stored yet, needed to forward their first batches. */
   readonly #publicKeys = new SparseMap<ReplicaId, Uint8Array>();
   readonly #registers: RegisterIntake;
 
@@ -176,7 +176,7 @@ export class Exchange implements SessionOwner, IntakeHost {
       space: options.tag,
       holders: () => this.sessions,
       hashes: (replica, first, last) => store.hashes(replica, first, last),
-      repair: (run) => store.repair?.(run) ?? Promise.resolve("unfit"),
+      repair: (batch) => store.repair?.(batch) ?? Promise.resolve("unfit"),
       readSpares: (replica, first, last) =>
         store.readSpares?.(replica, first, last) ?? Promise.resolve(undefined),
       onUnlooked: (replica, hole) => this.#inspectHole(replica, hole),
@@ -201,20 +201,20 @@ export class Exchange implements SessionOwner, IntakeHost {
       onFailed: (error) => options.host.onStoreFailed(error),
     });
     if (store.split === undefined) return;
-    const split = (apart: Split, proof: VerifiedRun) => {
+    const split = (apart: Split, proof: VerifiedBatch) => {
       if (this.isWithheld?.(apart.replica) !== true) this.#splitLog(apart, proof);
     };
-    const common = (suspect: Suspect, publicKey: Uint8Array, run: Run) => {
+    const common = (suspect: Suspect, publicKey: Uint8Array, batch: Batch) => {
       if (suspect instanceof Session && !suspect.isClosed) {
         // The peer may have listed a different head during the search.
-        this.#intake.offer(suspect, publicKey, run, outdated);
+        this.#intake.offer(suspect, publicKey, batch, outdated);
       }
     };
     const stale = (signer: ReplicaId) => this.splitElsewhere(signer);
     this.#forks = new Forks({ suite, space, holdings, hashes, split, common, stale });
   }
 
-  /** Whether no run or register is being verified or committed. */
+  /** Whether no batch or register is being verified or committed. */
   get idle(): boolean {
     return !this.#intake.busy && !this.#registers.busy;
   }
@@ -225,9 +225,9 @@ export class Exchange implements SessionOwner, IntakeHost {
 
   /**
    * Called when own entries were committed locally, not through a session.
-   * @param newest the last run, if available. It saves a read when it can be sent immediately.
+   * @param newest the last batch, if available. It saves a read when it can be sent immediately.
    */
-  ownHeld(head: LogHead, newest?: Run): void {
+  ownHeld(head: LogHead, newest?: Batch): void {
     if (head.to <= this.holdings.to(head.replica)) return;
     this.holdings.setHead(head);
     this.#intake.reset(head.replica);
@@ -282,24 +282,25 @@ export class Exchange implements SessionOwner, IntakeHost {
     this.compare();
   }
 
-  /** Handles a run that another process with the same store (a relay or a tab) has committed. */
-  heldElsewhere(run: VerifiedRun): void {
-    const to = this.holdings.to(run.replica);
-    const end = Math.max(to, to === 0 ? beginsAfter(run) : 0);
-    if (lastSeq(run) <= to || run.first > end + 1) return;
-    const { replica, publicKey } = run;
-    this.#reloader.onGrown(signerOf(run));
-    const hash = run.hashes[run.hashes.length - 1];
-    if (hash === undefined) throw new Error("The run is empty.");
+  /** Handles a batch that another process with the same store (a relay or a tab) has committed. */
+  heldElsewhere(batch: VerifiedBatch): void {
+    const to = this.holdings.to(batch.replica);
+    const end = Math.max(to, to === 0 ? beginsAfter(batch) : 0);
+    if (lastSeq(batch) <= to || batch.first > end + 1) return;
+    const { replica, publicKey } = batch;
+    this.#reloader.onGrown(signerOf(batch));
+    const hash = batch.hashes[batch.hashes.length - 1];
+    if (hash === undefined) throw new Error("The batch is empty.");
     const held = this.holdings.head(replica);
     // The other relay is on a different branch. Our heads are reloaded when that matters.
-    if (run.first === to + 1 && held !== undefined && !equalBytes(run.previous, held.hash)) return;
-    const from = held?.from ?? beginsAfter(run) + 1;
-    const branch = held?.branch ?? ifHeldBranch(run.branch, run.previous).branch;
-    const grown = { replica, publicKey, from, to: lastSeq(run), hash };
+    if (batch.first === to + 1 && held !== undefined && !equalBytes(batch.previous, held.hash))
+      return;
+    const from = held?.from ?? beginsAfter(batch) + 1;
+    const branch = held?.branch ?? ifHeldBranch(batch.branch, batch.previous).branch;
+    const grown = { replica, publicKey, from, to: lastSeq(batch), hash };
     this.holdings.setHead(branch === undefined ? grown : { ...grown, branch });
     this.#intake.reset(replica);
-    this.#forward(run, run.publicKey, undefined);
+    this.#forward(batch, batch.publicKey, undefined);
   }
 
   /** Called when a register was committed locally, not through a session. */
@@ -349,61 +350,61 @@ export class Exchange implements SessionOwner, IntakeHost {
     return this.holdings.head(replica)?.publicKey ?? this.#publicKeys.get(replica);
   }
 
-  lend(replica: ReplicaId, first: number, bytesMax: number): Promise<Run | undefined> {
+  lend(replica: ReplicaId, first: number, bytesMax: number): Promise<Batch | undefined> {
     if (this.isWithheld?.(replica) === true) return Promise.resolve(undefined);
     const ready = this.isOwn(replica) ? this.#options.host.beforeLending?.() : undefined;
     const read = () => this.read(replica, first, bytesMax);
     return ready === undefined ? read() : ready.then(read);
   }
 
-  async read(replica: ReplicaId, first: number, bytesMax: number): Promise<Run | undefined> {
+  async read(replica: ReplicaId, first: number, bytesMax: number): Promise<Batch | undefined> {
     const { store } = this.#options;
-    const run = await this.#repair.watch(store.read(replica, first, bytesMax));
+    const batch = await this.#repair.watch(store.read(replica, first, bytesMax));
     const head = this.holdings.head(replica);
-    const isMissed = run === undefined && head !== undefined && first >= head.from;
+    const isMissed = batch === undefined && head !== undefined && first >= head.from;
     // The database was restored from a backup. Reload the heads, so that peers resend.
     if (isMissed && first <= head.to && store.heads !== undefined) {
       this.splitElsewhere(signerOf(head));
     }
-    return run;
+    return batch;
   }
 
   hashes(replica: ReplicaId, first: number, last: number): Promise<readonly Uint8Array[]> {
     return this.#repair.watch(this.#options.store.hashes(replica, first, last));
   }
 
-  onRun(session: Session, publicKey: Uint8Array, run: Run): void {
-    if (!this.holdings.head(run.replica)) {
-      const isCounted = this.#publicKeys.has(run.replica);
-      if (!isCounted && !this.#hasRoomFor(run)) {
+  onBatch(session: Session, publicKey: Uint8Array, batch: Batch): void {
+    if (!this.holdings.head(batch.replica)) {
+      const isCounted = this.#publicKeys.has(batch.replica);
+      if (!isCounted && !this.#hasRoomFor(batch)) {
         return session.leave(codes.tooLarge, 0, `${limits.logsMax} ${tooManyLogs}`);
       }
-      this.#publicKeys.set(run.replica, publicKey);
+      this.#publicKeys.set(batch.replica, publicKey);
     }
-    const listings = session.listingsOf(run.replica);
-    const offer = () => this.#intake.offer(session, publicKey, run, listings);
-    if (!this.mendsWith(session, publicKey, run, offer)) offer();
+    const listings = session.listingsOf(batch.replica);
+    const offer = () => this.#intake.offer(session, publicKey, batch, listings);
+    if (!this.mendsWith(session, publicKey, batch, offer)) offer();
   }
 
-  #hasRoomFor(run: Run): boolean {
+  #hasRoomFor(batch: Batch): boolean {
     const count = this.holdings.logs.size + this.#publicKeys.size;
     if (count >= limits.logsEverMax) return false;
     // A device learns who has left only from the logs, so relays enforce the lower limit.
     if (count < limits.logsMax || this.#options.forwards === "held") return true;
-    return this.retirement?.hasRoomFor?.(run, this.#publicKeys.rows.keys()) === true;
+    return this.retirement?.hasRoomFor?.(batch, this.#publicKeys.rows.keys()) === true;
   }
 
-  mendsWith(session: Session, publicKey: Uint8Array, run: Run, over?: () => void): boolean {
-    const { replica } = run;
+  mendsWith(session: Session, publicKey: Uint8Array, batch: Batch, over?: () => void): boolean {
+    const { replica } = batch;
     const heldTo = this.holdings.to(replica);
-    const isErased = run.first <= (this.#erasedTo.get(replica) ?? 0) && lastSeq(run) <= heldTo;
-    if (!isErased && !this.#repair.wants(run, heldTo)) return false;
+    const isErased = batch.first <= (this.#erasedTo.get(replica) ?? 0) && lastSeq(batch) <= heldTo;
+    if (!isErased && !this.#repair.wants(batch, heldTo)) return false;
     const mended = (isWhole: boolean): void => {
-      if (isWhole) session.runMended(replica, lastSeq(run));
+      if (isWhole) session.batchMended(replica, lastSeq(batch));
       this.#afterRepair(replica);
       over?.();
     };
-    this.effects.start(this.#repair.mend(publicKey, run), mended, (error) => {
+    this.effects.start(this.#repair.mend(publicKey, batch), mended, (error) => {
       over?.();
       this.#options.host.onStoreFailed(error);
     });
@@ -436,8 +437,8 @@ export class Exchange implements SessionOwner, IntakeHost {
     this.#registers.onRegister(session, publicKey, bytes);
   }
 
-  onWhisper(session: Session, publicKey: Uint8Array, whisper: Uint8Array): void {
-    this.#options.host.onWhisper(session, publicKey, whisper);
+  onEphemeral(session: Session, publicKey: Uint8Array, ephemeral: Uint8Array): void {
+    this.#options.host.onEphemeral(session, publicKey, ephemeral);
   }
 
   onStored(session: Session, replica: ReplicaId, seq: number): void {
@@ -473,16 +474,16 @@ export class Exchange implements SessionOwner, IntakeHost {
     this.#forks?.suspect(session, replica);
   }
 
-  looksForFork(session: Session, publicKey: Uint8Array, run: Run): boolean {
-    if (this.#branches.looksBeneath(session, run)) {
-      // A run that extends past our head is handled as new, and is acknowledged once committed.
-      if (lastSeq(run) > this.holdings.to(run.replica)) return false;
-      session.runLookedAt(run.replica, lastSeq(run));
+  looksForFork(session: Session, publicKey: Uint8Array, batch: Batch): boolean {
+    if (this.#branches.looksBeneath(session, batch)) {
+      // A batch that extends past our head is handled as new, and is acknowledged once committed.
+      if (lastSeq(batch) > this.holdings.to(batch.replica)) return false;
+      session.batchLookedAt(batch.replica, lastSeq(batch));
       return true;
     }
-    if (this.#forks?.awaits(session, run) !== true) return false;
+    if (this.#forks?.awaits(session, batch) !== true) return false;
     this.effects.start(
-      this.#forks.look(session, publicKey, run),
+      this.#forks.look(session, publicKey, batch),
       () => {},
       // Corrupted entries are already being requested, and a later comparison retries.
       (error) => {
@@ -503,10 +504,10 @@ export class Exchange implements SessionOwner, IntakeHost {
 
   /**
    * Splits a forked log in the store.
-   * @param proof the run from the other branch that proves the fork. Undefined when merging a
+   * @param proof the batch from the other branch that proves the fork. Undefined when merging a
    * branch that is stored twice.
    */
-  #splitLog(split: Split, proof: VerifiedRun | undefined): void {
+  #splitLog(split: Split, proof: VerifiedBatch | undefined): void {
     const { store } = this.#options;
     this.#intake.pause(split.replica, async () => {
       if (this.isOwn(split.replica)) this.#splitting.add(split.replica);
@@ -539,7 +540,7 @@ export class Exchange implements SessionOwner, IntakeHost {
     this.#reloader.reload(signer);
   }
 
-  #onProofStored({ rest, proven }: LogsSplit, proof: VerifiedRun): void {
+  #onProofStored({ rest, proven }: LogsSplit, proof: VerifiedBatch): void {
     if (proven === undefined || proven.to <= this.holdings.to(proof.replica)) return;
     this.holdings.setHead(proven);
     const skip = Math.max(0, (rest?.to ?? 0) + 1 - proof.first);
@@ -559,24 +560,24 @@ export class Exchange implements SessionOwner, IntakeHost {
     this.compare();
   }
 
-  hasForked(log: Pick<Run, "replica" | "branch">): boolean {
+  hasForked(log: Pick<Batch, "replica" | "branch">): boolean {
     return log.branch !== undefined || this.holdings.kinOf(log).length > 0;
   }
 
-  branchWithin(run: VerifiedRun): Branch | undefined {
-    return this.#branches.within(run);
+  branchWithin(batch: VerifiedBatch): Branch | undefined {
+    return this.#branches.within(batch);
   }
 
-  admitsBranch(run: VerifiedRun, source: RunSource): Promise<boolean> {
-    return this.#branches.admit(run, source instanceof Session ? source : undefined);
+  admitsBranch(batch: VerifiedBatch, source: BatchSource): Promise<boolean> {
+    return this.#branches.admit(batch, source instanceof Session ? source : undefined);
   }
 
   onListed(session: Session, listed: Listed): void {
     this.#options.host.onListed(session, listed);
   }
 
-  onTruncate(session: Session, frame: Extract<Frame, { type: "truncate" }>): void {
-    this.#options.host.onTruncate(session, frame);
+  onCommand(session: Session, frame: Extract<Frame, { type: "command" }>): void {
+    this.#options.host.onCommand(session, frame);
   }
 
   onInvite(session: Session, frame: Extract<Frame, { type: "invite" | "uninvite" }>): void {
@@ -601,29 +602,30 @@ export class Exchange implements SessionOwner, IntakeHost {
 
   // IntakeHost
 
-  onAhead(run: Run, publicKey: Uint8Array, source: RunSource): void {
-    this.#forward(run, publicKey, source);
+  onAhead(batch: Batch, publicKey: Uint8Array, source: BatchSource): void {
+    this.#forward(batch, publicKey, source);
   }
 
-  onVerified(run: VerifiedRun, source: RunSource, wentAhead: boolean): void {
-    this.#options.host.onVerified(run);
-    if (this.#options.forwards !== "held" && !wentAhead) this.#forward(run, run.publicKey, source);
+  onVerified(batch: VerifiedBatch, source: BatchSource, wentAhead: boolean): void {
+    this.#options.host.onVerified(batch);
+    if (this.#options.forwards !== "held" && !wentAhead)
+      this.#forward(batch, batch.publicKey, source);
   }
 
-  onHeld(run: VerifiedRun, source: RunSource | undefined): void {
-    this.#publicKeys.delete(run.replica);
-    this.#requests.onHeld(run.replica);
-    this.#options.host.onHeld(run);
-    for (const session of this.sessions) session.reconsider(run.replica);
-    if (this.#forks !== undefined) this.#branches.onHeld(run);
+  onHeld(batch: VerifiedBatch, source: BatchSource | undefined): void {
+    this.#publicKeys.delete(batch.replica);
+    this.#requests.onHeld(batch.replica);
+    this.#options.host.onHeld(batch);
+    for (const session of this.sessions) session.reconsider(batch.replica);
+    if (this.#forks !== undefined) this.#branches.onHeld(batch);
     if (this.#options.forwards === "held") {
-      this.#forward(run, run.publicKey, source);
-      for (const session of this.sessions) if (session !== source) session.grew(run.replica);
+      this.#forward(batch, batch.publicKey, source);
+      for (const session of this.sessions) if (session !== source) session.grew(batch.replica);
     }
-    // Sessions that were too far behind for forwarding read the run from the store.
+    // Sessions that were too far behind for forwarding read the batch from the store.
     else {
-      const to = this.holdings.to(run.replica);
-      for (const session of this.sessions) session.offerRest(run.replica, to);
+      const to = this.holdings.to(batch.replica);
+      for (const session of this.sessions) session.offerRest(batch.replica, to);
     }
   }
 
@@ -648,7 +650,7 @@ export class Exchange implements SessionOwner, IntakeHost {
     this.compare();
   }
 
-  /** A new log whose first run was dropped must stop counting towards the limit on logs. */
+  /** A new log whose first batch was dropped must stop counting towards the limit on logs. */
   onLogIdle(replica: ReplicaId): void {
     this.#publicKeys.delete(replica);
   }
@@ -657,12 +659,12 @@ export class Exchange implements SessionOwner, IntakeHost {
     if (this.idle) this.#options.host.onIdle();
   }
 
-  persist(runs: readonly VerifiedRun[]): Promise<readonly Appended[]> {
-    return this.#repair.watch(this.#options.store.append(runs));
+  persist(batches: readonly VerifiedBatch[]): Promise<readonly Appended[]> {
+    return this.#repair.watch(this.#options.store.append(batches));
   }
 
-  #forward(run: Run, publicKey: Uint8Array, source: RunSource | undefined): void {
-    const parcel = new Parcel(run, publicKey);
+  #forward(batch: Batch, publicKey: Uint8Array, source: BatchSource | undefined): void {
+    const parcel = new Parcel(batch, publicKey);
     for (const session of this.sessions) {
       if (session !== source) session.offer(parcel);
     }

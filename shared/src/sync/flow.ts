@@ -1,31 +1,31 @@
 /**
- * Byte-based flow control for a session. It defines the cost of a run (a batch of log entries),
- * tracks the runs in flight in one direction, and decides when the receiver acknowledges them.
+ * Byte-based flow control for a session. It defines the cost of a batch of log entries,
+ * tracks the batches in flight in one direction, and decides when the receiver acknowledges them.
  */
 import { SparseMap } from "../bytes/sparse.ts";
 import type { ReplicaId } from "../id/id.ts";
-import { bodyBytes, type Run, runEntriesMax } from "../log/entry.ts";
+import { bodyBytes, type Batch, batchEntriesMax } from "../log/entry.ts";
 import { limits } from "../protocol/limits.ts";
 
-/** A run's cost in the window. Each entry has a fixed overhead, so empty entries count too. */
-export const flowBytes = (run: Run): number => bodyBytes(run) + 64 * run.entries.length;
-export const runFlowBytesMax = limits.runBytesMax + 64 * runEntriesMax;
+/** A batch's cost in the window. Each entry has a fixed overhead, so empty entries count too. */
+export const flowBytes = (batch: Batch): number => bodyBytes(batch) + 64 * batch.entries.length;
+export const batchFlowBytesMax = limits.batchBytesMax + 64 * batchEntriesMax;
 
 /** Allows for one window, a second that is resent after a comparison, and a further run. */
 const receivedBytesMax = 3 * limits.windowBytes;
 /** How long a device may delay its acknowledgement to a relay while the window is mostly free. */
 const confirmRelayAfterMs = 1_000;
 
-/** A run that was sent but not yet acknowledged. */
-export interface InFlightRun {
+/** A batch that was sent but not yet acknowledged. */
+export interface InFlightBatch {
   readonly replica: ReplicaId;
   /** The sequence number of its last entry. */
   readonly seq: number;
   readonly bytes: number;
 }
 
-export class InFlightRuns {
-  #runs: InFlightRun[] = [];
+export class InFlightBatches {
+  #batches: InFlightBatch[] = [];
   #bytes = 0;
 
   get bytes(): number {
@@ -33,43 +33,43 @@ export class InFlightRuns {
   }
 
   get isEmpty(): boolean {
-    return this.#runs.length === 0;
+    return this.#batches.length === 0;
   }
 
   get logs(): Iterable<ReplicaId> {
-    return this.#runs.map(({ replica }) => replica);
+    return this.#batches.map(({ replica }) => replica);
   }
 
-  /** @param run stored by reference, so that all sessions share one object. */
-  begin(run: InFlightRun): void {
-    this.#runs.push(run);
-    this.#bytes += run.bytes;
+  /** @param batch stored by reference, so that all sessions share one object. */
+  begin(batch: InFlightBatch): void {
+    this.#batches.push(batch);
+    this.#bytes += batch.bytes;
   }
 
   /** Removes the log's runs up to `seq`, and returns the number of bytes freed. */
   end(replica: ReplicaId, seq: number): number {
-    const runs = this.#runs;
+    const batches = this.#batches;
     let freed = 0;
     let kept = 0;
     // Filter in place. A new array per acknowledgement is too much garbage on a busy relay.
-    for (const run of runs) {
-      if (run.seq <= seq && run.replica === replica) freed += run.bytes;
-      else runs[kept++] = run;
+    for (const batch of batches) {
+      if (batch.seq <= seq && batch.replica === replica) freed += batch.bytes;
+      else batches[kept++] = batch;
     }
-    runs.length = kept;
+    batches.length = kept;
     this.#bytes -= freed;
     return freed;
   }
 
   clear(): void {
-    this.#runs = [];
+    this.#batches = [];
     this.#bytes = 0;
   }
 }
 
 /** The receiver's state: uncommitted runs and pending acknowledgements. */
 export class Received {
-  readonly #inFlight = new InFlightRuns();
+  readonly #inFlight = new InFlightBatches();
   /** The bytes released since the last `stored` frame was sent. */
   #freedBytes = 0;
   readonly #toConfirm = new SparseMap<ReplicaId, number>();

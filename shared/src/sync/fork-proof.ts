@@ -6,7 +6,7 @@ import { zeroHash } from "../log/chain.ts";
 import type { ReplicaId } from "../id/id.ts";
 import { bodyBytes, type Entry, lastSeq } from "../log/entry.ts";
 import { DamagedEntries } from "../log/damage.ts";
-import type { VerifiedRun } from "../log/store.ts";
+import type { VerifiedBatch } from "../log/store.ts";
 import { limits } from "../protocol/limits.ts";
 import type { Exchange } from "./exchange.ts";
 
@@ -15,18 +15,18 @@ type Logs = Pick<Exchange, "holdings" | "read" | "hashes">;
 /**
  * The losing side, a branch, must be stored with the proof, or peers refuse it. After the split the
  * log may end before the proof starts, so this prepends the shared entries in between, up to the
- * size of one run. If they are unreadable or too large, they arrive later from the peer.
+ * size of one batch. If they are unreadable or too large, they arrive later from the peer.
  */
-export async function extendForkProof(logs: Logs, proof: VerifiedRun): Promise<VerifiedRun> {
+export async function extendForkProof(logs: Logs, proof: VerifiedBatch): Promise<VerifiedBatch> {
   const { replica, first } = proof;
   const { from = first } = logs.holdings.head(replica) ?? {};
-  const earliest = Math.max(from, lastSeq(proof) + 1 - limits.runEntriesMax);
+  const earliest = Math.max(from, lastSeq(proof) + 1 - limits.batchEntriesMax);
   if (earliest >= first) return proof;
   try {
     const piece = await entriesSinceLastHead(logs, replica, earliest, first);
     if (piece === undefined) return proof;
     const entries = [...piece.entries, ...proof.entries];
-    if (bodyBytes({ entries }) > limits.runBytesMax) return proof;
+    if (bodyBytes({ entries }) > limits.batchBytesMax) return proof;
     const start = piece.first;
     const hashes = await logs.hashes(replica, Math.max(1, start - 1), first - 1);
     const previous = start === 1 ? zeroHash : hashes[0];
@@ -51,12 +51,12 @@ async function entriesSinceLastHead(
     const start = Math.max(earliest, end - back);
     for (let next = start; next < end;) {
       // Each read ends at a head. The first may start mid-run, so it counts only at `earliest`.
-      const run = await logs.read(replica, next, 1);
-      if (run === undefined) return undefined;
-      const last = lastSeq(run);
+      const batch = await logs.read(replica, next, 1);
+      if (batch === undefined) return undefined;
+      const last = lastSeq(batch);
       const isBehindHead = next > start || start === earliest;
       if (last >= end && isBehindHead) {
-        return { first: next, entries: run.entries.slice(0, end - next) };
+        return { first: next, entries: batch.entries.slice(0, end - next) };
       }
       if (last === end - 1) return undefined;
       next = last + 1;

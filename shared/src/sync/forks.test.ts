@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { ReplicaId } from "../id/id.ts";
 import { branchIdOf, staysInLog } from "../log/branch.ts";
 import { MemoryLogStore } from "../log/memory-store.ts";
-import type { VerifiedRun } from "../log/store.ts";
+import type { VerifiedBatch } from "../log/store.ts";
 import { compareBytes } from "../bytes/bytes.ts";
 import { limits } from "../protocol/limits.ts";
 import { Forks, type Suspect } from "./forks.ts";
@@ -13,14 +13,14 @@ import { Author, newEnv, ownAppend, settle, suite, tag, TestParty } from "./part
 async function copies(common: readonly number[] = [2]) {
   const pair = await suite.newSigningPair();
   const [one, two] = [new Author(pair), new Author(pair)];
-  const runs: VerifiedRun[] = [];
-  for (const count of common) runs.push(await one.write(count));
+  const batches: VerifiedBatch[] = [];
+  for (const count of common) batches.push(await one.write(count));
   [two.seq, two.hash] = [one.seq, one.hash];
-  return { one, two, runs, replica: one.replica };
+  return { one, two, batches, replica: one.replica };
 }
 
-async function holdAll(party: TestParty, runs: readonly VerifiedRun[]): Promise<void> {
-  for (const run of runs) await ownAppend(party, run);
+async function holdAll(party: TestParty, batches: readonly VerifiedBatch[]): Promise<void> {
+  for (const batch of batches) await ownAppend(party, batch);
 }
 
 /** What a party holds of each log, as text. */
@@ -30,12 +30,12 @@ const held = (party: TestParty) =>
     .sort();
 
 /** The log and branch that result from two batches whose first entries conflict. */
-function expected(replica: ReplicaId, one: VerifiedRun, two: VerifiedRun) {
+function expected(replica: ReplicaId, one: VerifiedBatch, two: VerifiedBatch) {
   const [a, b] = [one.hashes[0], two.hashes[0]];
-  if (a === undefined || b === undefined) throw new Error("a run is never empty");
+  if (a === undefined || b === undefined) throw new Error("a batch is never empty");
   const [stays, goes] = staysInLog(a, b) ? [one, two] : [two, one];
   const [hash] = goes.hashes;
-  if (hash === undefined) throw new Error("a run is never empty");
+  if (hash === undefined) throw new Error("a batch is never empty");
   return { stays, goes, branch: branchIdOf(suite, { signer: replica, hash }) };
 }
 
@@ -56,8 +56,8 @@ const until = async (parties: readonly TestParty[]): Promise<void> => {
   await settle();
 };
 
-const firstHash = ({ hashes: [hash] }: VerifiedRun): Uint8Array => {
-  if (hash === undefined) throw new Error("a run is never empty");
+const firstHash = ({ hashes: [hash] }: VerifiedBatch): Uint8Array => {
+  if (hash === undefined) throw new Error("a batch is never empty");
   return hash;
 };
 
@@ -66,7 +66,7 @@ async function smaller(
   one: Author,
   two: Author,
   count: number,
-): Promise<[VerifiedRun, VerifiedRun]> {
+): Promise<[VerifiedBatch, VerifiedBatch]> {
   const [a, b] = [await one.write(count), await two.write(count)];
   return staysInLog(firstHash(a), firstHash(b)) ? [a, b] : [b, a];
 }
@@ -74,51 +74,51 @@ async function smaller(
 /** A batch of the given length that would replace `other` in the log. */
 async function smallerThan(
   author: Author,
-  other: VerifiedRun,
+  other: VerifiedBatch,
   count: number,
   bodyBytes?: number,
-): Promise<VerifiedRun> {
+): Promise<VerifiedBatch> {
   const { seq, hash } = author;
   for (;;) {
     [author.seq, author.hash] = [seq, hash];
-    const run = await author.write(count, bodyBytes);
-    if (staysInLog(firstHash(run), firstHash(other))) return run;
+    const batch = await author.write(count, bodyBytes);
+    if (staysInLog(firstHash(batch), firstHash(other))) return batch;
   }
 }
 
 /** The same entries as one batch. */
-function joined(...runs: readonly VerifiedRun[]): VerifiedRun {
-  const [first, last] = [runs[0], runs.at(-1)];
+function joined(...batches: readonly VerifiedBatch[]): VerifiedBatch {
+  const [first, last] = [batches[0], batches.at(-1)];
   if (first === undefined || last === undefined) throw new Error("nothing to join");
   return {
     ...first,
     signature: last.signature,
-    entries: runs.flatMap(({ entries }) => entries),
-    hashes: runs.flatMap(({ hashes }) => hashes),
+    entries: batches.flatMap(({ entries }) => entries),
+    hashes: batches.flatMap(({ hashes }) => hashes),
   };
 }
 
-/** Stores `run` in the branch that starts with `first`, and returns the branch's id. */
+/** Stores `batch` in the branch that starts with `first`, and returns the branch's id. */
 async function holdBranch(
   party: TestParty,
-  run: VerifiedRun,
+  batch: VerifiedBatch,
   signer: ReplicaId,
-  first = run,
+  first = batch,
 ): Promise<ReplicaId> {
   const branch = { signer, seq: first.first, hash: firstHash(first) };
   const replica = branchIdOf(suite, branch);
-  await ownAppend(party, { ...run, replica, branch });
+  await ownAppend(party, { ...batch, replica, branch });
   return replica;
 }
 
-/** Prunes the log up to the end of `run`. */
+/** Prunes the log up to the end of `batch`. */
 async function beginAt(
   party: TestParty,
   { pair: { publicKey }, replica }: Author,
-  run: VerifiedRun,
+  batch: VerifiedBatch,
 ): Promise<void> {
-  const hash = run.hashes.at(-1) ?? run.previous;
-  const seq = run.first + run.entries.length - 1;
+  const hash = batch.hashes.at(-1) ?? batch.previous;
+  const seq = batch.first + batch.entries.length - 1;
   const [begun] = await party.store.begin(tag, [{ replica, publicKey, seq, hash }]);
   if (begun?.kind !== "begun") throw new Error("another log is held");
   party.exchange.began(begun.head);
@@ -158,11 +158,11 @@ describe("syncing a log that has forked into conflicting histories", () => {
       for (const isLonger of [false, true]) {
         for (let round = 0; round < 4; round++) {
           const env = newEnv();
-          const { one, two, runs, replica } = await copies([2]);
+          const { one, two, batches, replica } = await copies([2]);
           const relay = new TestParty("relay", env);
           const a = new TestParty("device", env, [replica]);
           const b = new TestParty("device", env, [replica]);
-          for (const party of [a, b]) await holdAll(party, runs);
+          for (const party of [a, b]) await holdAll(party, batches);
           await ownAppend(a, await one.write(atRelay));
           await ownAppend(b, await two.write(ofOther));
           a.connect(relay);
@@ -182,11 +182,11 @@ describe("syncing a log that has forked into conflicting histories", () => {
   it("gives both histories to a device and its clone, which each wrote one, and to their relay", async () => {
     for (let round = 0; round < 4; round++) {
       const env = newEnv();
-      const { one, two, runs, replica } = await copies([2, 3]);
+      const { one, two, batches, replica } = await copies([2, 3]);
       const relay = new TestParty("relay", env);
       const a = new TestParty("device", env, [replica]);
       const b = new TestParty("device", env, [replica]);
-      for (const party of [a, b]) await holdAll(party, runs);
+      for (const party of [a, b]) await holdAll(party, batches);
       const [ours, theirs] = [await one.write(3), await two.write(4)];
       await ownAppend(a, ours);
       await ownAppend(b, theirs);
@@ -204,20 +204,20 @@ describe("syncing a log that has forked into conflicting histories", () => {
       expect([...a.endings, ...b.endings, ...relay.endings]).toEqual([]);
       for (const party of [a, b, relay]) {
         expect(party.session?.equal).toBe(true);
-        const [run] = [await party.store.read(tag, branch, 6, 10_000)];
-        expect(run?.entries).toHaveLength(goes.entries.length);
+        const [batch] = [await party.store.read(tag, branch, 6, 10_000)];
+        expect(batch?.entries).toHaveLength(goes.entries.length);
       }
     }
   });
 
   it("lets a device carry both histories between two relays that each had only one", async () => {
     const env = newEnv();
-    const { one, two, runs, replica } = await copies([4]);
+    const { one, two, batches, replica } = await copies([4]);
     const [left, right] = [new TestParty("relay", env), new TestParty("relay", env)];
     const device = new TestParty("device", env);
     const [ours, theirs] = [await one.write(2), await two.write(2)];
-    await holdAll(left, [...runs, ours]);
-    await holdAll(right, [...runs, theirs]);
+    await holdAll(left, [...batches, ours]);
+    await holdAll(right, [...batches, theirs]);
     device.connect(left);
     await settle();
     device.connect(right);
@@ -234,16 +234,16 @@ describe("syncing a log that has forked into conflicting histories", () => {
 
   it("transfers the later entries of both histories, and entries written after the split", async () => {
     const env = newEnv();
-    const { one, two, runs, replica } = await copies([2]);
+    const { one, two, batches, replica } = await copies([2]);
     const relay = new TestParty("relay", env);
     const device = new TestParty("device", env);
     const [ours, theirs] = [await one.write(1), await two.write(1)];
     const [more, moreTheirs] = [await one.write(70), await two.write(80)];
-    await holdAll(relay, [...runs, ours, more]);
+    await holdAll(relay, [...batches, ours, more]);
     device.connect(relay);
     await settle();
     const late = new TestParty("relay", env);
-    await holdAll(late, [...runs, theirs, moreTheirs]);
+    await holdAll(late, [...batches, theirs, moreTheirs]);
     device.connect(late);
     await until([device, relay, late]);
     expect(held(relay)).toEqual(held(device));
@@ -252,10 +252,10 @@ describe("syncing a log that has forked into conflicting histories", () => {
     expect(device.exchange.holdings.to(branch)).toBe(stays === ours ? 83 : 73);
     // Further entries on the branch reach every party.
     const [writer, copy] = stays === ours ? [two, late] : [one, relay];
-    const run = await writer.write(2);
+    const batch = await writer.write(2);
     const signed = copy.exchange.holdings.head(branch)?.branch;
     if (signed === undefined) throw new Error("no branch is held");
-    await ownAppend(copy, { ...run, replica: branch, branch: signed });
+    await ownAppend(copy, { ...batch, replica: branch, branch: signed });
     await until([device, relay, late]);
     expect(held(relay)).toEqual(held(device));
     expect(device.exchange.holdings.to(branch)).toBe(stays === ours ? 85 : 75);
@@ -264,7 +264,7 @@ describe("syncing a log that has forked into conflicting histories", () => {
   it("keeps the histories of three copies of a device as three logs on every peer", async () => {
     for (let round = 0; round < 6; round++) {
       const env = newEnv();
-      const { one, two, runs, replica } = await copies([3]);
+      const { one, two, batches, replica } = await copies([3]);
       const three = new Author(one.pair);
       [three.seq, three.hash] = [one.seq, one.hash];
       const authors = [one, two, three];
@@ -272,7 +272,7 @@ describe("syncing a log that has forked into conflicting histories", () => {
       for (const [index, author] of authors.entries()) {
         const relay = new TestParty("relay", env);
         // One copy diverged a little later.
-        const common = index === round % 3 ? runs : [...runs, await author.write(1)];
+        const common = index === round % 3 ? batches : [...batches, await author.write(1)];
         await holdAll(relay, [...common, await author.write(2 + index)]);
         relays.push(relay);
       }
@@ -292,11 +292,11 @@ describe("syncing a log that has forked into conflicting histories", () => {
 
   it("finds a fork far back in a long history", async () => {
     const env = newEnv();
-    const { one, two, runs, replica } = await copies([50, 1, 1, 200]);
+    const { one, two, batches, replica } = await copies([50, 1, 1, 200]);
     const [relay, device] = [new TestParty("relay", env), new TestParty("device", env)];
     const [ours, theirs] = [await one.write(1), await two.write(1)];
-    await holdAll(relay, [...runs, ours, await one.write(700), await one.write(300)]);
-    await holdAll(device, [...runs, theirs, await two.write(900)]);
+    await holdAll(relay, [...batches, ours, await one.write(700), await one.write(300)]);
+    await holdAll(device, [...batches, theirs, await two.write(900)]);
     device.connect(relay);
     await until([device, relay]);
     expect(held(relay)).toEqual(held(device));
@@ -307,10 +307,10 @@ describe("syncing a log that has forked into conflicting histories", () => {
 
   it("never splits a log on a peer's claim without proof", async () => {
     const env = newEnv();
-    const { one, runs, replica } = await copies([3]);
+    const { one, batches, replica } = await copies([3]);
     const [relay, liar] = [new TestParty("relay", env), new TestParty("device", env, [replica])];
-    await holdAll(relay, [...runs, await one.write(2)]);
-    await holdAll(liar, runs);
+    await holdAll(relay, [...batches, await one.write(2)]);
+    await holdAll(liar, batches);
     const { theirs } = liar.connect(relay);
     await settle();
     const hash = new Uint8Array(32);
@@ -334,18 +334,18 @@ describe("syncing a log that has forked into conflicting histories", () => {
 
   it("rejects a supposedly conflicting history that is identical to the stored log", async () => {
     const env = newEnv();
-    const { one, runs, replica } = await copies([3]);
-    const run = await one.write(2);
+    const { one, batches, replica } = await copies([3]);
+    const batch = await one.write(2);
     const [relay, liar] = [new TestParty("relay", env), new TestParty("device", env)];
-    await holdAll(relay, [...runs, run]);
-    const [hash] = run.hashes;
-    if (hash === undefined) throw new Error("a run is never empty");
+    await holdAll(relay, [...batches, batch]);
+    const [hash] = batch.hashes;
+    if (hash === undefined) throw new Error("a batch is never empty");
     const branch = { signer: replica, seq: 4, hash };
     const into = branchIdOf(suite, branch);
     const before = held(relay);
-    const [whole] = runs;
-    if (whole === undefined) throw new Error("no run is in common");
-    await liar.store.append(tag, [whole, { ...run, replica: into, branch }]);
+    const [whole] = batches;
+    if (whole === undefined) throw new Error("no batch is in common");
+    await liar.store.append(tag, [whole, { ...batch, replica: into, branch }]);
     for (const head of await liar.store.heads(tag)) liar.exchange.ownHeld(head);
     liar.connect(relay);
     await until([relay, liar]);
@@ -355,12 +355,12 @@ describe("syncing a log that has forked into conflicting histories", () => {
 
   it("keeps an outdated app connected and syncing other logs, without splitting its copy", async () => {
     const env = newEnv();
-    const { one, two, runs, replica } = await copies([2]);
+    const { one, two, batches, replica } = await copies([2]);
     const relay = new TestParty("relay", env);
     const old = new TestParty("device", env, [replica], new MemoryLogStore(), { heals: false });
     const other = await Author.make();
-    await holdAll(relay, [...runs, await one.write(2), await other.write(3)]);
-    await holdAll(old, [...runs, await two.write(2)]);
+    await holdAll(relay, [...batches, await one.write(2), await other.write(3)]);
+    await holdAll(old, [...batches, await two.write(2)]);
     old.connect(relay);
     await until([relay, old]);
     expect(old.exchange.holdings.to(other.replica)).toBe(3);
@@ -371,13 +371,13 @@ describe("syncing a log that has forked into conflicting histories", () => {
   it("gives everyone both histories when a new device connects to one relay that has both and another that has only one", async () => {
     for (const lag of [0, 1, 2]) {
       const env = newEnv();
-      const { one, two, runs, replica } = await copies([5]);
+      const { one, two, batches, replica } = await copies([5]);
       const [stays, goes] = await smaller(one, two, 3);
       const healed = new TestParty("relay", env);
-      await holdAll(healed, [...runs, stays]);
+      await holdAll(healed, [...batches, stays]);
       const branch = await holdBranch(healed, goes, replica);
       const other = new TestParty("relay", env);
-      await holdAll(other, [...runs, goes]);
+      await holdAll(other, [...batches, goes]);
       const late = new TestParty("device", env, [], new SlowStore());
       late.connect(healed, lag);
       late.connect(other);
@@ -392,20 +392,20 @@ describe("syncing a log that has forked into conflicting histories", () => {
 
   it("works through a relay whose cache is stale because another relay split the log in their shared database", async () => {
     const env = newEnv();
-    const { one, two, runs, replica } = await copies([5]);
+    const { one, two, batches, replica } = await copies([5]);
     const [stays, goes] = await smaller(one, two, 4);
     const store = new MemoryLogStore();
     const [first, deaf] = [
       new TestParty("relay", env, [], store),
       new TestParty("relay", env, [], store),
     ];
-    await store.append(tag, [...runs, goes]);
+    await store.append(tag, [...batches, goes]);
     for (const head of await store.heads(tag)) {
       first.exchange.ownHeld(head);
       deaf.exchange.ownHeld(head);
     }
     const device = new TestParty("device", env, [replica]);
-    await holdAll(device, [...runs, stays]);
+    await holdAll(device, [...batches, stays]);
     const { cut } = device.connect(first);
     await until([device, first]);
     cut();
@@ -423,14 +423,14 @@ describe("syncing a log that has forked into conflicting histories", () => {
 
   it("leaves both histories on the device and the relay, even if the relay has pruned the start of the log", async () => {
     const env = newEnv();
-    const { one, two, runs, replica } = await copies([50, 50, 50, 50]);
+    const { one, two, batches, replica } = await copies([50, 50, 50, 50]);
     const [stays, goes] = await smaller(one, two, 150);
     const relay = new TestParty("relay", env);
     const device = new TestParty("device", env, [replica]);
-    await holdAll(relay, [...runs, stays]);
-    await holdAll(device, [...runs, goes]);
+    await holdAll(relay, [...batches, stays]);
+    await holdAll(device, [...batches, goes]);
     const { publicKey } = one.pair;
-    const hash = runs[2]?.hashes.at(-1) ?? new Uint8Array(32);
+    const hash = batches[2]?.hashes.at(-1) ?? new Uint8Array(32);
     const [begun] = await relay.store.begin(tag, [{ replica, publicKey, seq: 150, hash }]);
     if (begun?.kind !== "begun") throw new Error("the relay holds another log");
     relay.exchange.began(begun.head);
@@ -480,14 +480,14 @@ describe("syncing a log that has forked into conflicting histories", () => {
   });
 
   it("ends the search for the fork even if the log is replaced meanwhile", async () => {
-    const { one, two, runs, replica } = await copies(Array.from({ length: 14 }, () => 1));
-    const [theirs, ours] = [[...runs], [...runs]];
+    const { one, two, batches, replica } = await copies(Array.from({ length: 14 }, () => 1));
+    const [theirs, ours] = [[...batches], [...batches]];
     for (let count = 14; count < 200; count++) theirs.push(await one.write(1));
     for (let count = 14; count < 20; count++) ours.push(await two.write(1));
     const { publicKey } = one.pair;
     const holdings = new Holdings([], []);
     let hashes: Uint8Array[] = [];
-    const hold = (held: readonly VerifiedRun[]): void => {
+    const hold = (held: readonly VerifiedBatch[]): void => {
       hashes = held.map(firstHash);
       const hash = hashes.at(-1) ?? new Uint8Array(32);
       holdings.setHead({ replica, publicKey, from: 1, to: hashes.length, hash });
@@ -514,20 +514,20 @@ describe("syncing a log that has forked into conflicting histories", () => {
       const first = asked[turn] ?? 0;
       // Another relay on the same store splits the log meanwhile.
       if (turn === 1) hold(theirs.slice(0, 180));
-      const run = joined(...theirs.slice(first - 1, first - 1 + 22));
-      await forks.look(suspect, publicKey, run);
+      const batch = joined(...theirs.slice(first - 1, first - 1 + 22));
+      await forks.look(suspect, publicKey, batch);
     }
     expect(outcomes).toEqual(["common"]);
   });
 
   it("accepts a second history that diverged at an entry that the device has pruned", async () => {
     const env = newEnv();
-    const { one, two, runs, replica } = await copies([3]);
+    const { one, two, batches, replica } = await copies([3]);
     const [stays, goes] = await smaller(one, two, 900);
     const writer = stays.hashes.at(-1) === one.hash ? one : two;
     const [beneath, more] = [await writer.write(900), await writer.write(2)];
     const [relay, device] = [new TestParty("relay", env), new TestParty("device", env)];
-    await holdAll(relay, [...runs, stays, beneath, more]);
+    await holdAll(relay, [...batches, stays, beneath, more]);
     const branch = await holdBranch(relay, goes, replica);
     await beginAt(device, writer, beneath);
     await holdAll(device, [more]);
@@ -542,14 +542,14 @@ describe("syncing a log that has forked into conflicting histories", () => {
     "rejects a second history without valid proof that it diverged among the pruned entries: %s",
     async (what) => {
       const env = newEnv();
-      const { one, two, runs, replica } = await copies([3]);
+      const { one, two, batches, replica } = await copies([3]);
       const three = new Author(one.pair);
       [three.seq, three.hash] = [one.seq, one.hash];
       const own = await three.write(4);
       const [stays, goes] = await smaller(one, two, 4);
       const [log, listed] = what === "shown by another log" ? [stays, goes] : [own, own];
       const [liar, device] = [new TestParty("device", env), new TestParty("relay", env)];
-      await holdAll(liar, [...runs, log]);
+      await holdAll(liar, [...batches, log]);
       await holdBranch(liar, listed, replica);
       await beginAt(device, three, own);
       const before = held(device);
@@ -562,19 +562,19 @@ describe("syncing a log that has forked into conflicting histories", () => {
 
   it("leaves the same three logs on a device and two relays when one of the two histories itself forks again", async () => {
     const env = newEnv();
-    const { one, two, runs, replica } = await copies([3, 2]);
+    const { one, two, batches, replica } = await copies([3, 2]);
     const [stays, goes] = await smaller(one, two, 2);
     const writer = goes.hashes.at(-1) === one.hash ? one : two;
     const copy = new Author(writer.pair);
     [copy.seq, copy.hash] = [writer.seq, writer.hash];
     const [keeps, leaves] = await smaller(copy, writer, 17);
     const [left, right] = [new TestParty("relay", env), new TestParty("relay", env)];
-    await holdAll(left, [...runs, stays]);
+    await holdAll(left, [...batches, stays]);
     // As one batch, so that the branch could only be split below its own first entry.
-    const [, common] = runs;
+    const [, common] = batches;
     if (common === undefined) throw new Error("nothing is in common");
     await holdBranch(left, joined(common, goes, leaves), replica, goes);
-    await holdAll(right, [...runs, stays]);
+    await holdAll(right, [...batches, stays]);
     await holdBranch(right, goes, replica);
     await holdBranch(right, keeps, replica, goes);
     const device = new TestParty("device", env);
@@ -591,7 +591,7 @@ describe("syncing a log that has forked into conflicting histories", () => {
 
   it("ignores entries falsely labelled as one of the histories, and still syncs a new device", async () => {
     const env = newEnv();
-    const { one, two, runs, replica } = await copies([3]);
+    const { one, two, batches, replica } = await copies([3]);
     const evil = new Author(one.pair);
     [evil.seq, evil.hash] = [one.seq, one.hash];
     const common = await one.write(2);
@@ -599,11 +599,11 @@ describe("syncing a log that has forked into conflicting histories", () => {
     const [stays, goes] = await smaller(one, two, 3);
     const bad = await smallerThan(evil, common, 5);
     const relay = new TestParty("relay", env);
-    await holdAll(relay, [...runs, common, stays]);
+    await holdAll(relay, [...batches, common, stays]);
     const branch = await holdBranch(relay, joined(common, goes), replica, goes);
     const before = held(relay);
     const member = new TestParty("device", env, [branch]);
-    await holdAll(member, [...runs, common, stays]);
+    await holdAll(member, [...batches, common, stays]);
     await holdBranch(member, bad, replica, goes);
     member.connect(relay);
     await until([member, relay]);
@@ -619,10 +619,10 @@ describe("syncing a log that has forked into conflicting histories", () => {
 
   it("stores only a limited number of histories from one device, without disconnecting the sender", async () => {
     const env = newEnv();
-    const { one, runs, replica } = await copies([2]);
+    const { one, batches, replica } = await copies([2]);
     const relay = new TestParty("relay", env);
     const member = new TestParty("device", env);
-    const all: VerifiedRun[] = [];
+    const all: VerifiedBatch[] = [];
     for (let count = 0; count < 26; count++) {
       const author = new Author(one.pair);
       [author.seq, author.hash] = [one.seq, one.hash];
@@ -631,9 +631,9 @@ describe("syncing a log that has forked into conflicting histories", () => {
     all.sort((a, b) => compareBytes(firstHash(a), firstHash(b)));
     const [stays, ...branches] = all;
     if (stays === undefined) throw new Error("26 branches");
-    await holdAll(relay, [...runs, stays]);
-    await holdAll(member, [...runs, stays]);
-    for (const run of branches) await holdBranch(member, run, replica);
+    await holdAll(relay, [...batches, stays]);
+    await holdAll(member, [...batches, stays]);
+    for (const batch of branches) await holdBranch(member, batch, replica);
     member.connect(relay);
     await until([member, relay]);
     expect(held(relay)).toHaveLength(1 + limits.branchesMax);

@@ -8,18 +8,18 @@
  *                        └──entries differ──▶ ours stays | ours is split
  *
  * Invariants:
- * 1. A log is split only with a proof: a run of the other branch, verified by hash chain and
+ * 1. A log is split only with a proof: a batch of the other branch, verified by hash chain and
  *    signature from an entry that both sides have. A peer's claim is not enough.
- * 2. For each log, one run is requested from one session at a time.
+ * 2. For each log, one batch is requested from one session at a time.
  * 3. A signer could fork without end, so forks beyond `branchesMax` are only reported.
  */
 import { SparseMap } from "../bytes/sparse.ts";
 import { equalBytes } from "../bytes/bytes.ts";
 import type { ReplicaId, SpaceTag } from "../id/id.ts";
 import { branchIdOf, signerOf, staysInLog } from "../log/branch.ts";
-import { checkRun, zeroHash } from "../log/chain.ts";
-import { lastSeq, type Run } from "../log/entry.ts";
-import type { LogHead, Split, VerifiedRun } from "../log/store.ts";
+import { checkBatch, zeroHash } from "../log/chain.ts";
+import { lastSeq, type Batch } from "../log/entry.ts";
+import type { LogHead, Split, VerifiedBatch } from "../log/store.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
 import { limits } from "../protocol/limits.ts";
 import type { Holdings } from "./holdings.ts";
@@ -36,10 +36,10 @@ export interface ForksOptions {
   ) => Promise<readonly Uint8Array[]>;
   /** Another process has changed this signer's logs in the store, so the cached heads are stale. */
   readonly stale: (signer: ReplicaId) => void;
-  /** Called for a run that matches or extends the local log, to handle it like any other. */
-  readonly common: (suspect: Suspect, publicKey: Uint8Array, run: Run) => void;
+  /** Called for a batch that matches or extends the local log, to handle it like any other. */
+  readonly common: (suspect: Suspect, publicKey: Uint8Array, batch: Batch) => void;
   /** Splits the log while its other writes are paused, and stores the proof. */
-  readonly split: (split: Split, proof: VerifiedRun) => void;
+  readonly split: (split: Split, proof: VerifiedBatch) => void;
 }
 
 /** A peer whose log may have forked from ours. */
@@ -53,7 +53,7 @@ interface Search {
   readonly suspect: Suspect;
   /** The first entry of the requested run. */
   seq: number;
-  /** The start of a run that did not chain onto the local log, once one was found. */
+  /** The start of a batch that did not chain onto the local log, once one was found. */
   wrongAt: number | undefined;
   /** The last entry known to be shared. Undefined until one of the peer's runs chains onto ours. */
   commonTo: number | undefined;
@@ -69,7 +69,7 @@ const firstStep = 16;
 type Verdict =
   | { readonly kind: "wrong" }
   | { readonly kind: "common"; readonly to: number }
-  | { readonly kind: "fork"; readonly split: Split | undefined; readonly proof: VerifiedRun };
+  | { readonly kind: "fork"; readonly split: Split | undefined; readonly proof: VerifiedBatch };
 
 export class Forks {
   readonly #options: ForksOptions;
@@ -105,19 +105,19 @@ export class Forks {
       .map(([log]) => log);
   }
 
-  /** Whether this run was requested for a search. */
-  awaits(suspect: Suspect, run: Run): boolean {
-    const search = this.#searches.get(run.replica);
-    return search?.suspect === suspect && !search.isLooking && search.seq === run.first;
+  /** Whether this batch was requested for a search. */
+  awaits(suspect: Suspect, batch: Batch): boolean {
+    const search = this.#searches.get(batch.replica);
+    return search?.suspect === suspect && !search.isLooking && search.seq === batch.first;
   }
 
-  /** Checks a run for which `awaits` is true. Rejects only if the store fails. */
-  async look(suspect: Suspect, publicKey: Uint8Array, run: Run): Promise<void> {
-    const { replica } = run;
+  /** Checks a batch for which `awaits` is true. Rejects only if the store fails. */
+  async look(suspect: Suspect, publicKey: Uint8Array, batch: Batch): Promise<void> {
+    const { replica } = batch;
     const search = this.#searches.get(replica);
     if (search?.suspect !== suspect) return;
     search.isLooking = true;
-    const verdict = await this.#checkRun(publicKey, run).catch((error: unknown) => {
+    const verdict = await this.#checkBatch(publicKey, batch).catch((error: unknown) => {
       // Local entries are corrupted. Once repaired, the next comparison restarts the search.
       if (this.#searches.get(replica) === search) this.#searches.delete(replica);
       throw error;
@@ -142,23 +142,23 @@ export class Forks {
           search.wrongAt = undefined;
         // If everything matches, one side needs more entries first. The next comparison continues.
         if (verdict.to < end) this.#ask(replica, next(search, from, end));
-        else await this.#allInCommon(search, publicKey, run, head);
+        else await this.#allInCommon(search, publicKey, batch, head);
         return;
       case "fork":
         if (verdict.split !== undefined) this.#options.split(verdict.split, verdict.proof);
     }
   }
 
-  /** Handles the run as ordinary data, unless the store differs from the cached head. */
+  /** Handles the batch as ordinary data, unless the store differs from the cached head. */
   async #allInCommon(
     { suspect }: Search,
     publicKey: Uint8Array,
-    run: Run,
+    batch: Batch,
     head: LogHead,
   ): Promise<void> {
     const { hashes, stale, common } = this.#options;
     const [stored] = await hashes(head.replica, head.to, head.to);
-    if (stored === undefined || equalBytes(stored, head.hash)) common(suspect, publicKey, run);
+    if (stored === undefined || equalBytes(stored, head.hash)) common(suspect, publicKey, batch);
     else stale(signerOf(head));
   }
 
@@ -173,15 +173,15 @@ export class Forks {
     search.suspect.lend(replica, search.seq, search.seq);
   }
 
-  async #checkRun(publicKey: Uint8Array, run: Run): Promise<Verdict> {
+  async #checkBatch(publicKey: Uint8Array, batch: Batch): Promise<Verdict> {
     const { suite, space, hashes, holdings } = this.#options;
-    const { replica, first } = run;
+    const { replica, first } = batch;
     const before = first === 1 ? [zeroHash] : await hashes(replica, first - 1, first - 1);
     const [previous] = before;
     if (previous === undefined) return { kind: "wrong" };
-    const checked = await checkRun(suite, { space, run, previous }, publicKey);
+    const checked = await checkBatch(suite, { space, batch, previous }, publicKey);
     if (!checked.isSigned) return { kind: "wrong" };
-    const held = await hashes(replica, first, lastSeq(run));
+    const held = await hashes(replica, first, lastSeq(batch));
     const at = held.findIndex((hash, index) => {
       const theirs = checked.hashes[index];
       return theirs === undefined || !equalBytes(hash, theirs);
@@ -193,16 +193,16 @@ export class Forks {
     // A branch's id fixes all its entries up to its fork point, so they cannot differ.
     const { branch: own } = holdings.head(replica) ?? {};
     if (own !== undefined && first + at <= own.seq) return { kind: "wrong" };
-    const proof: VerifiedRun = { ...run, publicKey, previous, hashes: checked.hashes };
+    const proof: VerifiedBatch = { ...batch, publicKey, previous, hashes: checked.hashes };
     if (staysInLog(ours, theirs)) return { kind: "fork", split: undefined, proof };
-    const signer = signerOf(run);
+    const signer = signerOf(batch);
     const branch = { signer, seq: first + at, hash: ours };
     return { kind: "fork", split: { replica, branch, into: branchIdOf(suite, branch) }, proof };
   }
 }
 
 /**
- * Chooses the next position to request. It steps back exponentially until a run chains onto ours,
+ * Chooses the next position to request. It steps back exponentially until a batch chains onto ours,
  * and then bisects. If there was no mismatch and both logs have grown, it jumps to their new end.
  */
 function next(search: Search, from: number, end: number): Search {

@@ -3,7 +3,7 @@
  * devices can connect without a relay (docs/protocol.md section 8.5). It is encrypted and signed as
  * usual. An observer learns the space's tag and the sending device, but no network address.
  *
- *   "skein-" ‖ base64url(protocol version u8 ‖ replica public key 32 ‖ whisper)
+ *   "skein-" ‖ base64url(protocol version u8 ‖ replica public key 32 ‖ ephemeral message)
  */
 import { fromBase64Url, toBase64Url } from "../bytes/base64url.ts";
 import { isMalformed, Malformed } from "../bytes/malformed.ts";
@@ -18,12 +18,12 @@ const charactersMax = 16_384;
 
 export interface HandCode {
   readonly publicKey: Uint8Array;
-  readonly whisper: Uint8Array;
+  readonly ephemeral: Uint8Array;
 }
 
 /** Encodes the code's bytes, for embedding in another message. */
-export const encodeHandCode = ({ publicKey, whisper }: HandCode): Uint8Array<ArrayBuffer> =>
-  new Writer().u8(protocolVersion).fixed(publicKey, publicKeyBytes).raw(whisper).finish();
+export const encodeHandCode = ({ publicKey, ephemeral }: HandCode): Uint8Array<ArrayBuffer> =>
+  new Writer().u8(protocolVersion).fixed(publicKey, publicKeyBytes).raw(ephemeral).finish();
 
 export const formatHandCode = (bytes: Uint8Array): string => prefix + toBase64Url(bytes);
 
@@ -49,7 +49,7 @@ export function decodeHandCode(bytes: Uint8Array): HandCode | Exclude<HandCodeFa
   if (outdated !== undefined) return outdated === "local" ? "newer version" : "older version";
   const code = decode(bytes.subarray(1), (reader) => ({
     publicKey: reader.raw(publicKeyBytes),
-    whisper: reader.rest(),
+    ephemeral: reader.rest(),
   }));
   return isMalformed(code) ? "damaged" : code;
 }

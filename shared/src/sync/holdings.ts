@@ -6,7 +6,7 @@ import { SparseMap } from "../bytes/sparse.ts";
 import type { RegisterName, ReplicaId } from "../id/id.ts";
 import { digestedHead, LogDigest, RegisterDigest } from "../log/digest.ts";
 import { signerOf } from "../log/branch.ts";
-import type { Run } from "../log/entry.ts";
+import type { Batch } from "../log/entry.ts";
 import type { LogHead, StoredRegister } from "../log/store.ts";
 import { isAddressed } from "../log/addressed.ts";
 
@@ -60,7 +60,7 @@ export class Holdings {
   }
 
   /** Returns the other logs signed by the same key, in time linear in their number. */
-  kinOf(log: Pick<Run, "replica" | "branch">): LogHead[] {
+  kinOf(log: Pick<Batch, "replica" | "branch">): LogHead[] {
     const signer = signerOf(log);
     const branches = this.#branches.get(signer);
     if (branches === undefined && log.branch === undefined) return [];

@@ -1,43 +1,43 @@
 /**
- * Verifies and commits the runs received from peers. It recomputes the hash chain and checks the
- * signature of the last entry. Each log verifies one run at a time, because a run needs the
+ * Verifies and commits the batches received from peers. It recomputes the hash chain and checks the
+ * signature of the last entry. Each log verifies one batch at a time, because a batch needs the
  * preceding hash, but logs proceed concurrently. Commits happen one batch at a time and preserve
  * each log's order.
  *
  * Invariants:
- * 1. A run is persisted only after it was verified against the preceding entry.
+ * 1. A batch is persisted only after it was verified against the preceding entry.
  * 2. A log's runs are persisted in order, and `holdings` advances only after the commit.
- * 3. A source is blamed only if its run must be invalid, because it has reported the same preceding
+ * 3. A source is blamed only if its batch must be invalid, because it has reported the same preceding
  *    entry as ours. Having sent that entry is not enough, since a relay forwards before its commit,
  *    which may fail. Otherwise the log may have forked, which never ends a session. If a fork is
  *    already known, no source is blamed.
  * 4. The queues are bounded by the sources' flow-control windows, which session.ts enforces.
- * 5. A run is acknowledged only if the stored entries are identical to it.
+ * 5. A batch is acknowledged only if the stored entries are identical to it.
  */
 import { SparseSet } from "../bytes/sparse.ts";
 import type { ReplicaId, SpaceTag } from "../id/id.ts";
 import { equalBytes } from "../bytes/bytes.ts";
-import { chainHashes, checkRun, verifyHead, zeroHash } from "../log/chain.ts";
+import { chainHashes, checkBatch, verifyHead, zeroHash } from "../log/chain.ts";
 import { type Branch, containsForkEntry, signerOf } from "../log/branch.ts";
-import { lastSeq, type Run } from "../log/entry.ts";
-import { type Appended, isSameHead, type VerifiedRun } from "../log/store.ts";
+import { lastSeq, type Batch } from "../log/entry.ts";
+import { type Appended, isSameHead, type VerifiedBatch } from "../log/store.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
 import { Ahead } from "./ahead.ts";
 import type { Effects } from "./effects.ts";
 import type { Holdings } from "./holdings.ts";
-import type { Arrival, RunSource } from "./run-source.ts";
+import type { Arrival, BatchSource } from "./batch-source.ts";
 
 export interface IntakeHost {
-  /** Forwards a run whose signature is unchecked, but which chains and comes from its author. */
-  onAhead(run: Run, publicKey: Uint8Array, source: RunSource): void;
+  /** Forwards a batch whose signature is unchecked, but which chains and comes from its author. */
+  onAhead(entryBatch: Batch, publicKey: Uint8Array, source: BatchSource): void;
   /**
-   * Called when a run is verified but not yet committed. A relay now forwards it to the remaining
+   * Called when a batch is verified but not yet committed. A relay now forwards it to the remaining
    * peers.
-   * @param wentAhead whether the whole run was already passed to `onAhead`.
+   * @param wentAhead whether the whole batch was already passed to `onAhead`.
    */
-  onVerified(run: VerifiedRun, source: RunSource, wentAhead: boolean): void;
-  /** Called when a run is committed and recorded in `holdings`. */
-  onHeld(run: VerifiedRun, source: RunSource): void;
+  onVerified(entryBatch: VerifiedBatch, source: BatchSource, wentAhead: boolean): void;
+  /** Called when a batch is committed and recorded in `holdings`. */
+  onHeld(entryBatch: VerifiedBatch, source: BatchSource): void;
   /** Called after each commit, when acknowledgements can be sent. */
   onBatchHeld(): void;
   /** Called when the store disagrees with `holdings` about this signer's logs. */
@@ -48,13 +48,13 @@ export interface IntakeHost {
   onLogIdle(replica: ReplicaId): void;
   /** Called when nothing is being verified or committed any more. */
   onIdle(): void;
-  /** The branch (a log split off after conflicting entries) that this run continues into. */
-  branchWithin(run: VerifiedRun): Branch | undefined;
+  /** The branch (a log split off after conflicting entries) that this batch continues into. */
+  branchWithin(entryBatch: VerifiedBatch): Branch | undefined;
   /** Whether any branches signed by this log's key are known. */
-  hasForked(log: Pick<Run, "replica" | "branch">): boolean;
-  /** Decides whether to accept a verified run that would start a new branch here. */
-  admitsBranch(run: VerifiedRun, source: RunSource): Promise<boolean>;
-  persist(runs: readonly VerifiedRun[]): Promise<readonly Appended[]>;
+  hasForked(log: Pick<Batch, "replica" | "branch">): boolean;
+  /** Decides whether to accept a verified batch that would start a new branch here. */
+  admitsBranch(entryBatch: VerifiedBatch, source: BatchSource): Promise<boolean>;
+  persist(batches: readonly VerifiedBatch[]): Promise<readonly Appended[]>;
   /** Returns the hashes of consecutive stored entries, starting at `first`. */
   hashes(replica: ReplicaId, first: number, last: number): Promise<readonly Uint8Array[]>;
 }
@@ -63,19 +63,19 @@ interface LogIntake {
   /** The last verified entry. It is never behind the last committed one. */
   to: number;
   hash: Uint8Array;
-  /** Whether a run is being compared or verified, which blocks the next. */
+  /** Whether a batch is being compared or verified, which blocks the next. */
   verifying: boolean;
-  /** The number of verified runs that await their commit. */
+  /** The number of verified batches that await their commit. */
   committing: number;
   readonly queue: Arrival[];
-  /** A change to apply once no run of the log is being verified or committed. */
+  /** A change to apply once no batch of the log is being verified or committed. */
   pause: (() => Promise<void>) | undefined;
   /** Runs that duplicate entries being committed. They are compared after the commit. */
   repeats: Arrival[];
   /** Runs that were forwarded and still await their signature check. */
   ahead: Ahead | undefined;
   /** The source of the entry at `to`. */
-  by: RunSource | undefined;
+  by: BatchSource | undefined;
 }
 
 export interface IntakeOptions {
@@ -86,7 +86,7 @@ export interface IntakeOptions {
   readonly host: IntakeHost;
   /**
    * Resolves when the signature of already forwarded runs may be checked; undefined means now.
-   * Without this option, no run is forwarded unverified.
+   * Without this option, no batch is forwarded unverified.
    */
   readonly turnToCheck?: (() => Promise<void> | undefined) | undefined;
   /**
@@ -99,11 +99,11 @@ export interface IntakeOptions {
 export class Intake {
   readonly #options: IntakeOptions;
   readonly #logs = new Map<ReplicaId, LogIntake>();
-  #batch: { readonly run: VerifiedRun; readonly source: RunSource }[] = [];
+  #batch: { readonly batch: VerifiedBatch; readonly source: BatchSource }[] = [];
   #persisting = false;
   /** Incremented after a failed commit, so that verifications started earlier are ignored. */
   #generation = 0;
-  /** Logs that had a run rejected after it was forwarded. Theirs are now verified first. */
+  /** Logs that had a batch rejected after it was forwarded. Theirs are now verified first. */
   readonly #verifyFirst = new SparseSet<ReplicaId>();
 
   constructor(options: IntakeOptions) {
@@ -120,11 +120,11 @@ export class Intake {
     return this.#persisting || this.#batch.length > 0 || this.#logs.size > 0;
   }
 
-  /** @param listings the source's `listingsOf` when the run arrived. */
-  offer(source: RunSource, publicKey: Uint8Array, run: Run, listings: number): void {
-    const log = this.#log(run.replica);
-    log.queue.push({ source, run, publicKey, listings });
-    this.#next(run.replica, log);
+  /** @param listings the source's `listingsOf` when the batch arrived. */
+  offer(source: BatchSource, publicKey: Uint8Array, entryBatch: Batch, listings: number): void {
+    const log = this.#log(entryBatch.replica);
+    log.queue.push({ source, batch: entryBatch, publicKey, listings });
+    this.#next(entryBatch.replica, log);
   }
 
   /**
@@ -165,7 +165,7 @@ export class Intake {
     }
   }
 
-  /** Like `reset`, but the log may be shorter now, which invalidates the run being verified. */
+  /** Like `reset`, but the log may be shorter now, which invalidates the batch being verified. */
   rewound(replica: ReplicaId): void {
     const log = this.#logs.get(replica);
     if (log !== undefined && log.committing === 0) this.#resetToStoredHead(replica, log);
@@ -200,36 +200,36 @@ export class Intake {
         if (!this.busy) this.#options.host.onIdle();
         return;
       }
-      const last = lastSeq(waiting.run);
+      const last = lastSeq(waiting.batch);
       this.#beginAsBranch(replica, log, waiting);
-      if (waiting.run.first > log.to + 1) this.#missing(log, waiting);
+      if (waiting.batch.first > log.to + 1) this.#missing(log, waiting);
       else if (last > log.to) this.#verify(replica, log, waiting);
       else if (last > this.#options.holdings.to(replica)) log.repeats.push(waiting);
       else this.#compare(replica, log, waiting);
     }
   }
 
-  /** Forwards a run unverified if it is from its author and chains. Returns whether it did. */
+  /** Forwards a batch unverified if it is from its author and chains. Returns whether it did. */
   #forwardUnverified(log: LogIntake, arrival: Arrival): boolean {
     const { suite, space, host, turnToCheck } = this.#options;
-    const { source, run, publicKey } = arrival;
-    if (turnToCheck === undefined || log.pause !== undefined || run.branch !== undefined)
+    const { source, batch: entryBatch, publicKey } = arrival;
+    if (turnToCheck === undefined || log.pause !== undefined || entryBatch.branch !== undefined)
       return false;
     if (log.ahead === undefined) {
-      if (log.verifying || this.#verifyFirst.has(run.replica)) return false;
-      if (!this.#isOfAuthor(log, arrival) || host.hasForked(run)) return false;
+      if (log.verifying || this.#verifyFirst.has(entryBatch.replica)) return false;
+      if (!this.#isOfAuthor(log, arrival) || host.hasForked(entryBatch)) return false;
     }
     const ahead = log.ahead ?? new Ahead(arrival, log.to, log.hash);
-    if (ahead.source !== source || run.first !== ahead.to + 1) return false;
-    ahead.add(arrival, chainHashes(suite, space, run, ahead.hash));
+    if (ahead.source !== source || entryBatch.first !== ahead.to + 1) return false;
+    ahead.add(arrival, chainHashes(suite, space, entryBatch, ahead.hash));
     log.ahead = ahead;
-    host.onAhead(run, publicKey, source);
+    host.onAhead(entryBatch, publicKey, source);
     return true;
   }
 
   /** Whether the sender has proven the log's key, and sent or has the preceding entry. */
-  #isOfAuthor(log: LogIntake, { source, run, listings }: Arrival): boolean {
-    return source.vouchesFor(run.replica, log.by === source ? 0 : log.to, listings);
+  #isOfAuthor(log: LogIntake, { source, batch: entryBatch, listings }: Arrival): boolean {
+    return source.vouchesFor(entryBatch.replica, log.by === source ? 0 : log.to, listings);
   }
 
   /** Whether to check the forwarded runs' signature now. If not, `#next` is called in time. */
@@ -249,31 +249,32 @@ export class Intake {
   /** Checks one signature for all forwarded runs. On failure they are verified one by one. */
   #checkAhead(replica: ReplicaId, log: LogIntake, ahead: Ahead): void {
     const { suite, space, host } = this.#options;
-    const { run, arrivals } = ahead.take();
-    const isContinued = (): boolean => log.to === run.first - 1 && log.hash === run.previous;
+    const { batch: entryBatch, arrivals } = ahead.take();
+    const isContinued = (): boolean =>
+      log.to === entryBatch.first - 1 && log.hash === entryBatch.previous;
     const requeue = (): void => {
       log.ahead = undefined;
       log.queue.unshift(...arrivals, ...ahead.giveUp());
     };
     if (!isContinued()) return requeue();
-    const checking = verifyHead(suite, space, run, run.hashes, run.publicKey);
+    const checking = verifyHead(suite, space, entryBatch, entryBatch.hashes, entryBatch.publicKey);
     this.#whileVerifying(replica, log, checking, (isSigned) => {
       if (!isContinued()) return requeue();
-      if (!isSigned || host.branchWithin(run) !== undefined) {
+      if (!isSigned || host.branchWithin(entryBatch) !== undefined) {
         this.#verifyFirst.add(replica);
         return requeue();
       }
       if (ahead.isEmpty) log.ahead = undefined;
-      this.#accept(log, run, ahead.source, true);
+      this.#accept(log, entryBatch, ahead.source, true);
     });
   }
 
-  #missing(log: LogIntake, { run, source }: Arrival): void {
-    const { replica, branch } = run;
-    // The branch's first run was rejected, so requesting it again is pointless.
-    const isRefused = branch !== undefined && this.#isBeginning(log, run);
-    if (isRefused) source.runIgnored(replica, lastSeq(run));
-    else source.runMissing(replica, log.to + 1);
+  #missing(log: LogIntake, { batch: entryBatch, source }: Arrival): void {
+    const { replica, branch } = entryBatch;
+    // The branch's first batch was rejected, so requesting it again is pointless.
+    const isRefused = branch !== undefined && this.#isBeginning(log, entryBatch);
+    if (isRefused) source.batchIgnored(replica, lastSeq(entryBatch));
+    else source.batchMissing(replica, log.to + 1);
   }
 
   #change(replica: ReplicaId, log: LogIntake, change: () => Promise<void>): void {
@@ -283,26 +284,27 @@ export class Intake {
   }
 
   /** A branch with no stored or pending entries starts where its source says. */
-  #beginAsBranch(replica: ReplicaId, log: LogIntake, { source, run }: Arrival): void {
-    if (run.branch === undefined || log.committing > 0) return;
+  #beginAsBranch(replica: ReplicaId, log: LogIntake, { source, batch: entryBatch }: Arrival): void {
+    if (entryBatch.branch === undefined || log.committing > 0) return;
     if (this.#options.holdings.head(replica) !== undefined) return;
     const start = source.startOf(replica);
     log.to = start?.seq ?? 0;
     log.hash = start?.hash ?? zeroHash;
   }
 
-  /** Compares a run with the stored entries. One from another branch must not be acknowledged. */
-  #compare(replica: ReplicaId, log: LogIntake, { source, run }: Arrival): void {
+  /** Compares a batch with the stored entries. One from another branch must not be acknowledged. */
+  #compare(replica: ReplicaId, log: LogIntake, { source, batch: entryBatch }: Arrival): void {
     const { suite, space, host } = this.#options;
-    const last = lastSeq(run);
-    const from = Math.max(1, run.first - 1);
+    const last = lastSeq(entryBatch);
+    const from = Math.max(1, entryBatch.first - 1);
     const compared = (held: readonly Uint8Array[]): void => {
-      const previous = run.first === 1 ? zeroHash : held[0];
+      const previous = entryBatch.first === 1 ? zeroHash : held[0];
       const ours = held[last - from];
-      if (previous === undefined || ours === undefined) return source.runNotCompared(replica, last);
-      const theirs = chainHashes(suite, space, run, previous).at(-1) ?? zeroHash;
-      if (equalBytes(theirs, ours)) source.runRepeated(replica, last);
-      else source.runForks(replica, last, theirs);
+      if (previous === undefined || ours === undefined)
+        return source.batchNotCompared(replica, last);
+      const theirs = chainHashes(suite, space, entryBatch, previous).at(-1) ?? zeroHash;
+      if (equalBytes(theirs, ours)) source.batchRepeated(replica, last);
+      else source.batchForks(replica, last, theirs);
     };
     this.#whileVerifying(replica, log, host.hashes(replica, from, last), compared, () =>
       compared([]),
@@ -313,55 +315,55 @@ export class Intake {
     const { suite, space } = this.#options;
     const { source, publicKey } = waiting;
     // Trim the overlap. The hash chain and signature then show whether the rest continues our log.
-    const known = log.to - waiting.run.first + 1;
-    const run: Run =
+    const known = log.to - waiting.batch.first + 1;
+    const entryBatch: Batch =
       known > 0
-        ? { ...waiting.run, first: log.to + 1, entries: waiting.run.entries.slice(known) }
-        : waiting.run;
+        ? { ...waiting.batch, first: log.to + 1, entries: waiting.batch.entries.slice(known) }
+        : waiting.batch;
     const previous = log.hash;
     const before = log.to;
-    const checking = checkRun(suite, { space, run, previous }, publicKey);
+    const checking = checkBatch(suite, { space, batch: entryBatch, previous }, publicKey);
     this.#whileVerifying(replica, log, checking, ({ hashes, isSigned }) => {
-      const verified = { ...run, publicKey, previous, hashes };
+      const verified = { ...entryBatch, publicKey, previous, hashes };
       // The log changed during verification, so the result no longer applies.
       if (log.to !== before || log.hash !== previous) {
         log.queue.unshift(waiting);
         return;
       }
       const other = isSigned ? this.#options.host.branchWithin(verified) : undefined;
-      if (other !== undefined) source.runOfBranch(replica, other);
-      else if (isSigned && run.branch !== undefined && this.#isBeginning(log, run)) {
+      if (other !== undefined) source.batchOfBranch(replica, other);
+      else if (isSigned && entryBatch.branch !== undefined && this.#isBeginning(log, entryBatch)) {
         this.#admit(replica, log, verified, source);
       } else if (isSigned) this.#accept(log, verified, source);
-      else if (this.#options.host.hasForked(run)) {
-        // Either side may have split the log while the run was in flight.
-        if (this.#isBeginning(log, run)) source.runIgnored(replica, lastSeq(run));
-        else source.runDiverges(replica, before);
+      else if (this.#options.host.hasForked(entryBatch)) {
+        // Either side may have split the log while the batch was in flight.
+        if (this.#isBeginning(log, entryBatch)) source.batchIgnored(replica, lastSeq(entryBatch));
+        else source.batchDiverges(replica, before);
       } else if (
         source.agreesAt(replica, before, waiting.listings) ||
         this.#isOfAuthor(log, waiting)
       ) {
-        source.runRefused(replica, before, "chain or signature is wrong");
-      } else source.runDiverges(replica, before);
+        source.batchRefused(replica, before, "chain or signature is wrong");
+      } else source.batchDiverges(replica, before);
     });
   }
 
   /** Whether the log has no entries here, so that only the source says where it starts. */
-  #isBeginning(log: LogIntake, { replica }: Run): boolean {
+  #isBeginning(log: LogIntake, { replica }: Batch): boolean {
     return log.committing === 0 && this.#options.holdings.head(replica) === undefined;
   }
 
-  #admit(replica: ReplicaId, log: LogIntake, run: VerifiedRun, source: RunSource): void {
-    const { branch, first, hashes } = run;
+  #admit(replica: ReplicaId, log: LogIntake, entryBatch: VerifiedBatch, source: BatchSource): void {
+    const { branch, first, hashes } = entryBatch;
     if (branch === undefined || !containsForkEntry(branch, first, hashes)) {
-      return source.runRefused(replica, log.to, "a branch without its own first entry");
+      return source.batchRefused(replica, log.to, "a branch without its own first entry");
     }
     const before = log.hash;
     const judged = (admitted: boolean): void => {
-      if (admitted && log.hash === before) this.#accept(log, run, source);
-      else source.runIgnored(replica, lastSeq(run));
+      if (admitted && log.hash === before) this.#accept(log, entryBatch, source);
+      else source.batchIgnored(replica, lastSeq(entryBatch));
     };
-    const admitting = this.#options.host.admitsBranch(run, source);
+    const admitting = this.#options.host.admitsBranch(entryBatch, source);
     // If the lookup fails, the next comparison retries.
     this.#whileVerifying(replica, log, admitting, judged, () => judged(false));
   }
@@ -388,13 +390,13 @@ export class Intake {
     );
   }
 
-  #accept(log: LogIntake, run: VerifiedRun, source: RunSource, wentAhead = false): void {
-    log.to = lastSeq(run);
-    log.hash = run.hashes[run.hashes.length - 1] ?? log.hash;
+  #accept(log: LogIntake, entryBatch: VerifiedBatch, source: BatchSource, wentAhead = false): void {
+    log.to = lastSeq(entryBatch);
+    log.hash = entryBatch.hashes[entryBatch.hashes.length - 1] ?? log.hash;
     log.by = source;
     log.committing++;
-    this.#options.host.onVerified(run, source, wentAhead);
-    this.#batch.push({ run, source });
+    this.#options.host.onVerified(entryBatch, source, wentAhead);
+    this.#batch.push({ batch: entryBatch, source });
     this.#flush();
   }
 
@@ -411,10 +413,12 @@ export class Intake {
     this.#batch = [];
     const { effects, host } = this.#options;
     effects.start(
-      host.persist(batch.map(({ run }) => run)),
+      host.persist(batch.map(({ batch: entryBatch }) => entryBatch)),
       (outcomes) => {
         this.#persisting = false;
-        batch.forEach(({ run, source }, index) => this.#settle(run, source, outcomes[index]));
+        batch.forEach(({ batch: entryBatch, source }, index) =>
+          this.#settle(entryBatch, source, outcomes[index]),
+        );
         host.onBatchHeld();
         this.#flush();
       },
@@ -427,26 +431,27 @@ export class Intake {
     );
   }
 
-  #settle(run: VerifiedRun, source: RunSource, outcome: Appended | undefined): void {
+  #settle(entryBatch: VerifiedBatch, source: BatchSource, outcome: Appended | undefined): void {
     const { holdings, host } = this.#options;
-    const { replica } = run;
+    const { replica } = entryBatch;
     if (outcome === undefined) throw new Error("The store returned fewer outcomes than runs.");
     switch (outcome.kind) {
       case "held":
         if (outcome.head.to > holdings.to(replica)) holdings.setHead(outcome.head);
-        // Notify the source first, so that the run is not sent back to it.
-        source.runHeld(replica, lastSeq(run));
-        host.onHeld(run, source);
+        // Notify the source first, so that the batch is not sent back to it.
+        source.batchHeld(replica, lastSeq(entryBatch));
+        host.onHeld(entryBatch, source);
         break;
       case "fork":
         // Another relay with this store split the log, or an own entry was appended meanwhile.
-        if (!isSameHead(outcome.head, holdings.head(replica))) host.splitElsewhere(signerOf(run));
-        source.runDiverges(replica, outcome.head.to);
+        if (!isSameHead(outcome.head, holdings.head(replica)))
+          host.splitElsewhere(signerOf(entryBatch));
+        source.batchDiverges(replica, outcome.head.to);
         break;
       case "gap":
         // The store was restored to an older state. Reload its heads and request the lost entries.
-        if (outcome.to < holdings.to(replica)) host.splitElsewhere(signerOf(run));
-        source.runMissing(replica, outcome.to + 1);
+        if (outcome.to < holdings.to(replica)) host.splitElsewhere(signerOf(entryBatch));
+        source.batchMissing(replica, outcome.to + 1);
         break;
     }
     const log = this.#logs.get(replica);

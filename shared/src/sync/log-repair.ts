@@ -16,8 +16,8 @@ import { SparseMap } from "../bytes/sparse.ts";
 import type { ReplicaId, SpaceTag } from "../id/id.ts";
 import { chainHashes, verifyHead, zeroHash } from "../log/chain.ts";
 import { DamagedEntries, type Repaired } from "../log/damage.ts";
-import { lastSeq, type Run } from "../log/entry.ts";
-import type { VerifiedRun } from "../log/store.ts";
+import { lastSeq, type Batch } from "../log/entry.ts";
+import type { VerifiedBatch } from "../log/store.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
 
 /** A peer from which entries can be requested again (`lend`). */
@@ -39,13 +39,13 @@ export interface LogRepairOptions {
     first: number,
     last: number,
   ) => Promise<readonly Uint8Array[]>;
-  readonly repair: (run: VerifiedRun) => Promise<Repaired>;
+  readonly repair: (batch: VerifiedBatch) => Promise<Repaired>;
   /** Returns the store's intact spare copies from `first` on, if there are any. */
   readonly readSpares: (
     replica: ReplicaId,
     first: number,
     last: number,
-  ) => Promise<Run | undefined>;
+  ) => Promise<Batch | undefined>;
   /** A hole is new or has shrunk. The handler must call `look` and, if that succeeds, `ask`. */
   readonly onUnlooked: (replica: ReplicaId, hole: Hole) => void;
   readonly onHole: (replica: ReplicaId) => void;
@@ -152,8 +152,8 @@ export class LogRepair {
     try {
       const previous = await this.#hashBefore(replica, first);
       if (previous !== undefined && publicKey !== undefined) {
-        const run = await this.#options.readSpares(replica, first, last);
-        if (run !== undefined) await this.mend(publicKey, run);
+        const batch = await this.#options.readSpares(replica, first, last);
+        if (batch !== undefined) await this.mend(publicKey, batch);
       }
       this.#looked(replica, "done");
     } catch (error) {
@@ -170,21 +170,21 @@ export class LogRepair {
     if (holes !== undefined) this.#holes.set(replica, holes);
   }
 
-  /** Whether `run` could repair a hole. @param heldTo the local log's last entry. */
-  wants(run: Run, heldTo: number): boolean {
-    const last = lastSeq(run);
-    const holes = this.#holes.get(run.replica) ?? [];
-    return last <= heldTo && holes.some((hole) => run.first <= hole.last && last >= hole.first);
+  /** Whether `batch` could repair a hole. @param heldTo the local log's last entry. */
+  wants(batch: Batch, heldTo: number): boolean {
+    const last = lastSeq(batch);
+    const holes = this.#holes.get(batch.replica) ?? [];
+    return last <= heldTo && holes.some((hole) => batch.first <= hole.last && last >= hole.first);
   }
 
   /**
-   * Verifies `run` and writes it over the corrupted entries. Resolves to whether all its entries
+   * Verifies `batch` and writes it over the corrupted entries. Resolves to whether all its entries
    * are now readable. Rejects only if the store fails.
    */
-  mend(publicKey: Uint8Array, run: Run): Promise<boolean> {
-    const { replica } = run;
+  mend(publicKey: Uint8Array, batch: Batch): Promise<boolean> {
+    const { replica } = batch;
     const repairing = (this.#pendingRepairs.get(replica) ?? Promise.resolve()).then(() =>
-      this.#repair(publicKey, run),
+      this.#repair(publicKey, batch),
     );
     const turn: Promise<void> = repairing.then(
       () => this.#endRepair(replica, turn),
@@ -198,15 +198,15 @@ export class LogRepair {
     if (this.#pendingRepairs.get(replica) === turn) this.#pendingRepairs.delete(replica);
   }
 
-  async #repair(publicKey: Uint8Array, run: Run): Promise<boolean> {
+  async #repair(publicKey: Uint8Array, batch: Batch): Promise<boolean> {
     const { suite, space, repair } = this.#options;
-    const previous = await this.#hashBefore(run.replica, run.first);
+    const previous = await this.#hashBefore(batch.replica, batch.first);
     if (previous === undefined) return false;
-    const hashes = chainHashes(suite, space, run, previous);
-    if (!(await verifyHead(suite, space, run, hashes, publicKey))) return false;
-    const outcome = await repair({ ...run, publicKey, previous, hashes });
+    const hashes = chainHashes(suite, space, batch, previous);
+    if (!(await verifyHead(suite, space, batch, hashes, publicKey))) return false;
+    const outcome = await repair({ ...batch, publicKey, previous, hashes });
     if (outcome === "unfit") return false;
-    this.#onRepaired(run);
+    this.#onRepaired(batch);
     return true;
   }
 
@@ -222,14 +222,14 @@ export class LogRepair {
     }
   }
 
-  #onRepaired(run: Run): void {
-    const { replica } = run;
-    const last = lastSeq(run);
+  #onRepaired(batch: Batch): void {
+    const { replica } = batch;
+    const last = lastSeq(batch);
     const holes = (this.#holes.get(replica) ?? []).flatMap((hole): KnownHole[] => {
-      if (hole.last < run.first || hole.first > last + 1) return [hole];
+      if (hole.last < batch.first || hole.first > last + 1) return [hole];
       // A spare copy that lacked the preceding hash may fit now.
       const look = "due";
-      const before = { ...hole, last: Math.min(hole.last, run.first - 1), look } as const;
+      const before = { ...hole, last: Math.min(hole.last, batch.first - 1), look } as const;
       const behind = { ...hole, first: Math.max(hole.first, last + 1), look } as const;
       return [before, behind].filter((each) => each.first <= each.last);
     });

@@ -10,15 +10,15 @@
 import { isMalformed } from "../bytes/malformed.ts";
 import type { Env } from "../env.ts";
 import type { ReplicaId } from "../id/id.ts";
-import { parseWhisper } from "../protocol/whisper-intake.ts";
+import { parseEphemeral } from "../protocol/ephemeral-intake.ts";
 import { Allowance } from "./allowance.ts";
 import type { Session } from "./session.ts";
 
 /** The part of a session that forwarding needs. */
-type Neighbour = Pick<Session, "proven" | "withRelay" | "sendWhisper">;
+type Neighbour = Pick<Session, "proven" | "withRelay" | "sendEphemeral">;
 
 /** A verified message that was not seen before. */
-interface NewWhisper {
+interface NewEphemeralMessage {
   readonly from: ReplicaId;
   readonly publicKey: Uint8Array;
   readonly bytes: Uint8Array;
@@ -47,16 +47,16 @@ export class MessageForwarder {
     sessions: Iterable<Neighbour>,
     source: Neighbour,
     publicKey: Uint8Array,
-    whisper: Uint8Array,
+    ephemeral: Uint8Array,
   ): boolean {
-    const parts = parseWhisper(whisper);
+    const parts = parseEphemeral(ephemeral);
     if (isMalformed(parts) || parts.to === undefined || parts.to === this.#self) return false;
     const { from, to } = parts;
     // The recipient checks the signature. Here the neighbour only has to be the stated sender.
     if (!source.proven.has(from)) return true;
     for (const session of sessions) {
       if (session === source || !session.proven.has(to)) continue;
-      if (this.#mayForward(source)) session.sendWhisper(publicKey, whisper);
+      if (this.#mayForward(source)) session.sendEphemeral(publicKey, ephemeral);
     }
     return true;
   }
@@ -69,7 +69,7 @@ export class MessageForwarder {
   takeForAll(
     sessions: Iterable<Neighbour>,
     source: Neighbour,
-    { from, publicKey, bytes }: NewWhisper,
+    { from, publicKey, bytes }: NewEphemeralMessage,
     hereCount: number,
   ): void {
     const all = [...sessions];
@@ -79,7 +79,7 @@ export class MessageForwarder {
     this.#allowancesForAll.set(source, allowance);
     if (allowance.take() === 0) return;
     for (const session of all) {
-      if (session !== source && !session.proven.has(from)) session.sendWhisper(publicKey, bytes);
+      if (session !== source && !session.proven.has(from)) session.sendEphemeral(publicKey, bytes);
     }
   }
 

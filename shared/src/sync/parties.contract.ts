@@ -16,13 +16,13 @@ import {
 } from "../id/id.ts";
 import { blobIdOf } from "../log/blob.ts";
 import { chainHashes, labels, zeroHash } from "../log/chain.ts";
-import { type Entry, headMessage, type Run } from "../log/entry.ts";
+import { type Entry, headMessage, type Batch } from "../log/entry.ts";
 import { MemoryLogStore } from "../log/memory-store.ts";
 import { replicaIdOf } from "../log/replica-key.ts";
 import type { RepairableStore } from "../log/damage.ts";
 import { encodeRegister } from "../log/register.ts";
 import { registerBodyHash, registerHeader, registerLabels } from "../log/register-signature.ts";
-import type { LogStore, StoredRegister, VerifiedRun } from "../log/store.ts";
+import type { LogStore, StoredRegister, VerifiedBatch } from "../log/store.ts";
 import { type Code } from "../protocol/codes.ts";
 import type { Hello, Party } from "../protocol/messages.ts";
 import {
@@ -111,7 +111,7 @@ export class TestParty implements ConnectionHost, ExchangeHost {
       turnToStore: () => this.turnToStore(),
       shelf: this.shelf,
       store: {
-        append: (runs) => this.store.append(tag, runs),
+        append: (batches) => this.store.append(tag, batches),
         read: (replica, first, bytesMax) => this.store.read(tag, replica, first, bytesMax),
         hashes: (replica, first, last) => this.store.hashes(tag, replica, first, last),
         putRegisters: (registers) => this.store.putRegisters(tag, registers),
@@ -119,7 +119,7 @@ export class TestParty implements ConnectionHost, ExchangeHost {
           split: (split) => this.store.split(tag, split),
           heads: () => this.store.heads(tag),
         }),
-        repair: async (run) => (await this.store.repair?.(tag, run)) ?? "unfit",
+        repair: async (batch) => (await this.store.repair?.(tag, batch)) ?? "unfit",
       },
     });
     for (const replica of own) this.exchange.ownLogs.add(replica);
@@ -218,7 +218,7 @@ export class TestParty implements ConnectionHost, ExchangeHost {
   onVerified(): void {}
   onHeld(): void {}
   onRegister(): void {}
-  onWhisper(): void {}
+  onEphemeral(): void {}
   onStored(_session: Session, replica: ReplicaId, seq: number): void {
     this.stored.push([replica, seq]);
   }
@@ -226,7 +226,7 @@ export class TestParty implements ConnectionHost, ExchangeHost {
   onListed(_session: Session, listed: Listed): void {
     this.listed.push(listed);
   }
-  onTruncate(): void {}
+  onCommand(): void {}
   onFork(_session: Session, replica: ReplicaId): void {
     this.forks.push(replica);
   }
@@ -256,7 +256,7 @@ export class Author {
   static async make(): Promise<Author> {
     return new Author(await suite.newSigningPair());
   }
-  async write(count: number, size = 40): Promise<VerifiedRun> {
+  async write(count: number, size = 40): Promise<VerifiedBatch> {
     const first = this.seq + 1;
     const entries: Entry[] = Array.from({ length: count }, (_, index) => ({
       epoch,
@@ -264,10 +264,10 @@ export class Author {
         first + index === 1
           ? ({ kind: "opens", nonce: random.bytes(16) } as const)
           : ({ kind: "continues", distance: first + index - 1 } as const),
-      body: { kind: "sealed", sealed: random.bytes(size) } as const,
+      body: { kind: "encrypted", encrypted: random.bytes(size) } as const,
     }));
-    const run: Run = { replica: this.replica, first, entries, signature: new Uint8Array(64) };
-    const hashes = chainHashes(suite, tag, run, this.hash);
+    const batch: Batch = { replica: this.replica, first, entries, signature: new Uint8Array(64) };
+    const hashes = chainHashes(suite, tag, batch, this.hash);
     const last = hashes[hashes.length - 1] ?? zeroHash;
     const signature = await suite.sign(
       this.pair.secret,
@@ -275,7 +275,7 @@ export class Author {
       headMessage(tag, this.replica, first + count - 1, last),
     );
     const verified = {
-      ...run,
+      ...batch,
       signature,
       publicKey: this.pair.publicKey,
       previous: this.hash,
@@ -295,8 +295,8 @@ export const settle = async (): Promise<void> => {
   for (let turn = 0; turn < 30; turn++) await new Promise((resolve) => setImmediate(resolve));
 };
 
-export async function ownAppend(party: TestParty, run: VerifiedRun): Promise<void> {
-  const [outcome] = await party.store.append(tag, [run]);
+export async function ownAppend(party: TestParty, batch: VerifiedBatch): Promise<void> {
+  const [outcome] = await party.store.append(tag, [batch]);
   if (outcome?.kind !== "held") throw new Error(`own append: ${outcome?.kind}`);
   party.exchange.ownHeld(outcome.head);
 }

@@ -22,7 +22,7 @@ export class PendingEntryRequests {
     { readonly last: number; readonly askedAtMs: number }
   >();
 
-  /** For each log, the number of runs rejected since the last valid one. */
+  /** For each log, the number of batches rejected since the last valid one. */
   readonly #refused = new SparseMap<ReplicaId, number>();
 
   get count(): number {

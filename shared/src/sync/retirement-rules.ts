@@ -1,6 +1,6 @@
 /** How the replicas of former members and revoked devices affect syncing (protocol/retirement.ts). */
 import type { ReplicaId } from "../id/id.ts";
-import type { Run } from "../log/entry.ts";
+import type { Batch } from "../log/entry.ts";
 import type { StoredRegister } from "../log/store.ts";
 import type { VersionRow } from "../protocol/messages.ts";
 import type { Session } from "./session.ts";
@@ -24,7 +24,7 @@ export interface RetirementRules {
   viewFor(session: Session): RegisterView | undefined;
   refuses?(register: Pick<StoredRegister, "replica" | "name">): boolean;
   /** Whether a new log fits beside the stored ones and those still `arriving`. */
-  hasRoomFor?(run: Run, arriving: Iterable<ReplicaId>): boolean;
+  hasRoomFor?(batch: Batch, arriving: Iterable<ReplicaId>): boolean;
 }
 
 /** A row with this hash declines a register, instead of offering it. */

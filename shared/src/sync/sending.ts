@@ -5,38 +5,38 @@
  */
 import { SparseSet } from "../bytes/sparse.ts";
 import type { EpochId, ReplicaId } from "../id/id.ts";
-import { lastSeq, type Run } from "../log/entry.ts";
-import { frameOfRun } from "../protocol/codec.ts";
+import { lastSeq, type Batch } from "../log/entry.ts";
+import { frameOfBatch } from "../protocol/codec.ts";
 import { limits } from "../protocol/limits.ts";
 import type { LogNumber } from "./connection.ts";
 import type { Cursor, Cursors } from "./cursors.ts";
-import { flowBytes, type InFlightRun, runFlowBytesMax, InFlightRuns } from "./flow.ts";
+import { flowBytes, type InFlightBatch, batchFlowBytesMax, InFlightBatches } from "./flow.ts";
 import type { Session, SessionOwner } from "./session.ts";
 
-/** A run (signed batch of entries) to send. Its derived data is shared by all recipients. */
+/** A batch of entries to send. Its derived data is shared by all recipients. */
 export class Parcel {
-  readonly run: Run;
+  readonly batch: Batch;
   readonly publicKey: Uint8Array;
   readonly epoch: EpochId;
-  /** The only part that is retained until the peer acknowledges the run. */
-  readonly passage: InFlightRun;
+  /** The only part that is retained until the peer acknowledges the batch. */
+  readonly passage: InFlightBatch;
   #frame: Uint8Array | undefined;
   #number: LogNumber | undefined;
 
-  constructor(run: Run, publicKey: Uint8Array) {
-    const epoch = run.entries[0]?.epoch;
-    if (epoch === undefined) throw new Error("The run is empty.");
-    this.run = run;
+  constructor(batch: Batch, publicKey: Uint8Array) {
+    const epoch = batch.entries[0]?.epoch;
+    if (epoch === undefined) throw new Error("The batch is empty.");
+    this.batch = batch;
     this.publicKey = publicKey;
     this.epoch = epoch;
-    this.passage = { replica: run.replica, seq: lastSeq(run), bytes: flowBytes(run) };
+    this.passage = { replica: batch.replica, seq: lastSeq(batch), bytes: flowBytes(batch) };
   }
 
   /** Encodes the frame. It is cached for peers that share log numbers, as a relay's sockets do. */
   frame(number: LogNumber): Uint8Array {
     if (this.#frame === undefined || this.#number !== number) {
       this.#number = number;
-      this.#frame = frameOfRun(number.log, number.epoch, this.run);
+      this.#frame = frameOfBatch(number.log, number.epoch, this.batch);
     }
     return this.#frame;
   }
@@ -67,7 +67,7 @@ export class Sending {
   readonly #owner: SessionOwner;
   readonly #cursors: Cursors;
   readonly #pushes: SendingOptions["pushes"];
-  readonly #inFlight = new InFlightRuns();
+  readonly #inFlight = new InFlightBatches();
   #reading = false;
   #closed = false;
   /** The logs whose read failed. They are retried at `#readAgainAtMs`. */
@@ -120,15 +120,15 @@ export class Sending {
   }
 
   offer(parcel: Parcel): void {
-    const { run, passage } = parcel;
+    const { batch, passage } = parcel;
     const { replica, seq } = passage;
     if (!this.#session.isFollowing || !this.#pushesLog(replica)) return;
     // A branch (a log split off after a fork) is announced first, which needs it to be stored.
-    if (run.branch !== undefined && this.#owner.holdings.head(replica) === undefined) return;
+    if (batch.branch !== undefined && this.#owner.holdings.head(replica) === undefined) return;
     const cursor = this.#cursors.of(replica);
     if (cursor.forked || seq <= cursor.sent) return;
     this.#skipSnapshotted(replica, cursor);
-    if (cursor.sent === run.first - 1 && this.#windowOpen()) this.#send(cursor, parcel);
+    if (cursor.sent === batch.first - 1 && this.#windowOpen()) this.#send(cursor, parcel);
     else this.offerFromStore(replica);
   }
 
@@ -194,8 +194,8 @@ export class Sending {
       const first = cursor.sent + 1;
       this.#reading = true;
       this.#owner.effects.start(
-        this.#owner.lend(replica, first, limits.runBytesMax),
-        (run) => this.#onRead(replica, first, run),
+        this.#owner.lend(replica, first, limits.batchBytesMax),
+        (batch) => this.#onRead(replica, first, batch),
         () => this.#notRead(replica),
       );
       return;
@@ -209,16 +209,16 @@ export class Sending {
     cursor.sent = Math.max(cursor.sent, Math.min(cursor.theirs, from - 1));
   }
 
-  #onRead(replica: ReplicaId, first: number, run: Run | undefined): void {
+  #onRead(replica: ReplicaId, first: number, batch: Batch | undefined): void {
     this.#reading = false;
     if (this.#closed) return;
     const cursor = this.#cursors.of(replica);
     const publicKey = this.#owner.publicKeyOf(replica);
     const continues = cursor.sent === first - 1 && !cursor.forked;
-    if (run !== undefined && publicKey !== undefined && continues) {
-      this.#send(cursor, new Parcel(run, publicKey));
+    if (batch !== undefined && publicKey !== undefined && continues) {
+      this.#send(cursor, new Parcel(batch, publicKey));
     }
-    if (cursor.sent < this.#owner.holdings.to(replica) && run !== undefined) {
+    if (cursor.sent < this.#owner.holdings.to(replica) && batch !== undefined) {
       this.#behind.add(replica);
     }
     this.pump();
@@ -236,24 +236,24 @@ export class Sending {
     this.pump();
   }
 
-  /** Resends one stored run at a time, so that it stops where the corrupted range ends. */
+  /** Resends one stored batch at a time, so that it stops where the corrupted range ends. */
   #resend(lent: ResendRange): void {
     const { replica, next, last } = lent;
-    const sent = (run: Run | undefined): void => {
+    const sent = (batch: Batch | undefined): void => {
       this.#reading = false;
       if (this.#closed) return;
       const cursor = this.#cursors.of(replica);
       const publicKey = this.#owner.publicKeyOf(replica);
-      const isSent = run !== undefined && publicKey !== undefined;
+      const isSent = batch !== undefined && publicKey !== undefined;
       if (isSent) {
-        const parcel = new Parcel(run, publicKey);
+        const parcel = new Parcel(batch, publicKey);
         this.#send(cursor, parcel);
         lent.next = parcel.passage.seq + 1;
         lent.bytes += parcel.passage.bytes;
       }
       // Entries from another branch are never acknowledged, so flow control does not apply. Limit
-      // each request to the size of one run instead.
-      const isEnough = cursor.forked && lent.bytes >= limits.runBytesMax;
+      // each request to the size of one batch instead.
+      const isEnough = cursor.forked && lent.bytes >= limits.batchBytesMax;
       // If the range is unreadable here too, the peer asks someone else.
       if (!isSent || isEnough || lent.next > last) {
         this.#resends = this.#resends.filter((each) => each !== lent);
@@ -265,10 +265,10 @@ export class Sending {
   }
 
   #send(cursor: Cursor, parcel: Parcel): void {
-    const { run, passage, epoch, publicKey } = parcel;
+    const { batch, passage, epoch, publicKey } = parcel;
     const { replica, seq } = passage;
     // A branch's start may have to be announced again.
-    if (cursor.announced?.epoch !== epoch || run.branch !== undefined) {
+    if (cursor.announced?.epoch !== epoch || batch.branch !== undefined) {
       cursor.announced = this.#session.announce(replica, epoch, publicKey);
     }
     this.#framesSent++;
@@ -284,9 +284,9 @@ export class Sending {
     return (this.#cursors.known(replica)?.wantedTo ?? 0) > 0;
   }
 
-  /** Reserves room for the run that is being read, because it will be sent regardless. */
+  /** Reserves room for the batch that is being read, because it will be sent regardless. */
   #windowOpen(): boolean {
-    const reservedBytes = this.#reading ? runFlowBytesMax : 0;
+    const reservedBytes = this.#reading ? batchFlowBytesMax : 0;
     return this.#inFlight.bytes + reservedBytes < limits.windowBytes;
   }
 }

@@ -19,9 +19,9 @@ import { equalBytes } from "../bytes/bytes.ts";
 import { isMalformed } from "../bytes/malformed.ts";
 import type { EpochId, ReplicaId, SpaceTag } from "../id/id.ts";
 import type { Branch } from "../log/branch.ts";
-import { lastSeq, type Run } from "../log/entry.ts";
+import { lastSeq, type Batch } from "../log/entry.ts";
 import type { StoredRegister } from "../log/store.ts";
-import { runOfFrame } from "../protocol/codec.ts";
+import { batchOfFrame } from "../protocol/codec.ts";
 import { type Code, codeOfFault, codes } from "../protocol/codes.ts";
 import { limits } from "../protocol/limits.ts";
 import type { Frame, HeadRow, Mode } from "../protocol/messages.ts";
@@ -35,7 +35,7 @@ import type { Effects } from "./effects.ts";
 import { flowBytes, Received } from "./flow.ts";
 import type { Holdings } from "./holdings.ts";
 import type { Suspect } from "./forks.ts";
-import type { LogStart, RunSource } from "./run-source.ts";
+import type { LogStart, BatchSource } from "./batch-source.ts";
 import { News } from "./news.ts";
 import { PendingEntryRequests } from "./questions.ts";
 import { RegisterSendQueue } from "./register-send-queue.ts";
@@ -63,19 +63,19 @@ export interface SessionOwner {
   /** Whether this side writes the log. */
   isOwn(replica: ReplicaId): boolean;
   /** Reads entries in order to send them to the peer. */
-  lend(replica: ReplicaId, first: number, bytesMax: number): Promise<Run | undefined>;
+  lend(replica: ReplicaId, first: number, bytesMax: number): Promise<Batch | undefined>;
   hashes(replica: ReplicaId, first: number, last: number): Promise<readonly Uint8Array[]>;
-  onRun(session: Session, publicKey: Uint8Array, run: Run): void;
-  /** Consumes a run that was requested to find a fork (two entries signed at one position). */
-  looksForFork(session: Session, publicKey: Uint8Array, run: Run): boolean;
-  /** Starts a repair and returns true if the run may replace corrupted local entries. */
-  mendsWith(session: Session, publicKey: Uint8Array, run: Run): boolean;
+  onBatch(session: Session, publicKey: Uint8Array, batch: Batch): void;
+  /** Consumes a batch that was requested to find a fork (two entries signed at one position). */
+  looksForFork(session: Session, publicKey: Uint8Array, batch: Batch): boolean;
+  /** Starts a repair and returns true if the batch may replace corrupted local entries. */
+  mendsWith(session: Session, publicKey: Uint8Array, batch: Batch): boolean;
   /** Whether this log's key has known branches: logs that were split off after a fork. */
-  hasForked(log: Pick<Run, "replica" | "branch">): boolean;
+  hasForked(log: Pick<Batch, "replica" | "branch">): boolean;
   /** Identifies the log that a `branch` frame describes. */
   branchOf(frame: Of<"branch">): { readonly replica: ReplicaId; readonly branch: Branch };
   onRegister(session: Session, publicKey: Uint8Array, register: Uint8Array): void;
-  onWhisper(session: Session, publicKey: Uint8Array, whisper: Uint8Array): void;
+  onEphemeral(session: Session, publicKey: Uint8Array, ephemeral: Uint8Array): void;
   /** Called when the peer has committed the entries of `replica` up to `seq`. */
   onStored(session: Session, replica: ReplicaId, seq: number): void;
   /** Called after each comparison, when the peer's heads are known. */
@@ -102,7 +102,7 @@ export interface SessionOwner {
   readonly holdsBack: boolean;
   /** The blob store that serves the peer's blob requests. */
   readonly shelf: BlobShelf;
-  onTruncate(session: Session, frame: Of<"truncate">): void;
+  onCommand(session: Session, frame: Of<"command">): void;
   onInvite(session: Session, frame: Of<"invite"> | Of<"uninvite">): void;
   onClosed(session: Session): void;
 }
@@ -145,13 +145,13 @@ export interface Backlog {
 
 /** Receives the answers to requests for entries below a log's base. */
 interface LogReader {
-  /** Whether the reader requested this run. */
-  takes?(run: Run): boolean;
+  /** Whether the reader requested this batch. */
+  takes?(batch: Batch): boolean;
   onHashes?(frame: Of<"hashes">): void;
   onClosed(): void;
 }
 
-export class Session implements RunSource, Suspect {
+export class Session implements BatchSource, Suspect {
   readonly connection: Connection;
   readonly tag: SpaceTag;
   readonly mySpace: number;
@@ -410,7 +410,7 @@ export class Session implements RunSource, Suspect {
   // Called by the owner
 
   /**
-   * Offers a run that is or will soon be stored. It is sent immediately if it continues the peer's
+   * Offers a batch that is or will soon be stored. It is sent immediately if it continues the peer's
    * log and the window is open.
    */
   offer(parcel: Parcel): void {
@@ -503,7 +503,7 @@ export class Session implements RunSource, Suspect {
   }
 
   /** Called when the peer's run that ends at `seq` has replaced corrupted entries. */
-  runMended(replica: ReplicaId, seq: number): void {
+  batchMended(replica: ReplicaId, seq: number): void {
     this.#requests.mended(replica, seq);
   }
 
@@ -521,9 +521,9 @@ export class Session implements RunSource, Suspect {
     return answer ?? (this.isClosed ? { type: "unanswered" } : this.#blobs.ask(request));
   }
 
-  sendWhisper(publicKey: Uint8Array, whisper: Uint8Array): void {
+  sendEphemeral(publicKey: Uint8Array, ephemeral: Uint8Array): void {
     if (this.isClosed) return;
-    this.connection.send({ type: "whisper", space: this.mySpace, publicKey, whisper });
+    this.connection.send({ type: "ephemeral", space: this.mySpace, publicKey, ephemeral });
   }
 
   leave(code: Code, retryAfterMs: number, detail: string): void {
@@ -631,54 +631,54 @@ export class Session implements RunSource, Suspect {
     return isSame && this.proven.has(replica) && (seq === 0 || this.agreesTo(replica) >= seq);
   }
 
-  runRefused(replica: ReplicaId, heldTo: number, detail: string): void {
+  batchRefused(replica: ReplicaId, heldTo: number, detail: string): void {
     // A relay forwards unverified runs, so ask once more. By then it has verified or dropped the
     // run.
     const isFinal = !this.withRelay || this.#requests.isRefusedAgain(replica);
     if (isFinal) this.connection.end(codes.entryRefused, detail);
-    else this.runMissing(replica, heldTo + 1);
+    else this.batchMissing(replica, heldTo + 1);
   }
 
-  runDiverges(replica: ReplicaId, heldTo: number): void {
+  batchDiverges(replica: ReplicaId, heldTo: number): void {
     if (this.isClosed) return;
     this.#received.release(replica, Number.POSITIVE_INFINITY);
     this.#divergence.diverges(replica, heldTo);
   }
 
-  runForks(replica: ReplicaId, seq: number, theirHash: Uint8Array): void {
+  batchForks(replica: ReplicaId, seq: number, theirHash: Uint8Array): void {
     if (this.isClosed) return;
     this.#received.release(replica, Number.POSITIVE_INFINITY);
     this.#divergence.forked(replica, seq, theirHash);
   }
 
-  runMissing(replica: ReplicaId, from: number): void {
+  batchMissing(replica: ReplicaId, from: number): void {
     this.#received.release(replica, Number.POSITIVE_INFINITY);
     this.want(replica, from, Number.MAX_SAFE_INTEGER);
   }
 
-  runNotCompared(replica: ReplicaId, seq: number): void {
+  batchNotCompared(replica: ReplicaId, seq: number): void {
     if (this.isClosed) return;
     this.#received.release(replica, seq);
-    // Acknowledge again where both sides are known to agree. Otherwise the run would stay in the
+    // Acknowledge again where both sides are known to agree. Otherwise the batch would stay in the
     // peer's window forever.
     if (this.agreesTo(replica) >= seq) this.#confirmSoon(replica, seq);
     else this.#comparison.beginLater();
   }
 
-  /** Acknowledges a run that both sides have and that was requested only for inspection. */
-  runLookedAt(replica: ReplicaId, seq: number): void {
+  /** Acknowledges a batch that both sides have and that was requested only for inspection. */
+  batchLookedAt(replica: ReplicaId, seq: number): void {
     if (this.isClosed) return;
     this.#received.release(replica, seq);
     this.#confirmSoon(replica, seq);
   }
 
-  runHeld(replica: ReplicaId, seq: number): void {
+  batchHeld(replica: ReplicaId, seq: number): void {
     if (this.isClosed) return;
     // A copy of this profile wrote the entry, and no list of the peer's will confirm it.
     const isUnconfirmed =
       this.#owner.isOwn(replica) &&
       seq > Math.max(this.storedTo(replica), this.#comparison.listedTo(replica));
-    if (isUnconfirmed) this.runRepeated(replica, seq);
+    if (isUnconfirmed) this.batchRepeated(replica, seq);
     else this.#noteHeld(replica, seq);
   }
 
@@ -693,7 +693,7 @@ export class Session implements RunSource, Suspect {
    * Own entries can come back before they were sent in this session, if the relay got them from
    * another relay. They are sent anyway, because only sent entries are acknowledged as stored.
    */
-  runRepeated(replica: ReplicaId, seq: number): void {
+  batchRepeated(replica: ReplicaId, seq: number): void {
     if (this.isClosed) return;
     const cursor = this.#cursors.of(replica);
     const { sent } = cursor;
@@ -736,7 +736,7 @@ export class Session implements RunSource, Suspect {
     return this.#branches.theirs.get(replica)?.start;
   }
 
-  runOfBranch(replica: ReplicaId, branch: Branch): void {
+  batchOfBranch(replica: ReplicaId, branch: Branch): void {
     if (this.isClosed) return;
     this.#received.release(replica, Number.POSITIVE_INFINITY);
     this.#divergence.isOfBranch(replica, branch);
@@ -757,7 +757,7 @@ export class Session implements RunSource, Suspect {
     if (this.isForked(replica)) this.#comparison.beginSoon();
   }
 
-  runIgnored(replica: ReplicaId, seq: number): void {
+  batchIgnored(replica: ReplicaId, seq: number): void {
     this.#received.release(replica, seq);
     this.#requests.came(replica, seq);
   }
@@ -791,28 +791,28 @@ export class Session implements RunSource, Suspect {
       this.#hasDroppedEntries = true;
       return;
     }
-    const read = runOfFrame(replica, epoch, frame);
+    const read = batchOfFrame(replica, epoch, frame);
     if (isMalformed(read)) return this.connection.end(codeOfFault(read.fault), read.message);
     const branch = this.#branches.theirs.get(replica)?.branch;
-    const run = branch === undefined ? read : { ...read, branch };
-    const seq = lastSeq(run);
-    if (!this.#received.begin(replica, seq, flowBytes(run))) {
+    const batch = branch === undefined ? read : { ...read, branch };
+    const seq = lastSeq(batch);
+    if (!this.#received.begin(replica, seq, flowBytes(batch))) {
       return this.connection.end(codes.tooFast, "more under way than the window allows", 1_000);
     }
     this.#lastEntryAtMs = this.connection.env.clock.now();
     this.#framesReceived++;
     const cursor = this.#cursors.of(replica);
     cursor.theirs = Math.max(cursor.theirs, seq);
-    const isRead = this.reader?.takes?.(run) === true;
-    const isLookedAt = this.#owner.looksForFork(this, publicKey, run);
+    const isRead = this.reader?.takes?.(batch) === true;
+    const isLookedAt = this.#owner.looksForFork(this, publicKey, batch);
     if (isLookedAt || isRead) this.#requests.mended(replica, seq);
     if (cursor.forked || isLookedAt) {
       // The shared entries that reveal the fork may be corrupted here, so repair them.
-      if (!isLookedAt && this.isLending(replica)) this.#owner.mendsWith(this, publicKey, run);
+      if (!isLookedAt && this.isLending(replica)) this.#owner.mendsWith(this, publicKey, batch);
       return this.#received.release(replica, seq);
     }
-    if (isRead && seq <= this.#owner.holdings.to(replica)) return this.runLookedAt(replica, seq);
-    this.#owner.onRun(this, publicKey, run);
+    if (isRead && seq <= this.#owner.holdings.to(replica)) return this.batchLookedAt(replica, seq);
+    this.#owner.onBatch(this, publicKey, batch);
   }
 
   onStored(replica: ReplicaId, seq: number): void {
@@ -866,16 +866,16 @@ export class Session implements RunSource, Suspect {
         return this.#divergence.onFork(frame);
       case "register":
         return this.#owner.onRegister(this, frame.publicKey, frame.register);
-      case "whisper":
-        return this.#owner.onWhisper(this, frame.publicKey, frame.whisper);
+      case "ephemeral":
+        return this.#owner.onEphemeral(this, frame.publicKey, frame.ephemeral);
       case "keep":
       case "get":
       case "blob":
       case "lacking":
       case "kept":
         return this.#blobs.onFrame(frame);
-      case "truncate":
-        return this.#owner.onTruncate(this, frame);
+      case "command":
+        return this.#owner.onCommand(this, frame);
       case "invite":
       case "uninvite":
         return this.#owner.onInvite(this, frame);

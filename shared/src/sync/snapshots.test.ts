@@ -71,9 +71,9 @@ describe("a pruned log", () => {
     const pair = await suite.newSigningPair();
     const [ana, other] = [new Author(pair), new Author(pair)];
     const [relay, device] = [new TestParty("relay", env), new TestParty("device", env)];
-    const run = await ana.write(10);
-    await ownAppend(relay, run);
-    await device.store.append(tag, [run]);
+    const batch = await ana.write(10);
+    await ownAppend(relay, batch);
+    await device.store.append(tag, [batch]);
     await beginAt(device, ana);
     device.connect(relay);
     await settle();

@@ -73,7 +73,7 @@ describe("a device's record of how much of its log the relay has stored", () => 
   it("includes the entries that the relay already had, but not those whose upload was lost", async () => {
     const { ana, device, relay } = await apart();
     const [first, second] = [await ana.write(3), await ana.write(2)];
-    for (const run of [first, second]) await ownAppend(device, run);
+    for (const batch of [first, second]) await ownAppend(device, batch);
     await ownAppend(relay, first);
     // Pushed entries are dropped.
     device.tap = (frame) => frame[0] !== 0x13 && frame[0] !== 0x14;

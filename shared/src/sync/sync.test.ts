@@ -85,11 +85,11 @@ describe("two devices and a relay", () => {
   it("confirm to an author that the relay has stored their entries, even if another device uploaded them first", async () => {
     const env = newEnv();
     const ana = await Author.make();
-    const run = await ana.write(2);
+    const batch = await ana.write(2);
     const relay = new TestParty("relay", env);
     const author = new TestParty("device", env, [ana.replica]);
     const other = new TestParty("device", env, [ana.replica]);
-    for (const party of [author, other]) await ownAppend(party, run);
+    for (const party of [author, other]) await ownAppend(party, batch);
     const read = author.store.read.bind(author.store);
     let go = (): void => {};
     const gate = new Promise<void>((resolve) => (go = resolve));
@@ -119,9 +119,9 @@ describe("two devices and a relay", () => {
     reader.turnToStore = () => new Promise((resolve) => (come = resolve));
     const kept: number[] = [];
     const append = reader.store.append.bind(reader.store);
-    reader.store.append = (space, runs) => {
-      kept.push(runs.length);
-      return append(space, runs);
+    reader.store.append = (space, batches) => {
+      kept.push(batches.length);
+      return append(space, batches);
     };
     writer.connect(relay);
     reader.connect(relay);
@@ -146,8 +146,8 @@ describe("two devices and a relay", () => {
     const ana = await Author.make();
     const relay = new TestParty("relay", env);
     const a = new TestParty("device", env, [ana.replica]);
-    const run = await ana.write(2);
-    const forged = { ...run, signature: run.signature.map((byte) => byte ^ 1) };
+    const batch = await ana.write(2);
+    const forged = { ...batch, signature: batch.signature.map((byte) => byte ^ 1) };
     await a.store.append(tag, [forged]);
     a.connect(relay);
     a.exchange.ownHeld({
@@ -259,8 +259,8 @@ describe("two devices and a relay", () => {
     one.connect(relay);
     two.connect(relay);
     await settle();
-    const run = await ana.write(1);
-    await Promise.all([ownAppend(one, run), ownAppend(two, run)]);
+    const batch = await ana.write(1);
+    await Promise.all([ownAppend(one, batch), ownAppend(two, batch)]);
     await settle();
     for (const session of relay.exchange.sessions) session.connection.tick();
     await settle();
@@ -332,9 +332,9 @@ describe("two devices and a relay", () => {
     relay.store.append = () => Promise.reject(new Error("the disk refuses"));
     const slow = Promise.withResolvers<void>();
     const keepSlowly = b.store.append.bind(b.store);
-    b.store.append = async (space, runs) => {
+    b.store.append = async (space, batches) => {
       await slow.promise;
-      return keepSlowly(space, runs);
+      return keepSlowly(space, batches);
     };
     await ownAppend(a, await ana.write(1));
     await settle();

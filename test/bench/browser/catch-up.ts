@@ -10,17 +10,17 @@ import { webSuite } from "@skein/client/engine/crypto/web-suite.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
 import { Keyring } from "@skein/shared/crypto/keyring.ts";
-import { openRun, sealEntry } from "@skein/shared/crypto/seal.ts";
+import { decryptBatch, encryptEntry } from "@skein/shared/crypto/entry-cipher.ts";
 import type { Suite } from "@skein/shared/crypto/suite.ts";
 import { appStore } from "@skein/shared/read-models/device-store.ts";
 import type { Kv } from "@skein/shared/device/kv.ts";
 import { RelayLink } from "@skein/shared/device/link.ts";
 import type { Env } from "@skein/shared/env.ts";
 import { type DocumentId, documentId, prefixOf, type ReplicaId } from "@skein/shared/id/id.ts";
-import { chainHashes, checkRun, verifyHead, zeroHash } from "@skein/shared/log/chain.ts";
+import { chainHashes, checkBatch, verifyHead, zeroHash } from "@skein/shared/log/chain.ts";
 import { type Entry, headerAadBytes } from "@skein/shared/log/entry.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
-import type { VerifiedRun } from "@skein/shared/log/store.ts";
+import type { VerifiedBatch } from "@skein/shared/log/store.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import { newSpace, type NewSpace } from "@skein/shared/space/new-space.ts";
@@ -79,8 +79,8 @@ async function catchUp(entries: number, authors: number): Promise<CatchUp> {
     bytes: space.certificate,
     hash: new Uint8Array(32),
   });
-  const { nonces, runs } = await conversation(suite, space, entries, authors);
-  await store.append(space.tag, runs);
+  const { nonces, batches } = await conversation(suite, space, entries, authors);
+  await store.append(space.tag, batches);
   const world = { suite, space, store, nonces, entries };
   const parts = await measureParts(world);
   const bare = await measureBare(world);
@@ -95,21 +95,21 @@ async function conversation(suite: Suite, space: NewSpace, entries: number, auth
   for (let author = 0; author < authors; author++) {
     const pair = await suite.newSigningPair();
     const replica = replicaIdOf(suite, pair.publicKey);
-    const sealer = { keyring, space: space.tag, replica, ...pair };
-    people.push({ sealer, nonce: random.bytes(16), seq: 0, head: zeroHash });
+    const encryptor = { keyring, space: space.tag, replica, ...pair };
+    people.push({ encryptor, nonce: random.bytes(16), seq: 0, head: zeroHash });
   }
-  /** One entry per run, as during live chat. */
-  const runs: VerifiedRun[] = [];
+  /** One entry per batch, as during live chat. */
+  const batches: VerifiedBatch[] = [];
   let last: { replica: ReplicaId; seq: number } | undefined;
   for (let count = 1; count <= entries; count++) {
     const author = (count * 7 + Math.floor(count / 11)) % authors;
     const person = people[author];
     if (person === undefined) throw new Error("somebody writes");
-    const { sealer, nonce, head: previous } = person;
-    const { replica, publicKey } = sealer;
+    const { encryptor, nonce, head: previous } = person;
+    const { replica, publicKey } = encryptor;
     const seq = ++person.seq;
     const text = `${author} says for the ${seq}th time that the plums are ripe.`;
-    const { entry, hash, signature } = await sealEntry(sealer, {
+    const { entry, hash, signature } = await encryptEntry(encryptor, {
       seq,
       previous,
       writer: seq === 1 ? { kind: "opens", nonce } : { kind: "continues", distance: seq - 1 },
@@ -124,7 +124,7 @@ async function conversation(suite: Suite, space: NewSpace, entries: number, auth
         operations: [post(text)],
       },
     });
-    runs.push({
+    batches.push({
       replica,
       first: seq,
       entries: [entry],
@@ -136,7 +136,10 @@ async function conversation(suite: Suite, space: NewSpace, entries: number, auth
     person.head = hash;
     last = { replica, seq };
   }
-  return { runs, nonces: new Map(people.map(({ sealer, nonce }) => [sealer.replica, nonce])) };
+  return {
+    batches,
+    nonces: new Map(people.map(({ encryptor, nonce }) => [encryptor.replica, nonce])),
+  };
 }
 
 /** A conversation stays in its channel for a while. */
@@ -149,15 +152,15 @@ function post(text: string): RawOperation {
   return draft.operation;
 }
 
-/** The runs as the relay serves them. */
-async function* relayRuns({ store, space }: World): AsyncGenerator<VerifiedRun> {
+/** The batches as the relay serves them. */
+async function* relayBatches({ store, space }: World): AsyncGenerator<VerifiedBatch> {
   for (const { replica, publicKey, to } of await store.heads(space.tag)) {
     let previous: Uint8Array = zeroHash;
     for (let first = 1; first <= to;) {
-      const run = await store.read(space.tag, replica, first, limits.runBytesMax);
-      if (run === undefined) throw new Error(`no entry ${first}`);
-      yield { ...run, publicKey, previous, hashes: [] };
-      first += run.entries.length;
+      const batch = await store.read(space.tag, replica, first, limits.batchBytesMax);
+      if (batch === undefined) throw new Error(`no entry ${first}`);
+      yield { ...batch, publicKey, previous, hashes: [] };
+      first += batch.entries.length;
       const hashes = await store.hashes(space.tag, replica, first - 1, first - 1);
       previous = hashes[0] ?? previous;
     }
@@ -166,24 +169,24 @@ async function* relayRuns({ store, space }: World): AsyncGenerator<VerifiedRun> 
 
 async function measureParts(world: World): Promise<Parts> {
   const { suite, space, nonces } = world;
-  const runs: VerifiedRun[] = [];
-  for await (const run of relayRuns(world)) runs.push(copied(run));
+  const batches: VerifiedBatch[] = [];
+  for await (const batch of relayBatches(world)) batches.push(copied(batch));
 
   const verifyFrom = performance.now();
-  const verified: VerifiedRun[] = [];
-  for (const run of runs) {
-    const hashes = chainHashes(suite, space.tag, run, run.previous);
-    if (!(await verifyHead(suite, space.tag, run, hashes, run.publicKey))) {
+  const verified: VerifiedBatch[] = [];
+  for (const batch of batches) {
+    const hashes = chainHashes(suite, space.tag, batch, batch.previous);
+    if (!(await verifyHead(suite, space.tag, batch, hashes, batch.publicKey))) {
       throw new Error("a bad head");
     }
-    verified.push({ ...run, hashes });
+    verified.push({ ...batch, hashes });
   }
   const verify = performance.now() - verifyFrom;
 
   const keyring = new Keyring(suite, space.tag, space.contentKey);
   const openFrom = performance.now();
-  for (const run of verified) {
-    for (const plain of await openRun(keyring, run, () => nonces.get(run.replica))) {
+  for (const batch of verified) {
+    for (const plain of await decryptBatch(keyring, batch, () => nonces.get(batch.replica))) {
       if (typeof plain === "string") throw new Error(`it is ${plain}`);
     }
   }
@@ -193,38 +196,38 @@ async function measureParts(world: World): Promise<Parts> {
   const device = appStore(kv, suite);
   const storeFrom = performance.now();
   // Store one flow control window at a time, which is how much arrives during a commit.
-  for (let at = 0; at < verified.length; at += runsPerWindow) {
-    await device.append(space.tag, verified.slice(at, at + runsPerWindow));
+  for (let at = 0; at < verified.length; at += batchesPerWindow) {
+    await device.append(space.tag, verified.slice(at, at + batchesPerWindow));
   }
   const store = performance.now() - storeFrom;
   kv.close();
   return { verify, open, store };
 }
 
-const runsPerWindow = 6;
+const batchesPerWindow = 6;
 
 async function measureTogether(world: World): Promise<number> {
   const { suite, space, nonces } = world;
-  const runs: VerifiedRun[] = [];
-  for await (const run of relayRuns(world)) runs.push(copied(run));
+  const batches: VerifiedBatch[] = [];
+  for await (const batch of relayBatches(world)) batches.push(copied(batch));
   const keyring = new Keyring(suite, space.tag, space.contentKey);
   const kv = await freshKv("together");
   const device = appStore(kv, suite);
-  const checked = async (run: VerifiedRun): Promise<VerifiedRun> => {
-    const placed = { space: space.tag, run, previous: run.previous };
-    const { hashes, isSigned } = await checkRun(suite, placed, run.publicKey);
+  const checked = async (batch: VerifiedBatch): Promise<VerifiedBatch> => {
+    const placed = { space: space.tag, batch, previous: batch.previous };
+    const { hashes, isSigned } = await checkBatch(suite, placed, batch.publicKey);
     if (!isSigned) throw new Error("a bad head");
-    return { ...run, hashes };
+    return { ...batch, hashes };
   };
-  const opened = async (run: VerifiedRun): Promise<void> => {
-    for (const plain of await openRun(keyring, run, () => nonces.get(run.replica))) {
+  const opened = async (batch: VerifiedBatch): Promise<void> => {
+    for (const plain of await decryptBatch(keyring, batch, () => nonces.get(batch.replica))) {
       if (typeof plain === "string") throw new Error(`it is ${plain}`);
     }
   };
   const from = performance.now();
   let underway: Promise<unknown> = Promise.resolve();
-  for (let at = 0; at < runs.length; at += runsPerWindow) {
-    const verified = await Promise.all(runs.slice(at, at + runsPerWindow).map(checked));
+  for (let at = 0; at < batches.length; at += batchesPerWindow) {
+    const verified = await Promise.all(batches.slice(at, at + batchesPerWindow).map(checked));
     // The next window is verified while this one is decrypted and stored.
     await underway;
     underway = Promise.all([device.append(space.tag, verified), ...verified.map(opened)]);
@@ -238,17 +241,18 @@ async function measureTogether(world: World): Promise<number> {
 async function measureBare(world: World): Promise<Parts> {
   const { subtle } = crypto;
   const bodies: Uint8Array<ArrayBuffer>[] = [];
-  let runs = 0;
-  for await (const { entries } of relayRuns(world)) {
-    runs++;
-    for (const { body } of entries) if (body.kind === "sealed") bodies.push(body.sealed.slice());
+  let batches = 0;
+  for await (const { entries } of relayBatches(world)) {
+    batches++;
+    for (const { body } of entries)
+      if (body.kind === "encrypted") bodies.push(body.encrypted.slice());
   }
 
   const pair = (await subtle.generateKey("Ed25519", false, ["sign", "verify"])) as CryptoKeyPair;
   const head = new Uint8Array(32);
   const signature = await subtle.sign("Ed25519", pair.privateKey, head);
   const verifyFrom = performance.now();
-  for (let run = 0; run < runs; run++) {
+  for (let batch = 0; batch < batches; batch++) {
     await subtle.verify("Ed25519", pair.publicKey, signature, head);
   }
   const verify = performance.now() - verifyFrom;
@@ -260,21 +264,21 @@ async function measureBare(world: World): Promise<Parts> {
     iv: new Uint8Array(12),
     additionalData: new Uint8Array(headerAadBytes),
   };
-  const seal = async (body: Uint8Array<ArrayBuffer>) =>
-    new Uint8Array(await subtle.encrypt(gcm, key, body.subarray(sealTagBytes)));
-  const sealed: Uint8Array<ArrayBuffer>[] = [];
-  for (const body of bodies) sealed.push(await seal(body));
+  const encrypt = async (body: Uint8Array<ArrayBuffer>) =>
+    new Uint8Array(await subtle.encrypt(gcm, key, body.subarray(cipherTagBytes)));
+  const encrypted: Uint8Array<ArrayBuffer>[] = [];
+  for (const body of bodies) encrypted.push(await encrypt(body));
   const openFrom = performance.now();
-  for (let at = 0; at < sealed.length; at += openedAtOnce) {
-    const some = sealed.slice(at, at + openedAtOnce);
+  for (let at = 0; at < encrypted.length; at += openedAtOnce) {
+    const some = encrypted.slice(at, at + openedAtOnce);
     await Promise.all(some.map((body) => subtle.decrypt(gcm, key, body)));
   }
   const open = performance.now() - openFrom;
-  return { verify, open, store: await storeBare(sealed) };
+  return { verify, open, store: await storeBare(encrypted) };
 }
 
 const openedAtOnce = 128;
-const sealTagBytes = 16;
+const cipherTagBytes = 16;
 
 /** Stores records of 100 bodies each, with one transaction per flow control window. */
 async function storeBare(bodies: readonly Uint8Array<ArrayBuffer>[]): Promise<number> {
@@ -288,7 +292,7 @@ async function storeBare(bodies: readonly Uint8Array<ArrayBuffer>[]): Promise<nu
   for (let at = 0; at < bodies.length; at += segmentEntries) {
     records.push(concatBytes(...bodies.slice(at, at + segmentEntries)));
   }
-  const perTransaction = Math.max(1, Math.round((runsPerWindow * limits.runEntriesMax) / 100));
+  const perTransaction = Math.max(1, Math.round((batchesPerWindow * limits.batchEntriesMax) / 100));
   const from = performance.now();
   for (let at = 0; at < records.length; at += perTransaction) {
     const transaction = database.transaction("segments", "readwrite", { durability: "relaxed" });
@@ -309,11 +313,11 @@ async function storeBare(bodies: readonly Uint8Array<ArrayBuffer>[]): Promise<nu
 const segmentEntries = 100;
 
 /** Gives each body its own buffer, as when it arrives from a socket. */
-const copied = (run: VerifiedRun): VerifiedRun => ({
-  ...run,
-  entries: run.entries.map((entry): Entry =>
-    entry.body.kind === "sealed"
-      ? { ...entry, body: { kind: "sealed", sealed: entry.body.sealed.slice() } }
+const copied = (batch: VerifiedBatch): VerifiedBatch => ({
+  ...batch,
+  entries: batch.entries.map((entry): Entry =>
+    entry.body.kind === "encrypted"
+      ? { ...entry, body: { kind: "encrypted", encrypted: entry.body.encrypted.slice() } }
       : entry,
   ),
 });
@@ -337,7 +341,7 @@ async function measureWhole(world: World): Promise<number> {
     store,
     bus: new MemoryBusHub().connect(),
     explain: () => ({ code: codes.unavailable, retryAfterMs: 0, detail: "" }),
-    mayWhisper: () => true,
+    maySendEphemeral: () => true,
     onEnded: () => {},
     onBug: broke,
   });

@@ -30,7 +30,7 @@ export async function addMember(
   const identity = await restoreIdentity(suite, await newPerson(device, name));
   const { publicKey, secret, certificate } = await newReplica(suite, identity, space);
   const replica = replicaIdOf(suite, publicKey);
-  const sealer = {
+  const encryptor = {
     keyring,
     space,
     replica,
@@ -42,7 +42,7 @@ export async function addMember(
   const signature = await signAdmission(suite, invite.secret, "skein/join", admission);
   const payload = introductionPayload(identity.deviceCertificate, certificate);
   const writer = new Writer({
-    ...{ env, sealer, store },
+    ...{ env, encryptor, store },
     lock: (work) => work(),
     onAppended: () => {},
     onTrouble: (error) => error !== undefined && device.onBug(error),
@@ -55,18 +55,19 @@ export async function addMember(
 
   // A relay gives the host only the receipts that are addressed to it.
   const seen = new Map([[host.log, host.head.get()]]);
-  const desk = new OwnRegisterStore(env, sealer);
-  desk.setProfile(name);
-  desk.clockMoved(seen);
-  desk.markRead({ kind: "read", document: documents.general }, seen);
-  desk.route({
+  const registerStore = new OwnRegisterStore(env, encryptor);
+  registerStore.setProfile(name);
+  registerStore.clockMoved(seen);
+  registerStore.markRead({ kind: "read", document: documents.general }, seen);
+  registerStore.route({
     me: identity.memberId,
     ownReplicas: [replica],
     isAddressing: true,
     withoutInbox: new Set(),
     memberOf: () => host.me,
   });
-  for (; desk.isWriting; desk.endPauses()) await store.putRegisters(space, await desk.takeDue());
+  for (; registerStore.isWriting; registerStore.endPauses())
+    await store.putRegisters(space, await registerStore.takeDue());
   // Only a log's author has these.
   await kv.write([stores.writers, stores.spares], "relaxed", async (tx) => {
     const { from, before } = beginningWith(space, replica);

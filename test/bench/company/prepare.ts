@@ -1,6 +1,6 @@
 /** Builds a device in Node and copies its database into a browser. The interface takes seconds for each conversation. */
 import type { BrowserContext } from "@playwright/test";
-import { createSpaceWithWelcome } from "@skein/client/features/spaces/create-space.ts";
+import { createSpaceWithWelcome } from "@skein/client/views/spaces/create-space.ts";
 import { pathOf } from "@skein/client/model/places/place.ts";
 import { nodePlatform } from "@skein/client/node/node-platform.ts";
 import type { Engine } from "@skein/client/engine/engine.ts";

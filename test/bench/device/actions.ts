@@ -32,7 +32,7 @@ export const messageText = (number: number): string =>
   `${String(number).padStart(6, "0")} Shall we meet at the station at ten, or is that too early?`;
 
 /** The floor's cryptography, through WebCrypto as on a device. */
-export async function floorSealer(): Promise<(text: string) => Promise<Uint8Array>> {
+export async function floorEncryptor(): Promise<(text: string) => Promise<Uint8Array>> {
   const { subtle } = crypto;
   const key = await subtle.generateKey({ name: "AES-GCM", length: 256 }, false, ["encrypt"]);
   const { privateKey } = await subtle.generateKey("Ed25519", false, ["sign"]);

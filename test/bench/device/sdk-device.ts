@@ -10,7 +10,7 @@ import { openSkein, type FullSpace } from "@skein/client/sdk/index.ts";
 import { runtimeOf } from "@skein/client/sdk/space.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import { countWork, type KvWork } from "../../support/kv-work.ts";
-import { floorSealer, messageText, type SdkDevice } from "./actions.ts";
+import { floorEncryptor, messageText, type SdkDevice } from "./actions.ts";
 
 const entryMessages = 10;
 
@@ -63,8 +63,8 @@ const device: SdkDevice = {
     database.exec("PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA fullfsync = ON");
     database.exec("CREATE TABLE IF NOT EXISTS entries (value BLOB)");
     const insert = database.prepare("INSERT INTO entries VALUES (?)");
-    const seal = await floorSealer();
-    for (let at = 0; at < count; at++) insert.run(await seal(messageText(at)));
+    const encrypt = await floorEncryptor();
+    for (let at = 0; at < count; at++) insert.run(await encrypt(messageText(at)));
   },
   work: async () => (work ??= countWork(runtimeOf(space).space.core.device.kv.inner)),
   async cpuMs() {

@@ -10,7 +10,7 @@ import { encodeFile } from "@skein/shared/chat/file.ts";
 import { pollOf, pollText } from "@skein/shared/chat/poll.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import type { RawOperation, Stamp } from "@skein/shared/crdt/crdt.ts";
-import { objectChunkBytes, type ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
+import { objectChunkBytes, type ObjectRef } from "@skein/shared/crypto/encrypted-object.ts";
 import { fairRoller } from "@skein/shared/device/stories.contract.ts";
 import type { Writer } from "@skein/shared/device/writer.ts";
 import { blobId, type DocumentId } from "@skein/shared/id/id.ts";

@@ -48,9 +48,9 @@ export async function writeHistory(
   for (; number < messages - 1; number++) await chatter.say(club.author(number), turnAt(number));
   await club.author(number).append([postOperation(newestText, timeMs)]);
 
-  await store.append(core.tag, club.runs);
+  await store.append(core.tag, club.batches);
   await store.putRegisters(core.tag, await club.profiles());
-  return club.runs.length;
+  return club.batches.length;
 }
 
 const reactionTo = (message: Stamp): RawOperation =>

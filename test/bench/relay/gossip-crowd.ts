@@ -5,18 +5,21 @@
  */
 import { webSuite } from "@skein/client/engine/crypto/web-suite.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
-import type { Rumour, RumourContent } from "@skein/shared/gossip/rumour.ts";
+import type {
+  PresenceUpdate,
+  PresenceUpdateContent,
+} from "@skein/shared/gossip/presence-update.ts";
 import {
-  decodeWhisperContent,
-  encodeWhisperContent,
-} from "@skein/shared/gossip/whisper-content.ts";
+  decodeEphemeralContent,
+  encodeEphemeralContent,
+} from "@skein/shared/gossip/ephemeral-content.ts";
 import { documentId, epochId, idBytes, type ReplicaId } from "@skein/shared/id/id.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
 import { Gossiper } from "@skein/shared/presence/gossiper.ts";
 import { decodeFrame, encodeFrame } from "@skein/shared/protocol/codec.ts";
 import { layouts } from "@skein/shared/protocol/frames.ts";
-import { encodeWhisper } from "@skein/shared/protocol/whisper.ts";
-import { parseWhisper } from "@skein/shared/protocol/whisper-intake.ts";
+import { encodeEphemeral } from "@skein/shared/protocol/ephemeral.ts";
+import { parseEphemeral } from "@skein/shared/protocol/ephemeral-intake.ts";
 import { newSpace, type NewSpace } from "@skein/shared/space/new-space.ts";
 import { enterSpace } from "./sync-crowd.ts";
 import { masked, type Wire } from "./wire.ts";
@@ -60,7 +63,7 @@ export class GossipCrowd {
   static async gather(port: number, count: number): Promise<GossipCrowd> {
     const suite = await webSuite();
     const crowd = new GossipCrowd(await newSpace(suite, random));
-    const rumours: Rumour[] = [];
+    const presenceUpdates: PresenceUpdate[] = [];
     for (let first = 0; first < count; first += atOnce) {
       const entering = Array.from({ length: Math.min(atOnce, count - first) }, async () => {
         const pair = await suite.newSigningPair();
@@ -75,7 +78,7 @@ export class GossipCrowd {
         const said = gossiper.due(Date.now());
         if (said !== undefined) {
           gossiper.said(signed(said));
-          rumours.push(signed(said));
+          presenceUpdates.push(signed(said));
         }
         const seat: Seat = { replica, publicKey: pair.publicKey, gossiper, wire, counter: 0 };
         wire.onMessage = (bytes, begin, end) =>
@@ -84,12 +87,12 @@ export class GossipCrowd {
       });
       await Promise.all(entering);
     }
-    const gossip = { prints: [0], whole: [], mentions: [], rumours };
+    const gossip = { prints: [0], whole: [], mentions: [], presenceUpdates };
     for (const [index, { gossiper }] of crowd.#seats.entries()) {
       const teller = crowd.#seats[(index + 1) % count];
       if (teller === undefined) continue;
       const answer = { kind: "answer", number: 0, gossip } as const;
-      gossiper.hear(teller.replica, answer, rumours, false, Date.now());
+      gossiper.hear(teller.replica, answer, presenceUpdates, false, Date.now());
       gossiper.take();
     }
     return crowd;
@@ -138,16 +141,16 @@ export class GossipCrowd {
     if (said !== undefined) seat.gossiper.said(signed(said));
     seat.gossiper.tick(now);
     for (const { to, content } of seat.gossiper.take()) {
-      const plain = encodeWhisperContent(content);
+      const plain = encodeEphemeralContent(content);
       const body = new Uint8Array(plain.length + tagBytes);
       body.set(plain);
-      const whisper = encodeWhisper({
+      const ephemeral = encodeEphemeral({
         ...{ suite: 1, space: this.#space.tag, from: seat.replica, to, body },
         ...{ epoch: noEpoch, nonce: this.#nonce, counter: ++seat.counter },
         ...{ bodyHash: new Uint8Array(32), signature },
       });
       const { publicKey } = seat;
-      const frame = encodeFrame({ type: "whisper", space: 0, publicKey, whisper });
+      const frame = encodeFrame({ type: "ephemeral", space: 0, publicKey, ephemeral });
       this.traffic.sent += to === undefined ? this.#seats.length - 1 : 1;
       this.traffic.sentBytes += frame.length;
       seat.wire.write(masked(frame));
@@ -155,17 +158,17 @@ export class GossipCrowd {
   }
 
   #hear(seat: Seat, bytes: Buffer): void {
-    if (bytes[0] !== layouts.whisper.number) return;
+    if (bytes[0] !== layouts.ephemeral.number) return;
     this.traffic.received++;
     this.traffic.receivedBytes += bytes.length;
     // After the run has ended, messages are only counted.
     if (this.#ticking === undefined) return;
     const frame = decodeFrame(new Uint8Array(bytes));
-    if (isMalformed(frame) || frame.type !== "whisper") throw new Error("no whisper");
-    const whisper = parseWhisper(frame.whisper);
-    if (isMalformed(whisper)) throw whisper;
-    const { from, to, body } = whisper;
-    const content = decodeWhisperContent(body.subarray(0, body.length - tagBytes));
+    if (isMalformed(frame) || frame.type !== "ephemeral") throw new Error("no ephemeral message");
+    const ephemeral = parseEphemeral(frame.ephemeral);
+    if (isMalformed(ephemeral)) throw ephemeral;
+    const { from, to, body } = ephemeral;
+    const content = decodeEphemeralContent(body.subarray(0, body.length - tagBytes));
     if (isMalformed(content)) throw content;
     if (content.kind !== "presence" && !("gossip" in content)) return;
     const now = Date.now();
@@ -176,4 +179,4 @@ export class GossipCrowd {
 }
 
 const signature = new Uint8Array(64);
-const signed = (content: RumourContent): Rumour => ({ ...content, signature });
+const signed = (content: PresenceUpdateContent): PresenceUpdate => ({ ...content, signature });

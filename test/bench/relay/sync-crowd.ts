@@ -7,13 +7,13 @@ import { webSuite } from "@skein/client/engine/crypto/web-suite.ts";
 import { relaySuite } from "@skein/server/base/suite.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { Keyring } from "@skein/shared/crypto/keyring.ts";
-import type { EntrySealer } from "@skein/shared/crypto/seal.ts";
-import { sealRegister } from "@skein/shared/crypto/seal-register.ts";
+import type { EntryEncryptor } from "@skein/shared/crypto/entry-cipher.ts";
+import { encryptRegister } from "@skein/shared/crypto/encrypt-register.ts";
 import type { SigningPair, Suite } from "@skein/shared/crypto/suite.ts";
 import type { Random } from "@skein/shared/env.ts";
 import { registerName, type ReplicaId } from "@skein/shared/id/id.ts";
 import { chainHashes, labels, zeroHash } from "@skein/shared/log/chain.ts";
-import { type Entry, headMessage, type Run } from "@skein/shared/log/entry.ts";
+import { type Entry, headMessage, type Batch } from "@skein/shared/log/entry.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
 import { labelled } from "@skein/shared/log/suite.ts";
 import {
@@ -21,12 +21,12 @@ import {
   accessProofMessage,
   replicaProofMessage,
 } from "@skein/shared/protocol/access.ts";
-import { decodeFrame, encodeFrame, frameOfRun } from "@skein/shared/protocol/codec.ts";
+import { decodeFrame, encodeFrame, frameOfBatch } from "@skein/shared/protocol/codec.ts";
 import { layouts } from "@skein/shared/protocol/frames.ts";
 import { capabilities, type Frame } from "@skein/shared/protocol/messages.ts";
 import { protocolVersion } from "@skein/shared/protocol/version.ts";
 import { newSpace, type NewSpace } from "@skein/shared/space/new-space.ts";
-import { sealWhisper } from "@skein/shared/sync/sealed-whisper.ts";
+import { encryptEphemeral } from "@skein/shared/sync/encrypted-ephemeral.ts";
 import { type Crowd, isAsker, longBytes, type Member, messagesOf, type Size } from "./member.ts";
 import { frameAt, prepare, type Prepared } from "./prepared.ts";
 import { masked, Wire } from "./wire.ts";
@@ -46,7 +46,7 @@ const random: Random = {
 
 export interface SyncSpeech {
   /** Whether clients send entries or ephemeral cursor messages. */
-  readonly says: "entries" | "whispers";
+  readonly says: "entries" | "ephemerals";
   /** The size of an entry's body. Defaults to one or two keystrokes. */
   readonly bodyBytes?: number;
   /** The number of delivery clocks that each client publishes. */
@@ -189,7 +189,7 @@ async function newSeat(
   const { publicKey, secret } = pair;
   const replica = replicaIdOf(suite, publicKey);
   const keyring = new Keyring(suite, space.tag, space.contentKey);
-  const sealer: EntrySealer = { keyring, space: space.tag, replica, publicKey, secret };
+  const encryptor: EntryEncryptor = { keyring, space: space.tag, replica, publicKey, secret };
   const nonce = random.bytes(16);
   const epoch = keyring.current;
   const alias = { type: "alias", log: 0, space: 0, replica, epoch, publicKey } as const;
@@ -197,29 +197,34 @@ async function newSeat(
   const messages: Buffer[] = [];
   let previous: Uint8Array = zeroHash;
   for (let seq = 1; seq <= count; seq++) {
-    if (says === "whispers") {
+    if (says === "ephemerals") {
       const plain = random.bytes(Math.max(cursorBytes, bodyBytes));
-      const whisper = await sealWhisper(sealer, { to: undefined, nonce, counter: seq, plain });
-      messages.push(masked(encodeFrame({ type: "whisper", space: 0, publicKey, whisper })));
+      const ephemeral = await encryptEphemeral(encryptor, {
+        to: undefined,
+        nonce,
+        counter: seq,
+        plain,
+      });
+      messages.push(masked(encodeFrame({ type: "ephemeral", space: 0, publicKey, ephemeral })));
       continue;
     }
     const entry: Entry = {
       epoch,
       writer: seq === 1 ? { kind: "opens", nonce } : { kind: "continues", distance: seq - 1 },
-      body: { kind: "sealed", sealed: random.bytes(bodyBytes) },
+      body: { kind: "encrypted", encrypted: random.bytes(bodyBytes) },
     };
-    const run: Run = { replica, first: seq, entries: [entry], signature: zeroHash };
-    previous = chainHashes(suite, space.tag, run, previous)[0] ?? zeroHash;
+    const batch: Batch = { replica, first: seq, entries: [entry], signature: zeroHash };
+    previous = chainHashes(suite, space.tag, batch, previous)[0] ?? zeroHash;
     const message = headMessage(space.tag, replica, seq, previous);
     const signature = sign(null, labelled(labels.head, message), key);
-    messages.push(masked(frameOfRun(0, epoch, { ...run, signature })));
+    messages.push(masked(frameOfBatch(0, epoch, { ...batch, signature })));
   }
   const published: Promise<Buffer>[] = [];
   for (let number = 1; number <= clocks; number++) {
     const name = registerName(new Uint8Array(16).fill(1));
     const draft = { name, number, nonce: random.bytes(12), plain: random.bytes(clockBytes) };
     published.push(
-      sealRegister(sealer, draft).then(({ bytes }) =>
+      encryptRegister(encryptor, draft).then(({ bytes }) =>
         masked(encodeFrame({ type: "register", space: 0, publicKey, register: bytes })),
       ),
     );
@@ -307,7 +312,7 @@ class SyncMember implements Member {
       if (isMalformed(frame) || frame.type !== "stored") throw new Error("no confirmation");
       this.stored = Math.max(this.stored, ...frame.logs.map(({ seq }) => seq));
       return;
-    } else if (type !== layouts.whisper.number) return;
+    } else if (type !== layouts.ephemeral.number) return;
     this.heard++;
     if (end - begin >= longBytes) this.onLong?.();
   }

@@ -82,7 +82,7 @@ export async function buildClub(
       await year.remove();
       await year.admit();
     }
-    await store.append(tag, year.runs);
+    await store.append(tag, year.batches);
     await store.putRegisters(tag, await year.profiles());
     await spaceRecords(kv).update(tag, () => year.record);
     await deliver(folder, tag, year.rotations);
@@ -91,7 +91,7 @@ export async function buildClub(
       const space = await founder.open(tag);
       // This only shortens the build: the members are evaluated once, not after every removal.
       await space.core.gate.examine(year.entries);
-      const entries = entriesWithin(applied.vector) + year.runs.length;
+      const entries = entriesWithin(applied.vector) + year.batches.length;
       await until(() => entriesWithin(space.core.vector.get()) >= entries);
       await untilCaughtUp(space);
       await until(() => closingBy(space.core.membership.get(), core.me, Date.now()) === undefined);

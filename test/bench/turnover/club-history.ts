@@ -12,16 +12,16 @@ import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { Writer } from "@skein/shared/bytes/writer.ts";
 import type { RawOperation, Stamp } from "@skein/shared/crdt/crdt.ts";
 import * as identity from "@skein/shared/crypto/identity.ts";
-import { type EntrySealer, sealEntry } from "@skein/shared/crypto/seal.ts";
+import { type EntryEncryptor, encryptEntry } from "@skein/shared/crypto/entry-cipher.ts";
 import type { SigningPair } from "@skein/shared/crypto/suite.ts";
-import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
+import type { DecryptedEntry } from "@skein/shared/device/delivery.ts";
 import { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
 import { noNotice } from "@skein/shared/device/snapshot/notice.ts";
 import { type DeviceId, type DocumentId, type MemberId, prefixOf } from "@skein/shared/id/id.ts";
 import { zeroHash } from "@skein/shared/log/chain.ts";
 import { clockKind, type PlainDependency } from "@skein/shared/log/plain.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
-import type { StoredRegister, VerifiedRun } from "@skein/shared/log/store.ts";
+import type { StoredRegister, VerifiedBatch } from "@skein/shared/log/store.ts";
 import { signAdmission } from "@skein/shared/space/admission.ts";
 import { encodeEpoch, type Grant, grantsPerEpochMax } from "@skein/shared/space/epoch-operation.ts";
 import { staying } from "@skein/shared/space/epochs.ts";
@@ -33,10 +33,15 @@ import {
   type MembershipOperation,
   witnessedBytes,
 } from "@skein/shared/space/membership-operation.ts";
-import { contentKeyOf, newKeys, sealGrants, sealRotation } from "@skein/shared/space/rotation.ts";
+import {
+  contentKeyOf,
+  newKeys,
+  encryptGrants,
+  encryptRotation,
+} from "@skein/shared/space/rotation.ts";
 import type { Author } from "../group/chatter.ts";
 
-interface Device extends Omit<EntrySealer, "keyring"> {
+interface Device extends Omit<EntryEncryptor, "keyring"> {
   readonly id: DeviceId;
   readonly hashes: Uint8Array[];
 }
@@ -57,9 +62,9 @@ export interface People {
 const grantBytes = { editor: 113, owner: 145 };
 
 export class ClubYear {
-  readonly runs: VerifiedRun[] = [];
+  readonly batches: VerifiedBatch[] = [];
   /** The same entries, decrypted. */
-  readonly entries: OpenedEntry[] = [];
+  readonly entries: DecryptedEntry[] = [];
   /** The commands for the relay, in order. */
   readonly rotations: Uint8Array[] = [];
   record: SpaceRecord;
@@ -186,7 +191,7 @@ export class ClubYear {
     write: (own: OwnRegisterStore, person: Person) => void,
   ): Promise<StoredRegister[]> {
     const { device, keyring } = this.#core;
-    const sealing = people.flatMap((person) =>
+    const encrypting = people.flatMap((person) =>
       person.devices.map(async (each) => {
         const own = new OwnRegisterStore(device.env, { ...each, keyring });
         write(own, person);
@@ -195,7 +200,7 @@ export class ClubYear {
         return registers;
       }),
     );
-    return (await Promise.all(sealing)).flat();
+    return (await Promise.all(encrypting)).flat();
   }
 
   get #secretary(): Device {
@@ -223,7 +228,7 @@ export class ClubYear {
     const generated = new Set([...current, ...former].flatMap(deviceIdsOf));
     const running = staying(membership.get()).filter((each) => !generated.has(each.device));
     const grants = [
-      ...(await sealGrants(suite, tag, keys, running)),
+      ...(await encryptGrants(suite, tag, keys, running)),
       ...this.#randomGrants(deviceIdsOf),
     ];
     const forRecovery = this.#randomGrants(({ id }) => [id as string as DeviceId]);
@@ -234,7 +239,7 @@ export class ClubYear {
     };
     const before = required(contentKeyOf(suite, certificate, contentKeys));
     const by = { certificates: keys.certificates, admin: keys.seeds.admin };
-    this.rotations.push(...(await sealRotation(suite, env.random, tag, before, by, box)));
+    this.rotations.push(...(await encryptRotation(suite, env.random, tag, before, by, box)));
     const incoming = { ...keys, contentKeys: [keys.contentKey] };
     this.record = withKeysOfRelay(this.record, certificates.length - 1, incoming);
     const pages = Map.groupBy(grants, (_, at) => Math.floor(at / grantsPerEpochMax));
@@ -250,7 +255,7 @@ export class ClubYear {
     return this.#people.current.flatMap((person, at) =>
       recipientsOf(person).map((recipient) => {
         const bytes = noise.subarray(offset, (offset += 32 + grantBytes[at ? "editor" : "owner"]));
-        return { recipient, ephemeral: bytes.subarray(0, 32), sealed: bytes.subarray(32) };
+        return { recipient, ephemeral: bytes.subarray(0, 32), encrypted: bytes.subarray(32) };
       }),
     );
   }
@@ -274,7 +279,7 @@ export class ClubYear {
     const clock = { kind: clockKind, payload: new Writer().varint(Date.now()).finish() };
     const deps = this.#last.replica === prefixOf(replica) ? [] : [this.#last];
     const plain = { deps, lamport: ++this.#lamport, document, operations: [clock, ...content] };
-    const { entry, hash, signature } = await sealEntry(
+    const { entry, hash, signature } = await encryptEntry(
       { ...device, keyring: this.#core.keyring },
       {
         ...{ seq, previous, nonce },
@@ -286,7 +291,7 @@ export class ClubYear {
     this.entries.push({ replica, seq, hash, plain, nonces: new Map(), openedAt: 1 });
     this.#last = { replica: prefixOf(replica), seq };
     const signed = { entries: [entry], signature, previous, hashes: [hash] };
-    this.runs.push({ replica, publicKey, first: seq, ...signed });
+    this.batches.push({ replica, publicKey, first: seq, ...signed });
     return { id: { replica, seq, index: 1 }, lamport: plain.lamport };
   }
 }

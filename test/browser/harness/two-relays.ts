@@ -17,7 +17,7 @@ export interface TwoRelays extends AsyncDisposable {
   readonly second: RelayProcess;
 }
 
-export const hasFleetPrograms = (): boolean =>
+export const hasClusterPrograms = (): boolean =>
   ["postgres", "redis-server"].every((name) => findProgram(name) !== undefined);
 
 /** Context options for a device that connects to the second relay. */

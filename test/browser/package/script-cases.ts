@@ -154,7 +154,7 @@ export function scriptCases(installed: Installed): void {
     const usual = { ...snapshotPolicy };
     Object.assign(snapshotPolicy, {
       publishEntries: 20,
-      truncateEntries: 10,
+      pruneEntries: 10,
       witnesses: 1,
       idleAfterMs: 200,
       spreadMs: 0,

@@ -5,7 +5,7 @@
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { callProblems } from "@skein/client/features/calls/call-words.ts";
+import { callProblems } from "@skein/client/views/calls/call-words.ts";
 import { another, eventually, textsIn, together } from "../../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../../support/app-world.ts";
 import { untilIdle } from "../../support/idle.ts";

@@ -1,6 +1,6 @@
 /** *Chats*, *Unread* and search for a person in several spaces. */
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { previewText } from "@skein/client/features/channels/preview-text.ts";
+import { previewText } from "@skein/client/views/channels/preview-text.ts";
 import { channelPinKey, channelPinValue } from "@skein/client/model/settings/channel-pins.ts";
 import { levelKey, levelValue } from "@skein/client/model/settings/notify-settings.ts";
 import type { ChatRow, ChatScope } from "@skein/client/runtime/conversations/chat-list-api.ts";

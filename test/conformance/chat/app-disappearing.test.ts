@@ -9,7 +9,7 @@ import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import { nextExpiryMs } from "@skein/shared/read-models/expiry-queue.ts";
 import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
-import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
+import { nameOfObject } from "@skein/shared/crypto/encrypted-object.ts";
 import { DeviceFileStore } from "@skein/shared/device/file-store.ts";
 import { newestSeqsMax } from "@skein/shared/device/snapshot/channel-format.ts";
 import { stores } from "@skein/shared/device/stores.ts";
@@ -68,14 +68,14 @@ const keyOf = ({ channel }: Talker, words: string): string =>
 async function bodiesIn(
   store: LogStore,
   { tag }: Pick<Space, "tag">,
-): Promise<{ sealed: number; hollow: number }> {
-  const count = { sealed: 0, hollow: 0 };
+): Promise<{ encrypted: number; erased: number }> {
+  const count = { encrypted: 0, erased: 0 };
   for (const { replica, from, to } of await store.heads(tag)) {
     for (let seq = from; seq <= to;) {
-      const run = await store.read(tag, replica, seq, 1_000_000);
-      if (run === undefined) throw new Error("a log with a gap");
-      for (const { body } of run.entries) count[body.kind]++;
-      seq = lastSeq(run) + 1;
+      const batch = await store.read(tag, replica, seq, 1_000_000);
+      if (batch === undefined) throw new Error("a log with a gap");
+      for (const { body } of batch.entries) count[body.kind]++;
+      seq = lastSeq(batch) + 1;
     }
   }
   return count;
@@ -129,9 +129,9 @@ it("an expired message disappears with its edits, reactions and pins, and other 
     expect(person.channel.pinned.get()).toEqual([]);
     expect(person.channel.messages.get()[0]?.reactions).toHaveLength(1);
     // The message, the reply, the reaction, the pin and the edit.
-    const { hollow = 0 } = before[person === ana ? 0 : 1] ?? {};
+    const { erased = 0 } = before[person === ana ? 0 : 1] ?? {};
     await vi.waitFor(
-      async () => expect(await bodiesOf(person)).toMatchObject({ hollow: hollow + 5 }),
+      async () => expect(await bodiesOf(person)).toMatchObject({ erased: erased + 5 }),
       eventually,
     );
     const { device, tag } = person.space.core;
@@ -230,12 +230,12 @@ it("attachments expire with their message unless another message uses them", asy
   await setStays(ana, 0, [ben]);
   await ben.channel.post("I need this one", undefined, [plan]);
   await shows(ana, ["both", "I need this one"]);
-  const { device, tag, onHollow } = ana.space.core;
+  const { device, tag, onErased } = ana.space.core;
   const kept = async () =>
     (await new DeviceFileStore(device.kv, tag).all()).map(({ object }) => nameOfObject(object));
   expect(await kept()).toHaveLength(2);
   // A tab that crashes right after the message expires leaves no orphaned file.
-  const left = new Promise((resolve) => onHollow.on(() => resolve(kept())));
+  const left = new Promise((resolve) => onErased.on(() => resolve(kept())));
   daysLater(2, ana, ben);
   await shows(ana, ["I need this one"]);
   expect(await left).toEqual([nameOfObject(plan.object)]);
@@ -250,10 +250,10 @@ it("an ordinary member's device erases only their own expired messages from the 
     await vi.waitFor(() => expect(textsIn(person.channel)).toHaveLength(2), eventually);
   }
   await vi.waitFor(() => expect(ana.space.sync.get().equal).toBe(true), eventually);
-  const { hollow } = await bodiesIn(relay.store, ana.space);
+  const { erased } = await bodiesIn(relay.store, ana.space);
   const atRelay = (more: number) =>
     vi.waitFor(
-      async () => expect((await bodiesIn(relay.store, ana.space)).hollow).toBe(hollow + more),
+      async () => expect((await bodiesIn(relay.store, ana.space)).erased).toBe(erased + more),
       eventually,
     );
   // An editor's command covers only their own entries.
@@ -385,7 +385,7 @@ it("a one-day disappearing message sent after three days offline still reaches i
       expect((await next()) ?? Infinity).toBeGreaterThan(clock.now());
     }, eventually);
   await looked();
-  expect([textsIn(ana.channel), await body()]).toEqual([["from the mountains"], "sealed"]);
+  expect([textsIn(ana.channel), await body()]).toEqual([["from the mountains"], "encrypted"]);
   relay.start();
   await ana.space.core.untilSent(ana.space.core.head.get());
   daysLater(0.5, ana);
@@ -479,7 +479,7 @@ it("messages expire even if their author's clock is years ahead", async () => {
   await untilKept(ben.space, ana.space);
   world.aheadMs += 8 * dayMs;
   ben.tab.app.connectNow();
-  await expect.poll(async () => (await bodiesOf(ben)).hollow, eventually).toBe(1);
+  await expect.poll(async () => (await bodiesOf(ben)).erased, eventually).toBe(1);
 });
 
 it("a conversation stays listed after all its messages have expired", async () => {

@@ -6,13 +6,13 @@
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import * as Y from "yjs";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
-import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
+import { nameOfObject } from "@skein/shared/crypto/encrypted-object.ts";
 import { type StoredFile } from "@skein/shared/device/file-reads.ts";
 import { DeviceFileStore } from "@skein/shared/device/file-store.ts";
 import { blobId } from "@skein/shared/id/id.ts";
 import { createFileDownloader } from "@skein/client/runtime/api/file-downloader.ts";
-import { listPictures } from "@skein/client/features/files/list-pictures.ts";
-import { accessTo, watchSource } from "@skein/client/features/files/voice-source.ts";
+import { listPictures } from "@skein/client/views/files/list-pictures.ts";
+import { accessTo, watchSource } from "@skein/client/views/files/voice-source.ts";
 import { Cell } from "@skein/client/platform/observable.ts";
 import { Records } from "@skein/shared/device/records.ts";
 import { type ExportTarget } from "@skein/client/runtime/api/transfer.ts";
@@ -29,7 +29,7 @@ import { untilIdle } from "../../support/idle.ts";
 import { PeerHub } from "../../support/peer-hub.ts";
 
 const eventually = { timeout: 20_000, interval: 10 };
-const pieceBytes = 196_608;
+const chunkBytes = 196_608;
 
 let world: AppWorld;
 let relay: RelayHost;
@@ -48,8 +48,8 @@ async function pair() {
 }
 
 /** Every chunk is different. */
-function film(pieces: number): Uint8Array<ArrayBuffer> {
-  const bytes = new Uint8Array(pieces * pieceBytes - 7);
+function film(chunks: number): Uint8Array<ArrayBuffer> {
+  const bytes = new Uint8Array(chunks * chunkBytes - 7);
   const words = new Uint32Array(bytes.buffer, 0, bytes.length >> 2);
   for (let at = 0; at < words.length; at += 64) words[at] = at;
   return bytes;
@@ -115,8 +115,8 @@ it("an attachment downloads when opened, and its message counts as sent once it 
 
 it("an upload resumes after two relay crashes and a tab reload", async () => {
   const { ana, anas, bens, tag } = await pair();
-  const pieces = 40;
-  const bytes = film(pieces);
+  const chunks = 40;
+  const bytes = film(chunks);
   let [kept, given] = [0, 0];
   const [putsUntil, getsUntil] = [[12, 25], [45]];
   const { store } = relay;
@@ -153,8 +153,8 @@ it("an upload resumes after two relay crashes and a tab reload", async () => {
   const theirs = await openGeneral(there);
   expect(await looked(there, await fileIn(theirs))).toBe(hashOf(bytes));
   // Only the chunks in flight at each interruption are sent again.
-  expect(kept).toBeLessThanOrEqual(pieces + 3 * 4);
-  expect(given).toBeLessThanOrEqual(pieces + 4);
+  expect(kept).toBeLessThanOrEqual(chunks + 3 * 4);
+  expect(given).toBeLessThanOrEqual(chunks + 4);
 });
 
 it("a channel's picture list finds pictures on both sides of 70 voice messages, and leaves the voice messages out", async () => {
@@ -283,7 +283,7 @@ it("frees the storage of old unfinished downloads and unsent attachments", async
   const isReading = Promise.withResolvers<void>();
   const large = new Blob([film(9)]);
   const slice = (from?: number, to?: number) => {
-    if ((from ?? 0) < 8 * pieceBytes) return large.slice(from, to);
+    if ((from ?? 0) < 8 * chunkBytes) return large.slice(from, to);
     isReading.resolve();
     return { arrayBuffer: () => new Promise<never>(() => {}) } as unknown as Blob;
   };
@@ -305,7 +305,7 @@ it("frees the storage of old unfinished downloads and unsent attachments", async
   const gone = begun.filter(({ object }) => !stays.includes(nameOfObject(object)));
   expect(gone.flatMap(({ object }) => object.chunks)).toHaveLength(2 + 8);
   for (const id of gone.flatMap(({ object }) => object.chunks)) {
-    expect(await shelf.piece(id)).toBeUndefined();
+    expect(await shelf.chunk(id)).toBeUndefined();
   }
 });
 
@@ -340,9 +340,9 @@ it("a member cannot delete another's attachment by referencing it in their own m
 
   const { key: theirKey, chunks } = file.object;
   const key = theirKey.map((byte) => byte ^ 1);
-  const first = { key, size: pieceBytes, chunks: chunks.slice(0, 1) };
+  const first = { key, size: chunkBytes, chunks: chunks.slice(0, 1) };
   const nobodys = blobId(new Uint8Array(32));
-  const more = { key, size: 10 * pieceBytes, chunks: [nobodys, ...chunks] };
+  const more = { key, size: 10 * chunkBytes, chunks: [nobodys, ...chunks] };
   const preview = { width: 8, height: 8, object: first };
   const letter = await chosen(there, "letter.txt", "secret");
   await (await there.files()).say([letter]);
@@ -383,7 +383,7 @@ it("an attachment still opens after the device cleans up an incomplete forged fi
   await vi.waitFor(() => expect(receipt.get().level).toBe("delivered"), eventually);
   relay.stop();
   const chunks = [blobId(new Uint8Array(32)), ...file.object.chunks];
-  const made = { key: file.object.key, size: 4 * pieceBytes, chunks };
+  const made = { key: file.object.key, size: 4 * chunkBytes, chunks };
   const shelf = new DeviceFileStore(here.core.device.kv, tag);
   await shelf.keep({ object: made, as: "whole", atMs: Date.now() });
   expect(await (await here.files()).open(made, "")).toBeUndefined();
@@ -403,7 +403,7 @@ it("an attachment still opens after the device frees the storage of a forged fil
   const file = await chosen(here, "film.mp4", film(3));
   const receipt = await send(here, await openGeneral(here), "My film", [file]);
   await vi.waitFor(() => expect(receipt.get().level).toBe("delivered"), eventually);
-  const made = { ...file.object, size: pieceBytes, chunks: file.object.chunks.slice(1, 2) };
+  const made = { ...file.object, size: chunkBytes, chunks: file.object.chunks.slice(1, 2) };
   await new DeviceFileStore(here.core.device.kv, tag).keep({ object: made, as: "whole", atMs: 0 });
   const files = await here.files();
   expect(await files.free([made])).toEqual([nameOfObject(made)]);
@@ -505,12 +505,12 @@ it("a device that received an attachment directly uploads it once its author is 
   anas.close();
   relay.start();
   await vi.waitFor(() => expect(there.sync.get().network.kind).toBe("connected"), eventually);
-  const [piece = blobId(new Uint8Array(32))] = file.object.chunks;
+  const [chunk = blobId(new Uint8Array(32))] = file.object.chunks;
   // In steps too short for a connection to time out.
   const isThere = async () => {
     world.aheadMs += 10_000;
     there.network.syncNow();
-    expect(await relay.store.blob(tag, piece)).toBeDefined();
+    expect(await relay.store.blob(tag, chunk)).toBeDefined();
   };
   await vi.waitFor(isThere, { timeout: 10_000, interval: 100 });
 });
@@ -531,9 +531,9 @@ it("an export includes attachments, downloads missing ones and lists unavailable
   const target: ExportTarget = {
     async write(path, content) {
       if (typeof content === "string") return void written.set(path, content);
-      const pieces: Uint8Array[] = [];
-      for await (const piece of content) pieces.push(piece);
-      written.set(path, hashOf(Buffer.concat(pieces)));
+      const chunks: Uint8Array[] = [];
+      for await (const chunk of content) chunks.push(chunk);
+      written.set(path, hashOf(Buffer.concat(chunks)));
     },
   };
   expect(await exportSpace(there, target, { bring: createFileDownloader(500) })).toMatchObject({

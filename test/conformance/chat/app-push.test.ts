@@ -20,7 +20,7 @@ import { fromBase64Url } from "@skein/shared/bytes/base64url.ts";
 import { announceTask } from "@skein/client/runtime/api/announce-task.ts";
 import { assignmentText } from "@skein/client/model/chat/assignment.ts";
 import { decodeNotice, wordNotice } from "@skein/client/model/chat/event-notice.ts";
-import { openPreview } from "@skein/shared/chat/push-preview.ts";
+import { decryptPreview } from "@skein/shared/chat/push-preview.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { PushRequest, WebPushSubscription } from "@skein/shared/protocol/push.ts";
@@ -77,7 +77,7 @@ beforeEach(async () => {
     if (subscription) endpoints.push(subscription.endpoint);
     for (const { data } of pushes) {
       const seed = phone?.spaces[space]?.seed ?? new Uint8Array(32);
-      const preview = await openPreview(ana.space.core.device.suite, seed, fromBase64Url(data));
+      const preview = await decryptPreview(ana.space.core.device.suite, seed, fromBase64Url(data));
       const { secret = "", ids = [] } = phone?.blocking ?? {};
       if (preview && isBlockedPush(secret + space, ids, preview)) continue;
       const notice = preview?.notice && decodeNotice(preview.notice);

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { previewText } from "@skein/client/features/channels/preview-text.ts";
+import { previewText } from "@skein/client/views/channels/preview-text.ts";
 import { another, eventually, type Talker, talking } from "../../support/app-people.ts";
 import { AppWorld } from "../../support/app-world.ts";
 import { conversationOf, idle, keyOf, remove } from "../../support/chatting.ts";

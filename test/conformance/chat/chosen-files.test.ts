@@ -4,8 +4,8 @@
  * @module-tag real-time
  */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { ChosenFiles } from "@skein/client/features/files/chosen-files.ts";
-import { saveFile } from "@skein/client/features/files/save-file.ts";
+import { ChosenFiles } from "@skein/client/views/files/chosen-files.ts";
+import { saveFile } from "@skein/client/views/files/save-file.ts";
 import type { Space } from "@skein/client/engine/space.ts";
 import {
   another,

@@ -5,7 +5,7 @@
  */
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import type { Space } from "@skein/client/engine/space.ts";
-import { lackingFilesText } from "@skein/client/features/devices/backup-text.ts";
+import { lackingFilesText } from "@skein/client/views/devices/backup-text.ts";
 import { createFileDownloader } from "@skein/client/runtime/api/file-downloader.ts";
 import {
   changeStorageSettings,
@@ -17,7 +17,7 @@ import { fileUsage } from "@skein/client/runtime/files/storage-usage-api.ts";
 import { relayLimits } from "@skein/server/limits/limits.ts";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
-import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
+import type { ObjectRef } from "@skein/shared/crypto/encrypted-object.ts";
 import { DeviceFileStore } from "@skein/shared/device/file-store.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import {
@@ -109,7 +109,7 @@ describe("the budget", () => {
     const { kv } = ben.tab.app.device;
     expect(await fileUsage(kv, [ben.space.tag])).toEqual({ usedBytes: 2_000, missing: 2 });
     const [chunk] = files[1]!.object.chunks;
-    expect(await new DeviceFileStore(kv, ben.space.tag).piece(chunk!)).toBeUndefined();
+    expect(await new DeviceFileStore(kv, ben.space.tag).chunk(chunk!)).toBeUndefined();
     expect(await view(ben.space, files[1]!)).toBe("b");
   });
 

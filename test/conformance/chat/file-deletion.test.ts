@@ -8,7 +8,7 @@ import { filesOf, keepSharedFiles } from "@skein/client/runtime/erasure/shared-f
 import { NoteFiles } from "@skein/client/runtime/files/note-files.ts";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import { orderKey } from "@skein/shared/crdt/order-key.ts";
-import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
+import { nameOfObject } from "@skein/shared/crypto/encrypted-object.ts";
 import { DeviceFileStore } from "@skein/shared/device/file-store.ts";
 import { beginningWith } from "@skein/shared/device/key.ts";
 import type { Key, Reading } from "@skein/shared/device/kv.ts";

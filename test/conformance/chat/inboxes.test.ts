@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { MemoryRelayStore } from "@skein/server/store/memory.ts";
 import { noBounds } from "@skein/server/store/store.ts";
 import type { Relay } from "@skein/server/sync/relay.ts";
-import { sealRegister } from "@skein/shared/crypto/seal-register.ts";
+import { encryptRegister } from "@skein/shared/crypto/encrypt-register.ts";
 import { inboxNameOf } from "@skein/shared/device/addressed-receipts.ts";
 import { RegisterValues } from "@skein/shared/device/register-topics.ts";
 import {
@@ -46,7 +46,7 @@ afterEach(() => {
 
 const stored = () => store.addressedRegisters(world.space.tag, { name, senders: [] });
 const filler = ({ tab }: TestDevice, bytes: number): Promise<StoredRegister> =>
-  sealRegister(tab.sealer, {
+  encryptRegister(tab.encryptor, {
     name,
     number: 9,
     nonce: new Uint8Array(12),
@@ -77,11 +77,11 @@ it("a read receipt created offline is not sent while read receipts are paused, a
   reader.cut();
   markRead(reader, author);
   await world.settle(1_000);
-  reader.tab.desk?.holdReads();
+  reader.tab.registerStore?.holdReads();
   await reader.connect(relay);
   await world.settle(1_000);
   expect(hasRead(author, reader)).toBe(false);
-  reader.tab.desk?.setSharing({ shares: true, since: 1 });
+  reader.tab.registerStore?.setSharing({ shares: true, since: 1 });
   await world.until(() => hasRead(author, reader));
 });
 
@@ -155,8 +155,8 @@ it("a read receipt reaches an author connected to another relay of the cluster, 
 
 it("a joining device sends its first delivery receipt only to the author, not to every member", async () => {
   const joiner = await world.device();
-  const { desk, replicaId } = joiner.tab;
-  desk?.awaitRoutes(() => true);
+  const { registerStore, replicaId } = joiner.tab;
+  registerStore?.awaitRoutes(() => true);
   await joiner.connect(relay);
   await world.settle(2_000);
   routeReceipts(joiner);
@@ -167,7 +167,7 @@ it("a joining device sends its first delivery receipt only to the author, not to
 
 it("a broadcast delivery receipt is withdrawn only once the relay has room for the addressed ones", async () => {
   const device = await world.device();
-  const { desk, keyring, replicaId } = device.tab;
+  const { registerStore, keyring, replicaId } = device.tab;
   const broadcastRows = async (): Promise<number> => {
     const board = new RegisterValues(keyring);
     await board.know([{ kind: "clock" }]);
@@ -180,7 +180,7 @@ it("a broadcast delivery receipt is withdrawn only once the relay has room for t
   };
   await reconnect();
   const logs = Array.from({ length: 20 }, (_, at) => `${at}`.padStart(32, "a") as ReplicaId);
-  desk?.clockMoved(new Map(logs.map((log) => [log, 2])));
+  registerStore?.clockMoved(new Map(logs.map((log) => [log, 2])));
   await world.until(async () => (await broadcastRows()) === 21);
 
   Object.assign(bounds, { bytesMax: 0 });

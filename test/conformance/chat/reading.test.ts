@@ -6,7 +6,7 @@ import type { Space } from "@skein/client/engine/space.ts";
 import { farMessages } from "@skein/client/runtime/unread/far-messages.ts";
 import { levelKey, levelValue } from "@skein/client/model/settings/notify-settings.ts";
 import { newsIn } from "@skein/client/runtime/unread/new-messages.ts";
-import { ReadMarker } from "@skein/client/features/unread/read-marker.ts";
+import { ReadMarker } from "@skein/client/views/unread/read-marker.ts";
 import {
   eventually,
   openGeneral,

@@ -4,7 +4,7 @@ import { attemptBytes } from "@skein/shared/protocol/signal.ts";
 import { decodeHandCode } from "@skein/shared/sync/hand-code.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import { sealCode } from "@skein/client/engine/peers/hand-codes.ts";
+import { encryptCode } from "@skein/client/engine/peers/hand-codes.ts";
 import { CarriedSignals } from "@skein/client/engine/peers/carried-signals.ts";
 import { LeaderPresence } from "@skein/client/engine/peers/leader-presence.ts";
 import {
@@ -80,7 +80,7 @@ it("the answer to a forwarded peer-to-peer connection request is sent to the req
     onSignal,
   });
   const call = { kind: "call", attempt: new Uint8Array(attemptBytes) } as const;
-  const code = decodeHandCode(await sealCode(anas, undefined, call));
+  const code = decodeHandCode(await encryptCode(anas, undefined, call));
   if (typeof code === "string") throw new Error(code);
   for (const carrier of carriers) carried.hear(carrier, code);
   await vi.waitFor(() => expect(carried.reachable()).toContain(anas.replica), eventually);

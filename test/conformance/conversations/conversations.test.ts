@@ -6,13 +6,13 @@
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { memberOfSeed } from "@skein/shared/crypto/member-seed.ts";
 import { Keyring } from "@skein/shared/crypto/keyring.ts";
-import { openRun } from "@skein/shared/crypto/seal.ts";
+import { decryptBatch } from "@skein/shared/crypto/entry-cipher.ts";
 import { beginningWith } from "@skein/shared/device/key.ts";
 import { deviceStores } from "@skein/shared/device/stores.ts";
 import { type ReplicaId, type SpaceTag, spaceTag } from "@skein/shared/id/id.ts";
 import { zeroHash } from "@skein/shared/log/chain.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
-import { type HandedOver, openHandover } from "@skein/shared/space/handover.ts";
+import { type HandedOver, decryptHandover } from "@skein/shared/space/handover.ts";
 import type { Space } from "@skein/client/engine/space.ts";
 import { levelKey, levelValue } from "@skein/client/model/settings/notify-settings.ts";
 import { SpaceCore } from "@skein/client/engine/core/space-core.ts";
@@ -118,7 +118,7 @@ it("all relay data and all keys of the space cannot decrypt a conversation", asy
       for (const handover of handovers) {
         for (const { agreement } of [device, member]) {
           const place = { space: space.tag, from };
-          const handed = await openHandover(space.core.device.suite, place, agreement, handover);
+          const handed = await decryptHandover(space.core.device.suite, place, agreement, handover);
           if (handed !== undefined) opened.push(handed);
         }
       }
@@ -138,7 +138,7 @@ it("all relay data and all keys of the space cannot decrypt a conversation", asy
     for (const { replica, to } of await relay.store.heads(tag)) {
       const nonces = new Map<number, Uint8Array>();
       for (let first = 1; first <= to;) {
-        const run = await relay.store.read(tag, replica, first, limits.runBytesMax);
+        const run = await relay.store.read(tag, replica, first, limits.batchBytesMax);
         if (run === undefined) throw new Error(`no entry ${first}`);
         const known = await relay.store.hashes(tag, replica, Math.max(1, first - 1), to);
         const [previous, hashes] = first === 1 ? [zeroHash, known] : [known[0], known.slice(1)];
@@ -146,7 +146,9 @@ it("all relay data and all keys of the space cannot decrypt a conversation", asy
         for (const [at, { writer }] of run.entries.entries()) {
           if (writer.kind === "opens") nonces.set(first + at, writer.nonce);
         }
-        const opened = await openRun(opener, { ...run, previous, hashes }, (at) => nonces.get(at));
+        const opened = await decryptBatch(opener, { ...run, previous, hashes }, (at) =>
+          nonces.get(at),
+        );
         for (const plain of opened) {
           if (typeof plain === "string") continue;
           for (const { payload } of plain.operations) words += new TextDecoder().decode(payload);

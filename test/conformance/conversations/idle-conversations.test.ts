@@ -127,7 +127,7 @@ it("an inactive conversation receives a message, updates its unread count, notif
   const totals = [ana.space.summary.get().unread];
   ana.space.summary.subscribe(() => totals.push(ana.space.summary.get().unread));
 
-  relay.losesWhispers = true;
+  relay.losesEphemerals = true;
   const bens = await channelOf(await another(before.ben), tag);
   const posted = await bens.post("Or pears?");
   if (posted.kind !== "posted") throw new Error(posted.kind);

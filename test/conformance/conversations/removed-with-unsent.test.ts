@@ -1,6 +1,6 @@
 /** A member is removed from a private channel before their device has sent everything there. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { unsendable } from "@skein/client/features/spaces/unsendable.ts";
+import { unsendable } from "@skein/client/views/spaces/unsendable.ts";
 import type { Receipt } from "@skein/client/runtime/chat/api.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import {

@@ -1,7 +1,7 @@
 /** What each kind of space says about its readers, and what blocking and deletion do across kinds. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { visibleTo } from "@skein/client/features/notes/sharing/audience-text.ts";
-import { describeOriginals } from "@skein/client/features/notes/tree/originals-text.ts";
+import { visibleTo } from "@skein/client/views/notes/sharing/audience-text.ts";
+import { describeOriginals } from "@skein/client/views/notes/tree/originals-text.ts";
 import { audienceWith } from "@skein/client/runtime/audiences/api.ts";
 import { exportWithPrivate } from "@skein/client/runtime/api/export-private.ts";
 import type { NotePlace } from "@skein/client/runtime/audiences/sharing-api.ts";

@@ -4,7 +4,7 @@
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import type { SealedRow } from "@skein/shared/device/sealed-kv.ts";
+import type { EncryptedRow } from "@skein/shared/device/encrypted-kv.ts";
 import { deviceStores, stores } from "@skein/shared/device/stores.ts";
 import {
   arrive,
@@ -157,7 +157,7 @@ it("corrupted logs are repaired on a device with a passphrase, and writing conti
   for (const disk of ana.browser.disks.values()) {
     await disk.open().write([stores.segments], "strict", async (tx) => {
       for (const { key, value } of await tx.range(stores.segments, everything)) {
-        const row = value as SealedRow;
+        const row = value as EncryptedRow;
         tx.put(stores.segments, key, { ...row, bytes: row.bytes.toReversed() });
       }
     });

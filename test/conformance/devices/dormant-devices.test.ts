@@ -14,7 +14,7 @@ import { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
 import { type Denial, denialGrant, encodeEpoch } from "@skein/shared/space/epoch-operation.ts";
 import { staying } from "@skein/shared/space/epochs.ts";
 import { membershipKinds } from "@skein/shared/space/membership-operation.ts";
-import { newKeys, sealGrants } from "@skein/shared/space/rotation.ts";
+import { newKeys, encryptGrants } from "@skein/shared/space/rotation.ts";
 import {
   another,
   eventually,
@@ -69,7 +69,7 @@ async function rotateWith({ core }: Space, denials: readonly Denial[]): Promise<
   );
   const grants = [
     ...denials.map(denialGrant),
-    ...(await sealGrants(suite, core.tag, keys, recipients)),
+    ...(await encryptGrants(suite, core.tag, keys, recipients)),
   ];
   const payload = encodeEpoch(keys.certificates[0]!, grants);
   await core.append(core.documents.membership, () => [{ kind: membershipKinds.epoch, payload }]);

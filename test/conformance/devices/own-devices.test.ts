@@ -230,8 +230,8 @@ it("a backup restores everything on a new device, without a relay and while the 
   await vi.waitFor(() => expect(receiptOfLast(ana.channel).level).toBe("waiting"), eventually);
   const cheap = { passphrase: "four cups of tea", cost: { memoryKib: 64, passes: 1, lanes: 1 } };
   const { file } = await ana.tab.app.backups.backUp(cheap);
-  const sealed = new TextDecoder("latin1").decode(await file.arrayBuffer());
-  expect(sealed).not.toContain("Nobody else");
+  const encrypted = new TextDecoder("latin1").decode(await file.arrayBuffer());
+  expect(encrypted).not.toContain("Nobody else");
 
   const found = await world.browser("a new one").tab();
   const taken = "This device is already in use.";

@@ -8,9 +8,9 @@ import type { LockedDoor } from "@skein/client/engine/api/devices.ts";
 import type { RecoveryMeans } from "@skein/client/engine/api/passkeys.ts";
 import { listedPasskeys } from "@skein/client/engine/devices/passkey-list.ts";
 import { uploadToVault } from "@skein/client/engine/devices/passkey-relay.ts";
-import { recoveryText } from "@skein/client/features/devices/passkey-status.ts";
+import { recoveryText } from "@skein/client/views/devices/passkey-status.ts";
 import { MemoryRelayStore } from "@skein/server/store/memory.ts";
-import { sealEnding, vaultOf } from "@skein/shared/space/passkey-vault.ts";
+import { encryptEnding, vaultOf } from "@skein/shared/space/passkey-vault.ts";
 import {
   another,
   arrive,
@@ -140,7 +140,7 @@ it("a device without the seed cannot end or replace the passkey at the relay", a
   const [genuine] = await relay.store.registers(tag);
   if (listed === undefined || genuine === undefined) throw new Error("no passkey");
   const otherSeed = new Uint8Array(16);
-  const forged = await sealEnding(device.suite, device.env.random, tag, genuine.name, otherSeed);
+  const forged = await encryptEnding(device.suite, device.env.random, tag, genuine.name, otherSeed);
   expect(await uploadToVault(device, { ...listed, tag }, forged)).toBe("stored");
   expect(await tryRecovery()).toBe("restored");
 });

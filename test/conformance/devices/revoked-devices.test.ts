@@ -20,7 +20,7 @@ import { knownCertificate } from "@skein/client/engine/core/key-record.ts";
 import { recipientsIn } from "@skein/client/runtime/push/recipients.ts";
 import { epochIdOf } from "@skein/shared/crypto/keyring.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import { openHandover } from "@skein/shared/space/handover.ts";
+import { decryptHandover } from "@skein/shared/space/handover.ts";
 import {
   another,
   arrive,
@@ -90,7 +90,7 @@ async function handedOver(giver: Person, taker: Person): Promise<number> {
   const { agreement } = taker.space.core.identity().device;
   const offers = board.handovers.get(from)?.handovers ?? [];
   const opened = await Promise.all(
-    offers.map((each) => openHandover(device.suite, { space, from }, agreement, each)),
+    offers.map((each) => decryptHandover(device.suite, { space, from }, agreement, each)),
   );
   return opened.filter((each) => each !== undefined).length;
 }
@@ -98,21 +98,21 @@ async function handedOver(giver: Person, taker: Person): Promise<number> {
 /** Whether the owner answers a key request from this device. */
 async function answers({ space: { core } }: Person, asking: SpaceCore): Promise<boolean> {
   const first = knownCertificate(core.device.suite, core.record.get().certificates[0]);
-  const plea = {
-    kind: "plea",
+  const keyRequest = {
+    kind: "keyRequest",
     certificates: [first.hash],
     operations: await asking.admission(),
   } as const;
-  const desk = { core, parent: undefined, request: vi.fn<() => Promise<never>>() };
-  return answerKeyRequest(desk, await readEpochs(core), asking.replica, plea);
+  const registerStore = { core, parent: undefined, request: vi.fn<() => Promise<never>>() };
+  return answerKeyRequest(registerStore, await readEpochs(core), asking.replica, keyRequest);
 }
 
 /** Whether the member supplies the key of the first rotation, after a second one. */
 async function supplies({ space: { core } }: Person, asking: Person): Promise<boolean> {
-  const whisper = vi.fn<() => void>();
+  const sendEphemeral = vi.fn<() => void>();
   const keys = new LackingKeys({
     core,
-    whisper,
+    sendEphemeral,
     locked: () => new Map(),
     isLevel: () => true,
     othersHere: () => 1,
@@ -121,7 +121,7 @@ async function supplies({ space: { core } }: Person, asking: Person): Promise<bo
   const epochs = await readEpochs(core);
   const lack = { kind: "lack", attempt: 1, logs: [{ replica: core.replica, epoch }] } as const;
   await keys.answer(asking.space.core.replica, lack, epochs, epochs.all);
-  return whisper.mock.calls.length > 0;
+  return sendEphemeral.mock.calls.length > 0;
 }
 
 it("a revoked device cannot read new data, write, or get keys by any other route", async () => {

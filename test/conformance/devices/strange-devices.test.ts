@@ -36,7 +36,7 @@ it("a device that impersonates a member is listed as unknown, and its content is
   await (await openGeneral(mallorys)).post("It is me, Ana");
 
   for (const { space, channel } of [ana, ben]) {
-    // client/src/features/sync/devices.test.tsx tests the sync panel's text.
+    // client/src/views/sync/devices.test.tsx tests the sync panel's text.
     await vi.waitFor(() => expect(space.sync.get().unknownDevices).toBe(1), eventually);
     expect(textsIn(channel)).toEqual([]);
     const devices = space.members.get().map(({ name, devices: { length } }) => [name, length]);

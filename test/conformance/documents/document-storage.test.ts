@@ -264,7 +264,7 @@ it(
     await sleep(witnessedWithinMs);
     expect(reads).not.toHaveBeenCalled();
     expect(offers(ben)).toMatchObject([{ author: ana.core.replica, witnesses: [], refusedBy: [] }]);
-    expect(await relay.store.dueOrders(Number.MAX_SAFE_INTEGER, 1)).toEqual([]);
+    expect(await relay.store.dueCommands(Number.MAX_SAFE_INTEGER, 1)).toEqual([]);
   },
   2 * witnessedWithinMs,
 );

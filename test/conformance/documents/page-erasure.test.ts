@@ -33,7 +33,7 @@ const expectStored = (core: SpaceCore, isStored: boolean, text = secret) =>
     interval: 200,
   });
 
-/** The page then stores what 0.5.0 did: the entries, and the operations of chat parked. */
+/** The page then stores what 0.5.0 did: the entries, and the operations of chat deferred. */
 function preventErasing({ host }: DocumentPage): void {
   Object.defineProperty(host.core, "rules", { writable: false });
 }

@@ -74,8 +74,8 @@ describe("the toy cipher suite", () => {
 
   it("allows encrypting identical input again with the same nonce", async () => {
     const suite = toySuite(countingRandom());
-    const first = await suite.seal(await key(suite), nonce(1), bytes("hello"), bytes("aad"));
-    const again = await suite.seal(await key(suite), nonce(1), bytes("hello"), bytes("aad"));
+    const first = await suite.encrypt(await key(suite), nonce(1), bytes("hello"), bytes("aad"));
+    const again = await suite.encrypt(await key(suite), nonce(1), bytes("hello"), bytes("aad"));
     expect(again).toEqual(first);
   });
 
@@ -85,28 +85,28 @@ describe("the toy cipher suite", () => {
     ["other additional data", "hello", "add"],
   ])("throws when %s is encrypted with a used nonce", async (_, plain, aad) => {
     const suite = toySuite(countingRandom());
-    await suite.seal(await key(suite), nonce(1), bytes("hello"), bytes("aad"));
+    await suite.encrypt(await key(suite), nonce(1), bytes("hello"), bytes("aad"));
     const again = await key(suite);
-    expect(() => suite.seal(again, nonce(1), bytes(plain), bytes(aad))).toThrow(NonceReused);
+    expect(() => suite.encrypt(again, nonce(1), bytes(plain), bytes(aad))).toThrow(NonceReused);
   });
 
   it("detects nonce reuse between two devices of one simulation", async () => {
     const ledger = new NonceLedger();
     const ana = toySuite(countingRandom(1), ledger);
     const ben = toySuite(countingRandom(2), ledger);
-    await ana.seal(await key(ana), nonce(1), bytes("hello"), bytes("aad"));
+    await ana.encrypt(await key(ana), nonce(1), bytes("hello"), bytes("aad"));
     const same = await key(ben);
-    expect(() => ben.seal(same, nonce(1), bytes("hallo"), bytes("aad"))).toThrow(NonceReused);
+    expect(() => ben.encrypt(same, nonce(1), bytes("hallo"), bytes("aad"))).toThrow(NonceReused);
   });
 
   it("reports no nonce reuse across different keys, nonces or simulations", async () => {
     const suite = toySuite(countingRandom());
-    await suite.seal(await key(suite), nonce(1), bytes("hello"), bytes("aad"));
-    await suite.seal(await key(suite), nonce(2), bytes("hallo"), bytes("aad"));
-    await suite.seal(await key(suite, 2), nonce(1), bytes("hallo"), bytes("aad"));
+    await suite.encrypt(await key(suite), nonce(1), bytes("hello"), bytes("aad"));
+    await suite.encrypt(await key(suite), nonce(2), bytes("hallo"), bytes("aad"));
+    await suite.encrypt(await key(suite, 2), nonce(1), bytes("hallo"), bytes("aad"));
     const other = toySuite(countingRandom());
-    const sealed = await other.seal(await key(other), nonce(1), bytes("hallo"), bytes("aad"));
-    expect(await other.open(await key(other), nonce(1), sealed, bytes("aad"))).toEqual(
+    const encrypted = await other.encrypt(await key(other), nonce(1), bytes("hallo"), bytes("aad"));
+    expect(await other.decrypt(await key(other), nonce(1), encrypted, bytes("aad"))).toEqual(
       bytes("hallo"),
     );
   });
@@ -116,9 +116,9 @@ describe("the toy cipher suite", () => {
     for (let at = 0; at < 12; at++) {
       const marked = new Uint8Array(12);
       marked[at] = 1;
-      await suite.seal(await key(suite), marked, bytes(`hello ${at}`), bytes("aad"));
+      await suite.encrypt(await key(suite), marked, bytes(`hello ${at}`), bytes("aad"));
       const again = await key(suite);
-      expect(() => suite.seal(again, marked, bytes("hallo"), bytes("aad"))).toThrow(NonceReused);
+      expect(() => suite.encrypt(again, marked, bytes("hallo"), bytes("aad"))).toThrow(NonceReused);
     }
   });
 });

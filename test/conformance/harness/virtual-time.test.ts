@@ -50,14 +50,14 @@ describe("code that runs on a simulated clock", { tags: "real-time" }, () => {
       const agreement = await suite.agreementPairFromSeed(seed);
       const signature = await suite.sign(signing.secret, "label", nonce);
       const key = await suite.deriveKey(seed, "label", nonce);
-      const sealed = await suite.seal(key, nonce, signature, seed);
+      const encrypted = await suite.encrypt(key, nonce, signature, seed);
       return [
-        sealed,
+        encrypted,
         await suite.hashLong("label", seed),
         await suite.verify(signing.publicKey, "label", nonce, signature),
         await suite.verify(signing.publicKey, "label", seed, signature),
-        await suite.open(key, nonce, sealed, seed),
-        await suite.open(key, nonce, sealed, nonce),
+        await suite.decrypt(key, nonce, encrypted, seed),
+        await suite.decrypt(key, nonce, encrypted, nonce),
         await suite.agree(agreement.secret, agreement.publicKey),
         await suite.agree(agreement.secret, new Uint8Array(32)),
       ];

@@ -7,7 +7,7 @@ import { encodeAccessCertificate } from "@skein/shared/protocol/access.ts";
 import { encodeEpoch } from "@skein/shared/space/epoch-operation.ts";
 import { staying } from "@skein/shared/space/epochs.ts";
 import { membershipKinds } from "@skein/shared/space/membership-operation.ts";
-import { newKeys, sealGrants } from "@skein/shared/space/rotation.ts";
+import { newKeys, encryptGrants } from "@skein/shared/space/rotation.ts";
 import {
   another,
   arrive,
@@ -87,7 +87,7 @@ it("no device encrypts with a key forged by an editor, with or without a relay",
   if (isMalformed(parsed)) throw parsed;
   // The signature cannot be checked, because nobody has the previous certificate.
   const rootless = encodeAccessCertificate({ ...parsed, previous: env.random.bytes(32) });
-  const grants = await sealGrants(suite, core.tag, keys, staying(core.membership.get()));
+  const grants = await encryptGrants(suite, core.tag, keys, staying(core.membership.get()));
   const { keyring, record } = ana.space.core;
   const used = new Set([keyring.current]);
   record.subscribe(() => used.add(keyring.current));

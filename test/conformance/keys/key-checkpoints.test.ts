@@ -39,7 +39,7 @@ beforeEach(() => {
     ...snapshotPolicy,
     spreadMs: 100,
     idleAfterMs: 100,
-    truncateEntries: 1,
+    pruneEntries: 1,
     retireBytes: 1_000,
   };
   relay = world.relay();
@@ -67,7 +67,7 @@ it("a newcomer and a returning member can read all messages from a snapshot that
   await expect
     .poll(() => offersOf(core.board.notices, (log) => core.memberOf(log)), slowly)
     .toMatchObject([{ witnesses: [ben.space.core.me], refusedBy: [] }]);
-  await expect.poll(() => relay.store.order(tag), slowly).toBeDefined();
+  await expect.poll(() => relay.store.command(tag), slowly).toBeDefined();
   world.aheadMs += 31 * dayMs;
   await relay.prune();
   expect((await relay.store.heads(tag)).map(({ from }) => from)).not.toContain(1);
@@ -133,7 +133,7 @@ it("a returning member receives a key that the owner created offline, even after
   await changeMember(core, undefined, true);
   await ana.tab.app.setOffline(false);
   await rotate(ana.space, 12);
-  await expect.poll(() => relay.store.order(tag), slowly).toBeDefined();
+  await expect.poll(() => relay.store.command(tag), slowly).toBeDefined();
   world.aheadMs += 31 * dayMs;
   await relay.prune();
   ana.tab.close();

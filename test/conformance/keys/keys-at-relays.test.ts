@@ -2,7 +2,7 @@
 import { beforeAll, expect, it, vi } from "vitest";
 import { quickSuite } from "@skein/shared/crypto/quick-suite.contract.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
-import { newKeys, type NewKeys, sealRotation } from "@skein/shared/space/rotation.ts";
+import { newKeys, type NewKeys, encryptRotation } from "@skein/shared/space/rotation.ts";
 import type { RunningRelay } from "@skein/server/serve.ts";
 import { MemoryBusHub } from "../../../server/src/bus/memory.ts";
 import { MemoryRelayStore } from "../../../server/src/store/memory.ts";
@@ -45,9 +45,9 @@ async function change(space: TestSpace, twice = false) {
   const keys = await newKeys(suite, testRandom, { certificate, admin: seeds.admin }, twice);
   const by = { certificates: keys.certificates, admin: keys.seeds.admin };
   const handed = { grants: [], gone: [], older: [] };
-  const [order] = await sealRotation(suite, testRandom, space.tag, contentKey, by, handed);
-  if (order === undefined) throw new Error("no order");
-  return { keys, order };
+  const [command] = await encryptRotation(suite, testRandom, space.tag, contentKey, by, handed);
+  if (command === undefined) throw new Error("no order");
+  return { keys, command };
 }
 
 it("all relays accept only the new keys, and send the missed rotations to a client with old ones", async () => {
@@ -56,8 +56,8 @@ it("all relays accept only the new keys, and send the missed rotations to a clie
   for (const each of [owner, member, far]) {
     expect(await each.enter(space)).toMatchObject({ type: "welcome" });
   }
-  const { keys, order } = await change(space);
-  owner.send({ type: "truncate", space: 0, request: 1, order });
+  const { keys, command } = await change(space);
+  owner.send({ type: "command", space: 0, request: 1, command });
   expect(await owner.next("done")).toMatchObject({ code: 0 });
   for (const each of [owner, member, far]) {
     expect(await each.next("leave")).toMatchObject({ code: codes.unproven });
@@ -70,7 +70,7 @@ it("all relays accept only the new keys, and send the missed rotations to a clie
   const old = await client(beside);
   old.send(await old.hello(space, [replica]));
   const given = await old.next("rotation");
-  expect(given?.rotation).toEqual(new Uint8Array(order));
+  expect(given?.rotation).toEqual(new Uint8Array(command));
   expect(await old.next("leave")).toMatchObject({ code: codes.unproven });
   const stranger = await client(relay);
   const hello = await stranger.hello(space);
@@ -78,15 +78,15 @@ it("all relays accept only the new keys, and send the missed rotations to a clie
   expect(await stranger.nextOf("rotation", "leave")).toMatchObject({ type: "leave" });
 
   // A locked-out device may send one ephemeral message, which is forwarded.
-  const whisper = await replica.whisper(undefined);
+  const ephemeral = await replica.sendEphemeral(undefined);
   const { publicKey } = replica.pair;
-  old.send({ type: "whisper", space: 0, publicKey, whisper });
-  expect((await owner.next("whisper"))?.whisper).toEqual(new Uint8Array(whisper));
+  old.send({ type: "ephemeral", space: 0, publicKey, ephemeral });
+  expect((await owner.next("ephemeral"))?.ephemeral).toEqual(new Uint8Array(ephemeral));
   // The next one is dropped, without closing the device's other spaces.
-  old.send({ type: "whisper", space: 0, publicKey, whisper });
+  old.send({ type: "ephemeral", space: 0, publicKey, ephemeral });
   for (const each of [old, owner]) {
     each.send({ type: "ping", token: 7 });
-    expect(await each.nextOf("whisper", "pong")).toMatchObject({ type: "pong", token: 7 });
+    expect(await each.nextOf("ephemeral", "pong")).toMatchObject({ type: "pong", token: 7 });
   }
   for (const each of [owner, member, far, old, stranger]) await each.close();
 });
@@ -106,7 +106,7 @@ it("rejects keys that are rotated during the handshake", async () => {
   });
   late.send(await late.hello(space));
   await asked.promise;
-  owner.send({ type: "truncate", space: 0, request: 1, order: (await change(space)).order });
+  owner.send({ type: "command", space: 0, request: 1, command: (await change(space)).command });
   expect(await owner.next("leave")).toMatchObject({ code: codes.unproven });
   changed.resolve();
   expect(await late.nextOf("welcome", "leave")).toMatchObject({ code: codes.unproven });
@@ -138,8 +138,8 @@ it("a former owner cannot take over a space at the relay with old keys", async (
   const space = await TestSpace.found();
   const [owner, former] = [await client(relay), await client(relay)];
   await owner.enter(space);
-  const { keys, order } = await change(space, true);
-  owner.send({ type: "truncate", space: 0, request: 1, order });
+  const { keys, command } = await change(space, true);
+  owner.send({ type: "command", space: 0, request: 1, command });
   expect(await owner.next("done")).toMatchObject({ code: 0 });
   expect(await owner.next("leave")).toMatchObject({ code: codes.unproven });
 
@@ -160,11 +160,11 @@ it("a former owner cannot take over a space at the relay with old keys", async (
   const renewed = await under(space, keys);
   const reader = await client(relay);
   await reader.enter(renewed, [], { mode: "read" });
-  reader.send({ type: "truncate", space: 0, request: 1, order });
+  reader.send({ type: "command", space: 0, request: 1, command });
   expect(await reader.next("done")).toMatchObject({ code: codes.forbidden });
-  const forged = order.with(order.length - 1, (order.at(-1) ?? 0) ^ 1);
-  for (const [request, wrong] of [forged, own.order].entries()) {
-    owner.send({ type: "truncate", space: 1, request, order: wrong });
+  const forged = command.with(command.length - 1, (command.at(-1) ?? 0) ^ 1);
+  for (const [request, wrong] of [forged, own.command].entries()) {
+    owner.send({ type: "command", space: 1, request, command: wrong });
     expect(await owner.next("done")).toMatchObject({ code: codes.entryRefused });
   }
   for (const each of [owner, former, reader]) await each.close();

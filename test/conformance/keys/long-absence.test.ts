@@ -4,7 +4,7 @@
  * @module-tag slow
  */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { pillState } from "@skein/client/features/sync/pill-state.ts";
+import { pillState } from "@skein/client/views/sync/pill-state.ts";
 import { withKeysAhead, withKeysOfRelay } from "@skein/client/engine/core/key-record.ts";
 import { handBack } from "@skein/client/engine/keys/hand-back.ts";
 import { changeMember } from "@skein/client/engine/keys/key-change.ts";
@@ -166,7 +166,7 @@ it("a returning member syncs again although one of the missed key rotations was 
   const { ana, ben } = await benGoesAway();
   await handBack(ana.space.core, async (request) => {
     const context = { store: relay.store, suite: relaySuite() };
-    if (request.type === "truncate") await takeRotation(context, ana.space.tag, request.order);
+    if (request.type === "command") await takeRotation(context, ana.space.tag, request.command);
     return { kind: "done" };
   });
   restart(relay);

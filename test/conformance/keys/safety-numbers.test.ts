@@ -9,7 +9,7 @@ import type { Role } from "@skein/shared/crypto/access-keys.ts";
 import { nobleSuite } from "@skein/shared/crypto/noble-suite.contract.ts";
 import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import { memberListNumber, safetyNumber } from "@skein/shared/space/safety-number.ts";
-import { compareLink, comparedWith } from "@skein/client/features/safety/compare-link.ts";
+import { compareLink, comparedWith } from "@skein/client/views/safety/compare-link.ts";
 import {
   another,
   arrive,

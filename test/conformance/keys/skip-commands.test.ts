@@ -14,8 +14,8 @@ import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import { decodeFrame } from "@skein/shared/protocol/codec.ts";
 import { parseRotation } from "@skein/shared/protocol/rotation.ts";
 import { nobody } from "@skein/shared/space/epoch-operation.ts";
-import { openRotation } from "@skein/shared/space/rotation.ts";
-import { openSkip } from "@skein/shared/space/skip-command.ts";
+import { decryptRotation } from "@skein/shared/space/rotation.ts";
+import { decryptSkip } from "@skein/shared/space/skip-command.ts";
 import {
   eventually,
   type Person,
@@ -83,13 +83,13 @@ async function firstSkip({ space: { core } }: Person) {
   if (isMalformed(rotation)) throw rotation;
   expect(rotation.certificates).toHaveLength(12);
   const firstKey = contentKeys[0]!;
-  const handed = (await openRotation(suite, firstKey, rotation))!;
+  const handed = (await decryptRotation(suite, firstKey, rotation))!;
   const { device, deviceId, seed } = core.identity();
   const pairs = [device.agreement, (await memberOfSeed(suite, seed!)).agreement];
   const owns = pairs.map((agreement) => ({ device: deviceId, agreement, firstKey }));
   const last = rotation.certificates.at(-1)!;
   const opens = await Promise.all(
-    owns.map((own) => openSkip(suite, core.tag, [own], last, handed)),
+    owns.map((own) => decryptSkip(suite, core.tag, [own], last, handed)),
   );
   return { handed, byDevice: opens[0] !== undefined, byWords: opens[1] !== undefined };
 }

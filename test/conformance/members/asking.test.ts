@@ -1,6 +1,6 @@
 /** Invite links that require approval: docs/protocol.md section 10.4. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { memberEventParts } from "@skein/client/features/presence/member-event-text.ts";
+import { memberEventParts } from "@skein/client/views/presence/member-event-text.ts";
 import type { Space } from "@skein/client/engine/space.ts";
 import {
   arrive,

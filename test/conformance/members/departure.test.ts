@@ -50,7 +50,7 @@ async function exported(tab: Tab) {
   let all = "";
   const write = async (_: string, content: string | AsyncIterable<Uint8Array>) => {
     if (typeof content === "string") all += content;
-    else for await (const piece of content) all += new TextDecoder().decode(piece);
+    else for await (const chunk of content) all += new TextDecoder().decode(chunk);
   };
   for (const { tag } of tab.app.spaces.get())
     await exportWithPrivate(tab.app, spaceOf(tab, tag), { write }, {});
@@ -96,8 +96,8 @@ it("keeps private notes as a separate space after their workspace is deleted, un
     expect(await exported(tab)).toContain("Plums");
     expect(tab.app.troubles.get()).toEqual([]);
   }
-  const orders = await relay.store.dueOrders(world.env.clock.now() + 365 * dayMs, 10);
-  expect(orders.map(({ space }) => space)).not.toContain(notes);
+  const commands = await relay.store.dueCommands(world.env.clock.now() + 365 * dayMs, 10);
+  expect(commands.map(({ space }) => space)).not.toContain(notes);
 
   await spaceOf(otherTab.tab, notes).catalog.createNote("Afterwards");
   await settle();

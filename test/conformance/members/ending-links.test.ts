@@ -7,7 +7,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { InviteLink } from "@skein/client/engine/api/invites.ts";
 import { publishJoinRequestKeys } from "@skein/client/engine/invites/invites.ts";
-import { newDesk } from "@skein/shared/space/asking.ts";
+import { newLobbyKeys } from "@skein/shared/space/asking.ts";
 import {
   arrive,
   eventually,
@@ -176,7 +176,7 @@ it("removing a member revokes an invite link that someone other than its creator
     await publishJoinRequestKeys(
       space.core,
       invitesOf(ana).at(-1)!.invite,
-      newDesk(world.env.random),
+      newLobbyKeys(world.env.random),
     );
   }
   await idle(ana, ben);
@@ -208,7 +208,7 @@ it("removing a member unpublishes notes, even those the remover has not seen, bu
   expect([ana.space.catalog.notes.get().length, publishedOn(ana)]).toEqual([3, ["Later"]]);
   ben.browser.online.set(true);
   await expect.poll(() => publishedOn(ben), eventually).toEqual(["Later"]);
-  expect(ben.space.publishing.carriers.get().size).toBe(0);
+  expect(ben.space.publishing.bridges.get().size).toBe(0);
 });
 
 it("a note stops being published when an editor leaves or becomes a reader, but not when a reader leaves", async () => {

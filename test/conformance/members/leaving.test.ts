@@ -4,7 +4,7 @@
  */
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
-import { encodeTruncation } from "@skein/shared/log/truncation.ts";
+import { encodePruneCommand } from "@skein/shared/log/prune-command.ts";
 import { PersonalSettings } from "@skein/client/engine/core/settings.ts";
 import {
   another,
@@ -348,8 +348,8 @@ it("an owner's deletion of a space warns the members first, and then deletes it 
     await vi.waitFor(() => expect(spaces(tab)).toEqual([]), eventually);
     await vi.waitFor(() => expect(tab.app.space(space.tag)).toBeUndefined(), eventually);
   }
-  const orders = await relay.store.dueOrders(Date.now() + world.aheadMs + 365 * dayMs, 10);
-  expect(orders.some(({ space }) => space === ana.space.tag)).toBe(true);
+  const commands = await relay.store.dueCommands(Date.now() + world.aheadMs + 365 * dayMs, 10);
+  expect(commands.some(({ space }) => space === ana.space.tag)).toBe(true);
 });
 
 it("a device keeps a space whose deletion was cancelled while the device was offline", async () => {
@@ -384,15 +384,15 @@ it("deleting a space supersedes a pending command to prune its history at the re
   await ana.space.setEnding(true);
   await ana.space.core.untilSent(ana.space.core.head.get());
   const statement = { suite: ana.space.core.device.suite.id, space: tag, number: 1, rows: [] };
-  const bytes = encodeTruncation({
+  const bytes = encodePruneCommand({
     ...statement,
     snapshot: new Uint8Array(32).fill(7),
     signature: new Uint8Array(64),
   });
-  await relay.store.putOrder(tag, { number: 1, bytes, dueMs: Date.now() + 30 * dayMs });
+  await relay.store.putCommand(tag, { number: 1, bytes, dueMs: Date.now() + 30 * dayMs });
   world.aheadMs += 8 * dayMs;
   ana.tab.app.connectNow();
   await vi.waitFor(() => expect(spaces(ana.tab)).toEqual([]), eventually);
-  const [due] = await relay.store.dueOrders(world.env.clock.now() + 365 * dayMs, 10);
-  expect(due?.order.number).toBeGreaterThan(1);
+  const [due] = await relay.store.dueCommands(world.env.clock.now() + 365 * dayMs, 10);
+  expect(due?.command.number).toBeGreaterThan(1);
 });

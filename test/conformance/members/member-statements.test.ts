@@ -3,8 +3,8 @@
  * @module-tag slow
  */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { eventLineTexts } from "@skein/client/features/chat/event-line-text.ts";
-import { pillState } from "@skein/client/features/sync/pill-state.ts";
+import { eventLineTexts } from "@skein/client/views/chat/event-line-text.ts";
+import { pillState } from "@skein/client/views/sync/pill-state.ts";
 import { withoutIsolates } from "@skein/client/language/t.ts";
 import { wordsOf } from "@skein/shared/space/linking-secret.ts";
 import {

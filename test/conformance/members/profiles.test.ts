@@ -13,7 +13,7 @@ import {
   spaceOf,
   talking,
 } from "../../support/app-people.ts";
-import { chatUntilPruneOrder } from "../../support/archive-suite.ts";
+import { chatUntilPruneCommand } from "../../support/archive-suite.ts";
 import { ArchiveWorld, eagerSnapshots, onlyConfirming } from "../../support/archive-world.ts";
 import { idle } from "../../support/chatting.ts";
 import { jpegHeader } from "../../support/jpeg-header.ts";
@@ -69,7 +69,7 @@ it("a member who joins after pruning sees profile photos, the space's picture an
   await profiles.setSpacePicture(tag, second.bytes);
   await profiles.renameSpace(tag, "Orchard");
   await world.settle(ana.space, ben.space);
-  await chatUntilPruneOrder(world, ana, "Ana");
+  await chatUntilPruneCommand(world, ana, "Ana");
   await world.idle(45);
 
   const hers = spaceOf(await ana.browser.tab(), tag);

@@ -4,11 +4,11 @@
  */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import * as Y from "yjs";
-import { unsendable } from "@skein/client/features/spaces/unsendable.ts";
+import { unsendable } from "@skein/client/views/spaces/unsendable.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
-import { sealRegister } from "@skein/shared/crypto/seal-register.ts";
+import { encryptRegister } from "@skein/shared/crypto/encrypt-register.ts";
 import { encodeNotice, noNotice } from "@skein/shared/device/snapshot/notice.ts";
-import type { VerifiedRun } from "@skein/shared/log/store.ts";
+import type { VerifiedBatch } from "@skein/shared/log/store.ts";
 import {
   another,
   arrive,
@@ -81,8 +81,8 @@ it("every device ignores a read-only member's writes, even if a relay accepts th
   const general = core.documents.general;
   await expect(core.append(general, () => [])).rejects.toThrow("Read-only members cannot write.");
 
-  const forged: VerifiedRun[] = [];
-  core.onWritten.on(({ run }) => forged.push(run as VerifiedRun));
+  const forged: VerifiedBatch[] = [];
+  core.onWritten.on(({ batch }) => forged.push(batch as VerifiedBatch));
   Object.defineProperty(core, "mayWrite", { get: () => true });
   const post = draftPost("Forged", 1);
   if (post.kind !== "ready") throw new Error(post.kind);
@@ -109,7 +109,7 @@ it("every device ignores a read-only member's writes, even if a relay accepts th
   const name = await core.keyring.registerName("snapshot");
   const register = { name, number: 99, nonce: new Uint8Array(12), plain };
   const { board } = ana.space.core;
-  expect(await board.take(await sealRegister(core.sealer, register))).toBe(true);
+  expect(await board.take(await encryptRegister(core.encryptor, register))).toBe(true);
   expect(board.notices.get(core.replica)).toEqual({ ...noNotice, wants: true });
   browser.closeAll();
 });

@@ -8,7 +8,7 @@ import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import { seedsForRole } from "@skein/shared/crypto/access-keys.ts";
-import { sealGrant } from "@skein/shared/crypto/epoch-grant.ts";
+import { encryptGrant } from "@skein/shared/crypto/epoch-grant.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { decodeEpoch, encodeEpoch } from "@skein/shared/space/epoch-operation.ts";
 import {
@@ -90,8 +90,8 @@ it("a removed member can read nothing new, while the others keep syncing", async
   for (const { space } of [ana, ben]) {
     const { log, head } = space.core;
     await vi.waitFor(() => expect(space.core.sent.get().storedTo).toBe(head.get()), eventually);
-    const run = await relay.store.read(space.tag, log, head.get(), 1_000_000);
-    const epoch = run?.entries.at(-1)?.epoch;
+    const batch = await relay.store.read(space.tag, log, head.get(), 1_000_000);
+    const epoch = batch?.entries.at(-1)?.epoch;
     expect(epoch === undefined || keyring.has(epoch)).toBe(false);
   }
 });
@@ -393,10 +393,10 @@ it("a removed member cannot regain access with a backdated removal", async () =>
     { ...remove, id, lamport, deps: [], hash: new Uint8Array(32), appliedAtMs: 0, timeMs: 0 },
   ]);
   vi.spyOn(core.sent, "get").mockReturnValue({ sentTo: 0, storedTo: 0 });
-  const pleas = vi.spyOn(core, "admission");
+  const keyRequests = vi.spyOn(core, "admission");
   await ana.space.removeMember(idOf(ben));
   // He asks again: the first time did not help.
-  await vi.waitFor(() => expect(pleas).toHaveBeenCalledTimes(2), eventually);
+  await vi.waitFor(() => expect(keyRequests).toHaveBeenCalledTimes(2), eventually);
   for (const { space } of [ana, cleo]) {
     expect(space.members.get().map(({ name }) => name)).toEqual(["Ana", "Cleo"]);
   }
@@ -412,12 +412,12 @@ it("a member rejects keys that differ from everyone else's, and gets the real on
   const contentKey = new Uint8Array(32).fill(7);
   const other = { contentKey, seeds: seedsForRole(core.record.get().seeds, "editor") };
   const { agreement } = bens.deviceKeys;
-  const sealed = await sealGrant(core.device.suite, core.tag, agreement, other);
+  const encrypted = await encryptGrant(core.device.suite, core.tag, agreement, other);
   const forged = (operation: RawOperation): RawOperation => {
     const epoch = decodeEpoch(operation.payload);
     if (operation.kind !== membershipKinds.epoch || isMalformed(epoch)) return operation;
     const grants = epoch.grants.map((grant) =>
-      grant.recipient === bens.device ? { ...grant, ...sealed } : grant,
+      grant.recipient === bens.device ? { ...grant, ...encrypted } : grant,
     );
     return { ...operation, payload: encodeEpoch(epoch.certificate, grants) };
   };

@@ -3,10 +3,10 @@
  * 4.2.
  */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { memberEventParts } from "@skein/client/features/presence/member-event-text.ts";
+import { memberEventParts } from "@skein/client/views/presence/member-event-text.ts";
 import type { SpaceCore } from "@skein/client/engine/core/space-core.ts";
 import { lastSeq } from "@skein/shared/log/entry.ts";
-import type { VerifiedRun } from "@skein/shared/log/store.ts";
+import type { VerifiedBatch } from "@skein/shared/log/store.ts";
 import {
   arrive,
   eventually,
@@ -29,14 +29,14 @@ afterEach(() => world.end());
 
 /** The device's own log from that position, as it would be sent to a relay. */
 async function written(
-  { device, tag, log, sealer }: SpaceCore,
+  { device, tag, log, encryptor }: SpaceCore,
   first: number,
-): Promise<VerifiedRun> {
-  const run = await device.store.read(tag, log, first, 1_000_000);
-  if (run === undefined) throw new Error("nothing was written");
-  const [previous, ...hashes] = await device.store.hashes(tag, log, first - 1, lastSeq(run));
+): Promise<VerifiedBatch> {
+  const batch = await device.store.read(tag, log, first, 1_000_000);
+  if (batch === undefined) throw new Error("nothing was written");
+  const [previous, ...hashes] = await device.store.hashes(tag, log, first - 1, lastSeq(batch));
   if (previous === undefined) throw new Error("no entry before");
-  return { ...run, publicKey: sealer.publicKey, previous, hashes };
+  return { ...batch, publicKey: encryptor.publicKey, previous, hashes };
 }
 
 it("all devices accept only those entries of a removed member that a remaining member had received", async () => {

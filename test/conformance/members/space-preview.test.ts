@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { outlineKey } from "@skein/client/engine/core/space-preview.ts";
 import { maintainOutline } from "@skein/client/engine/spaces/leader-outline.ts";
 import { Keyring } from "@skein/shared/crypto/keyring.ts";
-import { sealRegister } from "@skein/shared/crypto/seal-register.ts";
+import { encryptRegister } from "@skein/shared/crypto/encrypt-register.ts";
 import { inboxNameOf } from "@skein/shared/device/addressed-receipts.ts";
 import { pageName } from "@skein/shared/device/inbox-pages.ts";
 import { encodeReceipts } from "@skein/shared/device/register-values.ts";
@@ -140,7 +140,7 @@ it("after a reload, the last ticks show no reads if the user has turned read rec
 });
 
 it("a reload takes the user's many read marks from a cache, and decrypts only the one that has changed", async () => {
-  const { device, keyring, sealer, tag } = ben.space.core;
+  const { device, keyring, encryptor, tag } = ben.space.core;
   const inbox = await inboxNameOf(keyring, ana.space.core.me);
   const storeMark = async (page: number, number: number): Promise<void> => {
     const { log, head } = ana.space.core;
@@ -153,7 +153,7 @@ it("a reload takes the user's many read marks from a cache, and decrypts only th
       nonce: device.env.random.bytes(12),
       plain,
     };
-    await ben.space.core.device.store.putRegisters(tag, [await sealRegister(sealer, draft)]);
+    await ben.space.core.device.store.putRegisters(tag, [await encryptRegister(encryptor, draft)]);
   };
   await say(ana, "Sow beans");
   for (let page = 0; page < 40; page++) await storeMark(page, 1);

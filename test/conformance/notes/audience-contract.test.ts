@@ -4,8 +4,8 @@
  * @module-tag slow
  */
 import { afterAll, aroundAll, beforeAll, describe, expect, it } from "vitest";
-import { copyPastedFiles } from "@skein/client/features/notes/aids/paste-files.ts";
-import { taskFiles } from "@skein/client/features/tasks/task-files.ts";
+import { copyPastedFiles } from "@skein/client/views/notes/aids/paste-files.ts";
+import { taskFiles } from "@skein/client/views/tasks/task-files.ts";
 import { Element, Text } from "@skein/client/model/content/content.ts";
 import { guestNoteId } from "@skein/client/model/note/derived-ids.ts";
 import { taskText } from "@skein/client/model/tasks/task.ts";

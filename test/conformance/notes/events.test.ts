@@ -1,9 +1,9 @@
 /** Events, their cards and the agenda, in whole runtimes. */
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { agendaSources, rowsByDay } from "@skein/client/features/agenda/agenda-rows.ts";
-import { audienceTargets, chatTargets } from "@skein/client/features/agenda/targets.ts";
-import { eventNotesIn, lookOf } from "@skein/client/features/find/found-notes.ts";
-import { taskTargets } from "@skein/client/features/tasks/message-task.ts";
+import { agendaSources, rowsByDay } from "@skein/client/views/agenda/agenda-rows.ts";
+import { audienceTargets, chatTargets } from "@skein/client/views/agenda/targets.ts";
+import { eventNotesIn, lookOf } from "@skein/client/views/find/found-notes.ts";
+import { taskTargets } from "@skein/client/views/tasks/message-task.ts";
 import { translateMarkers } from "@skein/client/model/chat/markers.ts";
 import { noticeIn } from "@skein/client/model/chat/statements.ts";
 import { Element, plainText } from "@skein/client/model/content/content.ts";

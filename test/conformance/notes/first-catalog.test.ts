@@ -17,7 +17,7 @@ import {
   talking,
   untilAlone,
 } from "../../support/app-people.ts";
-import { chatUntilPruneOrder } from "../../support/archive-suite.ts";
+import { chatUntilPruneCommand } from "../../support/archive-suite.ts";
 import { ArchiveWorld, eagerSnapshots, onlyConfirming } from "../../support/archive-world.ts";
 import { idle, newcomer } from "../../support/chatting.ts";
 import { recoverableAtRelay, recoverableOnDevice } from "../../support/recoverable.ts";
@@ -179,7 +179,7 @@ it("a device that returns after the logs were pruned loses none of its changes t
   await expectErased(world, [ben], /Dismissal/u);
   world.snapshots = eagerSnapshots;
   const ana = await upgrade(oldAna);
-  await chatUntilPruneOrder(world, ana, "Filler");
+  await chatUntilPruneCommand(world, ana, "Filler");
   await world.idle(45);
 
   world.snapshots = onlyConfirming;

@@ -1,9 +1,9 @@
 /** Rows of lists as tasks, and lists that change their audience. */
 import { afterEach, assert, beforeEach, expect, it } from "vitest";
-import { agendaSources, rowsByDay } from "@skein/client/features/agenda/agenda-rows.ts";
-import { passes, type TaskFilter } from "@skein/client/features/tasks/task-filter.ts";
-import { taskLine } from "@skein/client/features/tasks/message-task.ts";
-import { taskRows } from "@skein/client/features/tasks/task-rows.ts";
+import { agendaSources, rowsByDay } from "@skein/client/views/agenda/agenda-rows.ts";
+import { passes, type TaskFilter } from "@skein/client/views/tasks/task-filter.ts";
+import { taskLine } from "@skein/client/views/tasks/message-task.ts";
+import { taskRows } from "@skein/client/views/tasks/task-rows.ts";
 import type { NewColumn } from "@skein/client/model/lists/list.ts";
 import { taskText } from "@skein/client/model/tasks/task.ts";
 import { announcingEdits } from "@skein/client/runtime/api/announce-rows.ts";

@@ -4,7 +4,7 @@
  * @module-tag slow
  */
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { progressRows } from "@skein/client/features/devices/revocation-text.ts";
+import { progressRows } from "@skein/client/views/devices/revocation-text.ts";
 import { Element, keyOf, plainText } from "@skein/client/model/content/content.ts";
 import { linkTarget } from "@skein/client/runtime/audiences/api.ts";
 import { exportWithPrivate } from "@skein/client/runtime/api/export-private.ts";

@@ -6,7 +6,7 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import * as Y from "yjs";
 import type { DeletionStep } from "@skein/shared/catalog/note-deletion.ts";
-import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
+import { nameOfObject } from "@skein/shared/crypto/encrypted-object.ts";
 import { queueRelayErasure } from "@skein/shared/read-models/erased-documents.ts";
 import { DeviceFileStore } from "@skein/shared/device/file-store.ts";
 import { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import * as Y from "yjs";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Space } from "@skein/client/engine/space.ts";
-import { describeActivity } from "@skein/client/features/notes/tree/activity-text.ts";
+import { describeActivity } from "@skein/client/views/notes/tree/activity-text.ts";
 import { another, eventually, together } from "../../support/app-people.ts";
 import { AppWorld } from "../../support/app-world.ts";
 

@@ -12,7 +12,7 @@ import {
   tagNotes,
   trashNotes,
   unlockNotes,
-} from "@skein/client/features/notes/selection/bulk-edits.ts";
+} from "@skein/client/views/notes/selection/bulk-edits.ts";
 import { Element } from "@skein/client/model/content/content.ts";
 import { guestNoteId } from "@skein/client/model/note/derived-ids.ts";
 import { NoteLocked } from "@skein/client/runtime/api/note-locked.ts";

@@ -1,6 +1,6 @@
 /** Labels and warnings that name a note's readers include its guests. */
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { taskTargets } from "@skein/client/features/tasks/message-task.ts";
+import { taskTargets } from "@skein/client/views/tasks/message-task.ts";
 import { guestNoteId } from "@skein/client/model/note/derived-ids.ts";
 import { eventually, type Person, spaceOf, talking, together } from "../../support/app-people.ts";
 import { AppWorld } from "../../support/app-world.ts";

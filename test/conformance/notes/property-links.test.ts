@@ -1,6 +1,6 @@
 /** Links in properties, across renames, audiences and exports. */
 import { expect, it, onTestFinished } from "vitest";
-import { noteNamed } from "@skein/client/features/notes/source/named-links.ts";
+import { noteNamed } from "@skein/client/views/notes/source/named-links.ts";
 import { withCurrentLinks } from "@skein/client/model/export/property-links.ts";
 import { chosenVault } from "@skein/client/model/import/vault-file.ts";
 import { exportSpace } from "@skein/client/runtime/export/export-space.ts";

@@ -5,7 +5,7 @@
 import type { RunningRelay } from "@skein/server/serve.ts";
 import { systemEnv } from "@skein/server/base/system-env.ts";
 import { newDocument } from "@skein/shared/crdt/engine/yjs-document.ts";
-import { Carrier, type CarriedNote } from "@skein/client/runtime/bridge/carrier.ts";
+import { Bridge, type BridgedNote } from "@skein/client/runtime/bridge/bridge.ts";
 import { emptyRoom } from "@skein/client/runtime/bridge/empty-room.ts";
 import type { RoomAddress } from "@skein/client/runtime/notes/api.ts";
 import { Cell } from "@skein/client/platform/observable.ts";
@@ -19,7 +19,7 @@ import { until, YjsEditor } from "../../support/yjs-editor.ts";
 
 let relay: RunningRelay;
 let room: string;
-const carriers = new Set<Carrier>();
+const bridges = new Set<Bridge>();
 const bugs: unknown[] = [];
 
 beforeAll(async () => {
@@ -29,9 +29,9 @@ beforeAll(async () => {
   });
 });
 afterEach(() => {
-  for (const carrier of carriers) carrier.close();
+  for (const bridge of bridges) bridge.close();
   YjsEditor.closeAll();
-  if (bugs.length > 0) throw new AggregateError(bugs, "the carrier reported bugs");
+  if (bugs.length > 0) throw new AggregateError(bugs, "the bridge reported bugs");
 });
 afterAll(() => relay.close());
 
@@ -43,7 +43,7 @@ const address = (token = "open sesame"): RoomAddress => ({
 const newSocket = (to: string) => new WebSocket(to);
 
 /** A member's copy of the note, and its save status. */
-class Note implements CarriedNote {
+class Note implements BridgedNote {
   readonly doc: Y.Doc;
   readonly fragment = "content";
   readonly readOnly = new Cell(false);
@@ -62,12 +62,12 @@ class Note implements CarriedNote {
   }
 }
 
-function carry(note: CarriedNote, to = address(), isLocked = new Cell(false)): Carrier {
+function carry(note: BridgedNote, to = address(), isLocked = new Cell(false)): Bridge {
   const onBug = (error: unknown) => bugs.push(error);
-  const carrier = new Carrier({ note, isLocked, address: to, env: systemEnv, newSocket, onBug });
-  carriers.add(carrier);
-  carrier.setOnline(true);
-  return carrier;
+  const bridge = new Bridge({ note, isLocked, address: to, env: systemEnv, newSocket, onBug });
+  bridges.add(bridge);
+  bridge.setOnline(true);
+  return bridge;
 }
 
 const stranger = (version: 1 | 3 = 3) =>
@@ -128,17 +128,17 @@ it("edits made while the publishing device is offline arrive exactly once", asyn
   room = "away";
   const note = new Note();
   for (const text of ["one", "two", "three"]) write(note.content, text);
-  const carrier = carry(note);
+  const bridge = carry(note);
   const fred = await stranger();
   await until(() => textOf(contentOf(fred)) === "one|two|three");
-  carrier.setOnline(false);
+  bridge.setOnline(false);
   // Each side deletes text that the other keeps, and both edit one line.
   contentOf(fred).delete(0, 1);
   lineOf(contentOf(fred), 0).insert(3, " from Fred");
   note.content.delete(2, 1);
   lineOf(note.content, 1).insert(0, "also ");
   write(note.content, "four");
-  carrier.setOnline(true);
+  bridge.setOnline(true);
   await until(() => textOf(contentOf(fred)) === "also two from Fred|four");
   expect(note.text).toBe("also two from Fred|four");
 });
@@ -200,9 +200,9 @@ it("publishing resumes after the note temporarily could not be saved", async () 
   let isBroken = true;
   note.untilSafe = () => (isBroken ? Promise.reject(new Error("disk full")) : Promise.resolve());
   write(note.content, "one");
-  const carrier = carry(note);
+  const bridge = carry(note);
   const fred = await stranger();
-  await until(() => carrier.state.get().kind === "carrying");
+  await until(() => bridge.state.get().kind === "carrying");
   isBroken = false;
   write(note.content, "two");
   await until(() => textOf(contentOf(fred)) === "one|two");
@@ -213,11 +213,11 @@ it("does not publish a note's text again after its published copy was emptied", 
   room = "emptied";
   const note = new Note();
   write(note.content, "private after all");
-  const carrier = carry(note);
+  const bridge = carry(note);
   const fred = await stranger();
   await until(() => textOf(contentOf(fred)) === note.text);
   expect(await emptyRoom(address(), newSocket)).toBe(true);
-  await until(() => carrier.state.get().kind === "emptied");
+  await until(() => bridge.state.get().kind === "emptied");
   await until(() => contentOf(fred).length === 0);
   expect(note.text).toBe("private after all");
   const again = carry(note);
@@ -262,9 +262,9 @@ it.each([
 
 it("reports when the relay denies access to the Yjs room", async () => {
   room = "refused";
-  const carrier = carry(new Note(), address("open says me"));
-  await until(() => carrier.state.get().kind === "refused");
-  expect(carrier.state.get()).toEqual({ kind: "refused", reason: "token" });
+  const bridge = carry(new Note(), address("open says me"));
+  await until(() => bridge.state.get().kind === "refused");
+  expect(bridge.state.get()).toEqual({ kind: "refused", reason: "token" });
 });
 
 describe("note publishing in the app", () => {
@@ -291,7 +291,7 @@ describe("note publishing in the app", () => {
     const { ana, tag, there, id } = await published();
     const second = await ana.browser.tab();
     const beside = spaceOf(second, tag);
-    const isCarried = () => beside.publishing.carriers.get().get(id)?.kind === "carrying";
+    const isCarried = () => beside.publishing.bridges.get().get(id)?.kind === "carrying";
     await until(isCarried);
     const bens = await there.notes.open(id);
     write(bens.doc.getXmlFragment(bens.fragment), "from Ben");
@@ -415,32 +415,32 @@ describe("note publishing in the app", () => {
     await new Promise((resolve) => setTimeout(resolve, 1_500));
     expect(bens.level.get().level).toBe("delivered");
     await there.publishing.takeOver(id);
-    await until(() => there.publishing.carriers.get().get(id)?.kind === "carrying");
-    await until(() => here.publishing.carriers.get().size === 0);
+    await until(() => there.publishing.bridges.get().get(id)?.kind === "carrying");
+    await until(() => here.publishing.bridges.get().size === 0);
     write(contentOf(fred), "from Fred");
     await until(() => textOf(fragment) === "from Ben|from Fred");
     await here.publishing.stop(id);
-    await until(() => there.publishing.carriers.get().size === 0);
+    await until(() => there.publishing.bridges.get().size === 0);
   });
 
   it("does not resume publishing a note if another device took over while this one was offline", async () => {
     const { ana, here, there, id } = await published();
-    await until(() => here.publishing.carriers.get().get(id)?.kind === "carrying");
+    await until(() => here.publishing.bridges.get().get(id)?.kind === "carrying");
     await until(() => there.catalog.notes.get()[0]?.published !== undefined);
     ana.browser.online.set(false);
     await there.publishing.takeOver(id);
-    await until(() => there.publishing.carriers.get().get(id)?.kind === "carrying");
+    await until(() => there.publishing.bridges.get().get(id)?.kind === "carrying");
     const bens = await there.notes.open(id);
     for (let line = 0; line < 100; line++) {
       write(bens.doc.getXmlFragment(bens.fragment), `line ${line}`);
     }
     const fred = await stranger();
     await until(() => contentOf(fred).length === 100);
-    const carrierOf = () => fred.doc.getMap("skein:bridge").get("carrier");
-    const bensMark = carrierOf();
+    const bridgeOf = () => fred.doc.getMap("skein:bridge").get("carrier");
+    const bensMark = bridgeOf();
     ana.browser.online.set(true);
-    await until(() => here.publishing.carriers.get().size === 0);
+    await until(() => here.publishing.bridges.get().size === 0);
     await new Promise((resolve) => setTimeout(resolve, 500));
-    expect(carrierOf()).toBe(bensMark);
+    expect(bridgeOf()).toBe(bensMark);
   });
 });

@@ -2,7 +2,7 @@
 import { text as readText } from "node:stream/consumers";
 import { afterEach, assert, beforeEach, expect, it } from "vitest";
 import type { Space } from "@skein/client/engine/space.ts";
-import { copiedMarkdown } from "@skein/client/features/export/save-note.ts";
+import { copiedMarkdown } from "@skein/client/views/export/save-note.ts";
 import { plainText } from "@skein/client/model/content/content.ts";
 import { contentWithCells, listContent } from "@skein/client/model/lists/list-content.ts";
 import { guestNoteId } from "@skein/client/model/note/derived-ids.ts";

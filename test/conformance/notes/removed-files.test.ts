@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import * as Y from "yjs";
 import { type AttachedFile, encodeFile } from "@skein/shared/chat/file.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
-import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
+import { nameOfObject } from "@skein/shared/crypto/encrypted-object.ts";
 import { DeviceFileStore } from "@skein/shared/device/file-store.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";

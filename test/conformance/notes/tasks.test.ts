@@ -9,18 +9,18 @@ import {
   hasOutsideReaders,
   taskLine,
   taskTargets,
-} from "@skein/client/features/tasks/message-task.ts";
+} from "@skein/client/views/tasks/message-task.ts";
 import {
   taskRemindersKey,
   taskRemindersOff,
 } from "@skein/client/model/reminders/reminder-settings.ts";
-import { byDate, headingOf, isMine, taskRows } from "@skein/client/features/tasks/task-rows.ts";
+import { byDate, headingOf, isMine, taskRows } from "@skein/client/views/tasks/task-rows.ts";
 import { LiveContent } from "@skein/client/model/content/live-content.ts";
 import { readMarkdown } from "@skein/client/model/export/read-markdown.ts";
 import { contentOf, type SavedNode } from "@skein/client/model/export/space-file.ts";
 import { chosenVault } from "@skein/client/model/import/vault-file.ts";
 import { taskText } from "@skein/client/model/tasks/task.ts";
-import { writeWelcome } from "@skein/client/features/spaces/welcome-note.ts";
+import { writeWelcome } from "@skein/client/views/spaces/welcome-note.ts";
 import { rosterOf } from "@skein/client/runtime/api/roster.ts";
 import type { Space } from "@skein/client/engine/space.ts";
 import { exportSpace } from "@skein/client/runtime/export/export-space.ts";

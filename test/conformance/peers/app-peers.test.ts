@@ -5,13 +5,13 @@
 import { webcrypto } from "node:crypto";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
-import type { EntrySealer } from "@skein/shared/crypto/seal.ts";
+import type { EntryEncryptor } from "@skein/shared/crypto/entry-cipher.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
 import { encodeFrame } from "@skein/shared/protocol/codec.ts";
 import { FrameCutter } from "@skein/shared/protocol/stream.ts";
-import { sealWhisper } from "@skein/shared/sync/sealed-whisper.ts";
+import { encryptEphemeral } from "@skein/shared/sync/encrypted-ephemeral.ts";
 import type { Space } from "@skein/client/engine/space.ts";
-import { encodeWhisperContent } from "@skein/shared/gossip/whisper-content.ts";
+import { encodeEphemeralContent } from "@skein/shared/gossip/ephemeral-content.ts";
 import { inviteFrom, type Person, spaceOf, together } from "../../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../../support/app-world.ts";
 import { codeOf } from "../../support/by-hand.ts";
@@ -222,11 +222,11 @@ describe("in a large space", () => {
     await vi.waitFor(() => expect(receipt.get().level).toBe("delivered"), eventually);
 
     // From here on, Ben's ephemeral messages are lost without his knowledge.
-    relay.losesWhispers = true;
+    relay.losesEphemerals = true;
     for (const { key } of bens.messages.get()) bens.markRead(key);
     await new Promise((done) => setTimeout(done, 2_000));
     expect(receipt.get().level).toBe("delivered");
-    relay.losesWhispers = false;
+    relay.losesEphemerals = false;
     ana.browser.online.set(false);
     ana.browser.online.set(true);
     await vi.waitFor(() => expect(receipt.get().level).toBe("read"), eventually);
@@ -245,12 +245,12 @@ describe("in a large space", () => {
     const isDelivered = async (receipt: Awaited<ReturnType<typeof post>>) =>
       vi.waitFor(() => expect(receipt.get().level).toBe("delivered"), eventually);
     await isDelivered(await post("Hello"));
-    relay.losesWhispers = true;
+    relay.losesEphemerals = true;
     const lost = await post("Are you there?");
     await vi.waitFor(() => expect(bens.messages.get()).toHaveLength(2), eventually);
     // He has sent the receipt by then.
     await new Promise((done) => setTimeout(done, 1_500));
-    relay.losesWhispers = false;
+    relay.losesEphemerals = false;
     await isDelivered(lost);
   });
 
@@ -448,12 +448,12 @@ describe("direct connections", () => {
     for (const kind of ["offer", "call"] as const) {
       const attempt = crypto.getRandomValues(new Uint8Array(8));
       const signal = kind === "call" ? { kind, attempt } : { kind, attempt, round: 0, description };
-      const sealed = await core.sealWhisper(
-        encodeWhisperContent({ kind: "signal", signal }),
+      const encrypted = await core.encryptEphemeral(
+        encodeEphemeralContent({ kind: "signal", signal }),
         undefined,
       );
       // Ana's leader tab forwards a message that another of her tabs encrypted.
-      const wish = { kind: "whisper", space: ana.space.tag, sealed } as const;
+      const wish = { kind: "whisper", space: ana.space.tag, sealed: encrypted } as const;
       core.device.tabs.post({ kind: "wish", wish });
     }
     // Ephemeral messages are ordered, so a device that received the next one has received these.
@@ -473,15 +473,20 @@ describe("direct connections", () => {
     const { core } = ben.space;
     const { suite } = core.device;
     const { secret, publicKey } = await suite.newSigningPair();
-    const outsider = { ...core.sealer, secret, publicKey, replica: replicaIdOf(suite, publicKey) };
+    const outsider = {
+      ...core.encryptor,
+      secret,
+      publicKey,
+      replica: replicaIdOf(suite, publicKey),
+    };
     const to = ana.space.core.replica;
     /** As if Ben's device had passed it on. */
-    const pass = (publicKey: Uint8Array, whisper: Uint8Array): void => {
+    const pass = (publicKey: Uint8Array, ephemeral: Uint8Array): void => {
       const cutter = new FrameCutter();
-      cutter.push(encodeFrame({ type: "whisper", space: 0, publicKey, whisper }));
+      cutter.push(encodeFrame({ type: "ephemeral", space: 0, publicKey, ephemeral }));
       hub.inject(cutter.take() ?? new Uint8Array());
     };
-    const call = async (sealer: EntrySealer): Promise<void> => {
+    const call = async (encryptor: EntryEncryptor): Promise<void> => {
       // Right after a connection was made, another one with the same device is refused anyway.
       await new Promise((done) => setTimeout(done, 600));
       const nonce = crypto.getRandomValues(new Uint8Array(16));
@@ -491,10 +496,10 @@ describe("direct connections", () => {
       };
       const signal = { attempt: new Uint8Array(8), round: 0, description };
       for (const kind of ["offer", "call"] as const) {
-        const plain = encodeWhisperContent({ kind: "signal", signal: { kind, ...signal } });
+        const plain = encodeEphemeralContent({ kind: "signal", signal: { kind, ...signal } });
         const counter = kind === "offer" ? 1 : 2;
-        const whisper = await sealWhisper(sealer, { to, nonce, counter, plain });
-        pass(sealer.publicKey, whisper);
+        const ephemeral = await encryptEphemeral(encryptor, { to, nonce, counter, plain });
+        pass(encryptor.publicKey, ephemeral);
       }
       await new Promise((done) => setTimeout(done, 300));
     };
@@ -504,20 +509,21 @@ describe("direct connections", () => {
     const made = hub.made;
     await call(outsider);
     expect(hub.made).toBe(made);
-    await call(core.sealer);
+    await call(core.encryptor);
     await expect.poll(() => hub.made, eventually).toBeGreaterThan(made);
 
-    const unheardOf = await core.sealWhisper(new Uint8Array(), to);
+    const unheardOf = await core.encryptEphemeral(new Uint8Array(), to);
     const forged = unheardOf.slice();
     forged[forged.length - 1] = (forged.at(-1) ?? 0) ^ 1;
-    for (const whisper of [forged, unheardOf, unheardOf]) pass(core.sealer.publicKey, whisper);
+    for (const ephemeral of [forged, unheardOf, unheardOf])
+      pass(core.encryptor.publicKey, ephemeral);
     const told = async (words: RegExp) =>
       vi.waitFor(
         async () => expect(await ana.tab.app.devices.diagnostics()).toMatch(words),
         eventually,
       );
     for (const reason of ["1 forged", "1 malformed", "\\d+ heard before"]) {
-      await told(new RegExp(`whispers ignored: .*\\b${reason}`));
+      await told(new RegExp(`ephemeral messages ignored: .*\\b${reason}`));
     }
     // A new member's signals arrive before their membership entry.
     expect(await ofNoMember()).toBe(before + 2);
@@ -533,18 +539,18 @@ describe("direct connections", () => {
     const { core } = spaceOf(await ana.browser.tab(), ana.space.tag);
     const replica = ben.space.core.replica;
     const forged = new Uint8Array(64).fill(1);
-    const rumours = Array.from({ length: 100 }, (_, index) => ({
+    const presenceUpdates = Array.from({ length: 100 }, (_, index) => ({
       ...{ replica: index % 2 === 0 ? replica : core.replica, signature: forged },
       ...{ incarnation: 2 ** 47, version: index, status: "left" as const },
       ...{ where: undefined, typing: false },
     }));
-    const plain = encodeWhisperContent({ kind: "presence", rumours });
-    const sealed = await core.sealWhisper(plain, undefined);
+    const plain = encodeEphemeralContent({ kind: "presence", presenceUpdates });
+    const encrypted = await core.encryptEphemeral(plain, undefined);
     const verify = vi.spyOn(webcrypto.subtle, "verify");
     const checks = () =>
       verify.mock.calls.filter(([, , signature]) => equalBytes(signature as Uint8Array, forged));
     // Ana's leader tab forwards a message that another of her tabs encrypted.
-    const wish = { kind: "whisper", space: ana.space.tag, sealed } as const;
+    const wish = { kind: "whisper", space: ana.space.tag, sealed: encrypted } as const;
     core.device.tabs.post({ kind: "wish", wish });
     await vi.waitFor(() => expect(checks().length).toBeGreaterThanOrEqual(2), eventually);
     // Long enough to verify all of them.

@@ -3,7 +3,7 @@ import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { documentId } from "@skein/shared/id/id.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
-import { decodeFrame, frameOfRun } from "@skein/shared/protocol/codec.ts";
+import { decodeFrame, frameOfBatch } from "@skein/shared/protocol/codec.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import { layouts } from "@skein/shared/protocol/frames.ts";
 import type { Frame } from "@skein/shared/protocol/messages.ts";
@@ -152,13 +152,13 @@ describe("a read-only peer", () => {
       { access: { mode: "read", accessKey: secret } },
     );
     await world.settle(2);
-    const { run } = await b.tab.writer.append(general, say("forged"));
+    const { batch } = await b.tab.writer.append(general, say("forged"));
     const { connection } = answerer.link;
     connection.send({
       ...{ type: "alias", log: 77, space: 0, replica: b.tab.replicaId },
       ...{ epoch: b.tab.keyring.current, publicKey: b.access.replicaPublicKey },
     });
-    connection.sendEncoded(frameOfRun(77, b.tab.keyring.current, run));
+    connection.sendEncoded(frameOfBatch(77, b.tab.keyring.current, batch));
     await world.settle(2);
     expect(offerer.endings[0]?.code).toBe(codes.forbidden);
     expect(a.tab.applied).toEqual([]);

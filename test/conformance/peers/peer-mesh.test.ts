@@ -25,7 +25,7 @@ it("a device reserves peer connections for spaces that its user joined, even if 
     const tag = number.toString(16).padStart(32, "0") as SpaceTag;
     transport.add({
       access: { ...own.access, tag, isUnasked },
-      ...{ present: () => others, hasRelay: () => true, whisper: () => {}, onOpen: () => {} },
+      ...{ present: () => others, hasRelay: () => true, ephemeral: () => {}, onOpen: () => {} },
     });
   };
   for (let number = 0; number < 20; number++) enter(number, true);

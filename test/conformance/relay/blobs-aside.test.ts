@@ -49,11 +49,11 @@ test("checks, uploads and downloads chunks over HTTP with one access token", asy
     expect(await ask({ type: "get", blob: id })).toEqual({ type: "blob", bytes });
   }
   expect(await ask({ type: "keep", blobs: ids })).toEqual({ type: "lacking", blobs: [] });
-  const passes = () => new Set(fetched.mock.calls.map(([, init]) => shownIn(init)));
-  expect(passes().size).toBe(1);
+  const accessTokens = () => new Set(fetched.mock.calls.map(([, init]) => shownIn(init)));
+  expect(accessTokens().size).toBe(1);
   clock.advance(28 * minute);
   expect(await ask({ type: "keep", blobs: ids })).toEqual({ type: "lacking", blobs: [] });
-  expect(passes().size).toBe(2);
+  expect(accessTokens().size).toBe(2);
 });
 
 test.each([-3, 400])(

@@ -227,8 +227,8 @@ describe("blob authorisation", () => {
       [{ untilMs, key: stranger.write.secret }, /access token is not valid/],
       [{ untilMs, key: space.read.secret }, /access token is not valid/],
     ] as const;
-    for (const [pass, why] of wrong) {
-      await client.show(pass);
+    for (const [accessToken, why] of wrong) {
+      await client.show(accessToken);
       const response = await client.request(id);
       expect(isTime(response)).toBe(true);
       expect(await words(response)).toEqual([401, expect.stringMatching(why)]);
@@ -270,7 +270,7 @@ test("accepts a token at every relay behind one address, and at no other address
   const store = new MemoryRelayStore();
   const relays = [];
   for (let count = 0; count < 2; count++) {
-    const config = { origins: ["http://fleet.test", "http://127.0.0.1"] };
+    const config = { origins: ["http://cluster.test", "http://127.0.0.1"] };
     const relay = await startRelay({ store, config });
     cleanups.push(() => relay.close());
     relays.push(relay.port);
@@ -278,11 +278,11 @@ test("accepts a token at every relay behind one address, and at no other address
   const space = await TestSpace.found();
   const { certificate } = space.founded;
   await store.putCertificate(space.tag, { n: 0, bytes: certificate, hash: new Uint8Array(32) });
-  const client = await BlobClient.open(0, space, { origin: "http://fleet.test" });
+  const client = await BlobClient.open(0, space, { origin: "http://cluster.test" });
   const { id, bytes: body } = testBlob(100);
-  const ask = (port: number | undefined, method: string, host = "fleet.test"): Promise<number> =>
+  const ask = (port: number | undefined, method: string, host = "cluster.test"): Promise<number> =>
     new Promise((resolve, reject) => {
-      const headers = { host, authorization: client.pass };
+      const headers = { host, authorization: client.accessToken };
       const path = `/blobs/${space.tag}/${id}`;
       request({ host: "127.0.0.1", port, method, path, headers }, (response) => {
         response.resume();
@@ -318,7 +318,7 @@ describe("a blob upload", () => {
     const { id, bytes } = testBlob(1_000);
     const begin = (more: string): string =>
       `PUT /blobs/${space.tag}/${id} HTTP/1.1\r\nHost: 127.0.0.1:${port}\r\n` +
-      `Authorization: ${client.pass}\r\n${more}\r\n\r\n`;
+      `Authorization: ${client.accessToken}\r\n${more}\r\n\r\n`;
     const talk = (head: string, sent: Uint8Array, then: "cut" | "wait"): Promise<string> =>
       new Promise((resolve, reject) => {
         let heard = "";
@@ -437,7 +437,7 @@ test("a new IP address is still served while six others flood the relay with slo
   store.blob = () => new Promise((resolve) => held.push(() => resolve(undefined)));
   const statuses: number[] = [];
   const ask = (localAddress: string) => {
-    const headers = { host: `127.0.0.1:${port}`, authorization: client.pass };
+    const headers = { host: `127.0.0.1:${port}`, authorization: client.accessToken };
     const path = `/blobs/${space.tag}/${id}`;
     request({ host: "127.0.0.1", port, localAddress, path, headers }, (response) => {
       response.resume();

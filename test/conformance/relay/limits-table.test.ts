@@ -9,7 +9,7 @@ import { expect, test } from "vitest";
 import type { RelayLimits } from "@skein/server/limits/limits.ts";
 
 type OwnPace =
-  | `${"bus" | "check" | "drain" | "fleet" | "look" | "sweep"}${string}`
+  | `${"bus" | "check" | "drain" | "cluster" | "look" | "sweep"}${string}`
   | `yjs${"Cache" | "CompactBytes" | "CompactIdle" | "Count" | "Gather" | "Openings"}${string}`
   | `yjs${"Prove" | "Published" | "Rising" | "SaveRetry" | "Tick"}${string}`
   | "commitEveryMs"
@@ -57,14 +57,14 @@ const hitIn: Record<Exclude<keyof RelayLimits, OwnPace>, readonly [file: string,
     sockets,
     "is closed with 4429 and a retry delay above its write rate limit",
   ],
-  whispersPerSecond: [sockets, "are dropped above the rate limit without disconnecting anyone"],
-  whispersBurst: [sockets, "are dropped above the rate limit without disconnecting anyone"],
+  ephemeralsPerSecond: [sockets, "are dropped above the rate limit without disconnecting anyone"],
+  ephemeralsBurst: [sockets, "are dropped above the rate limit without disconnecting anyone"],
   spaceRegisterBytesMax: [
     sockets,
     "stores devices' signed values (registers) only as far as they fit in their quota",
   ],
 
-  outWhisperBytes: [sockets, "loses ephemeral messages first"],
+  outEphemeralBytes: [sockets, "loses ephemeral messages first"],
   outStallBytes: [sockets, "is closed with 4430 after the stall timeout"],
   outStallMs: [sockets, "is closed with 4430 after the stall timeout"],
   outBytesMax: [

@@ -8,14 +8,14 @@ import type { Env } from "@skein/shared/env.ts";
 import type { SigningPair } from "@skein/shared/crypto/suite.ts";
 import { epochId } from "@skein/shared/id/id.ts";
 import { chainHashes, labels, zeroHash } from "@skein/shared/log/chain.ts";
-import { type Entry, headMessage, lastSeq, type Run } from "@skein/shared/log/entry.ts";
+import { type Entry, headMessage, lastSeq, type Batch } from "@skein/shared/log/entry.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
 import {
   accessLabels,
   accessProofMessage,
   replicaProofMessage,
 } from "@skein/shared/protocol/access.ts";
-import { decodeFrame, encodeFrame, frameOfRun } from "@skein/shared/protocol/codec.ts";
+import { decodeFrame, encodeFrame, frameOfBatch } from "@skein/shared/protocol/codec.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import type { Frame, Hello } from "@skein/shared/protocol/messages.ts";
 import { protocolVersion } from "@skein/shared/protocol/version.ts";
@@ -50,7 +50,7 @@ function newRelay(
     store,
     bus: new MemoryBusHub().connect(),
     explain: (error) => ({ code: codes.unavailable, retryAfterMs: 0, detail: String(error) }),
-    mayWhisper: () => true,
+    maySendEphemeral: () => true,
     onEnded: () => {},
     onBug: (error) => {
       throw error;
@@ -145,20 +145,20 @@ class Stranger {
   }
 }
 
-async function newRun(space: NewSpace, pair: SigningPair, count = 1, bytes = 40): Promise<Run> {
+async function newBatch(space: NewSpace, pair: SigningPair, count = 1, bytes = 40): Promise<Batch> {
   const replica = replicaIdOf(suite, pair.publicKey);
   const entries = Array.from({ length: count }, (_, index): Entry => {
     const nonce = env.random.bytes(16);
     return {
       epoch,
       writer: index === 0 ? { kind: "opens", nonce } : { kind: "continues", distance: index },
-      body: { kind: "sealed", sealed: env.random.bytes(bytes) },
+      body: { kind: "encrypted", encrypted: env.random.bytes(bytes) },
     };
   });
-  const run: Run = { replica, first: 1, entries, signature: new Uint8Array(64) };
-  const last = chainHashes(suite, space.tag, run, zeroHash).at(-1) ?? zeroHash;
-  const message = headMessage(space.tag, replica, lastSeq(run), last);
-  return { ...run, signature: await suite.sign(pair.secret, labels.head, message) };
+  const batch: Batch = { replica, first: 1, entries, signature: new Uint8Array(64) };
+  const last = chainHashes(suite, space.tag, batch, zeroHash).at(-1) ?? zeroHash;
+  const message = headMessage(space.tag, replica, lastSeq(batch), last);
+  return { ...batch, signature: await suite.sign(pair.secret, labels.head, message) };
 }
 
 describe("a relay", () => {
@@ -184,10 +184,10 @@ describe("a relay", () => {
     const stranger = new Stranger(relay);
     stranger.say(await stranger.hello(space, 1, [pair]));
     await settle();
-    const run = await newRun(space, pair);
+    const batch = await newBatch(space, pair);
     const { publicKey } = pair;
-    stranger.say({ type: "alias", log: 1, space: 1, replica: run.replica, epoch, publicKey });
-    stranger.sayBytes(frameOfRun(1, epoch, { ...run, signature: new Uint8Array(64) }));
+    stranger.say({ type: "alias", log: 1, space: 1, replica: batch.replica, epoch, publicKey });
+    stranger.sayBytes(frameOfBatch(1, epoch, { ...batch, signature: new Uint8Array(64) }));
     await settle();
     expect(stranger.hear("bye")[0]?.code).toBe(codes.entryRefused);
     expect(relay.roomCount).toBe(0);
@@ -200,10 +200,10 @@ describe("a relay", () => {
     const stranger = new Stranger(relay);
     stranger.say(await stranger.hello(space, 1, [pair]));
     await settle();
-    const run = await newRun(space, pair);
+    const batch = await newBatch(space, pair);
     const { publicKey } = pair;
-    stranger.say({ type: "alias", log: 1, space: 1, replica: run.replica, epoch, publicKey });
-    stranger.sayBytes(frameOfRun(1, epoch, run));
+    stranger.say({ type: "alias", log: 1, space: 1, replica: batch.replica, epoch, publicKey });
+    stranger.sayBytes(frameOfBatch(1, epoch, batch));
     stranger.cut();
     await settle();
     expect(relay.roomCount).toBe(0);
@@ -271,14 +271,14 @@ describe("a relay", () => {
       const entry: Entry = {
         epoch: own,
         writer: { kind: "opens", nonce: env.random.bytes(16) },
-        body: { kind: "sealed", sealed: env.random.bytes(40) },
+        body: { kind: "encrypted", encrypted: env.random.bytes(40) },
       };
-      const run: Run = { replica, first, entries: [entry], signature: new Uint8Array(64) };
-      previous = chainHashes(suite, space.tag, run, previous)[0] ?? zeroHash;
+      const batch: Batch = { replica, first, entries: [entry], signature: new Uint8Array(64) };
+      previous = chainHashes(suite, space.tag, batch, previous)[0] ?? zeroHash;
       const message = headMessage(space.tag, replica, first, previous);
       const signature = await suite.sign(pair.secret, labels.head, message);
       author.say({ type: "alias", log: first, space: 1, replica, epoch: own, publicKey });
-      author.sayBytes(frameOfRun(first, own, { ...run, signature }));
+      author.sayBytes(frameOfBatch(first, own, { ...batch, signature }));
     }
     await settle();
     const aliases = new Map(reader.hear("alias").map((alias) => [alias.log, alias.epoch]));
@@ -304,10 +304,10 @@ describe("a relay", () => {
       if (digest === undefined) throw new Error("not let in");
       stranger.say({ ...digest, space: 1 });
     }
-    const run = await newRun(space, pair);
+    const batch = await newBatch(space, pair);
     const { publicKey } = pair;
-    author.say({ type: "alias", log: 1, space: 1, replica: run.replica, epoch, publicKey });
-    author.sayBytes(frameOfRun(1, epoch, run));
+    author.say({ type: "alias", log: 1, space: 1, replica: batch.replica, epoch, publicKey });
+    author.sayBytes(frameOfBatch(1, epoch, batch));
     await settle();
     expect(reader.hear("entries")).toHaveLength(1);
     check();
@@ -328,9 +328,9 @@ describe("a relay", () => {
     const stranger = new Stranger(relay);
     stranger.say(await stranger.hello(space, 1));
     await settle();
-    const run = await newRun(space, pair, 1_024, 0);
-    stranger.say({ type: "alias", log: 1, space: 1, replica: run.replica, epoch, publicKey });
-    for (let count = 0; count < 100; count++) stranger.sayBytes(frameOfRun(1, epoch, run));
+    const batch = await newBatch(space, pair, 1_024, 0);
+    stranger.say({ type: "alias", log: 1, space: 1, replica: batch.replica, epoch, publicKey });
+    for (let count = 0; count < 100; count++) stranger.sayBytes(frameOfBatch(1, epoch, batch));
     expect(stranger.hear("bye")).toMatchObject([{ code: codes.tooFast }]);
   });
 });

@@ -57,7 +57,7 @@ class LosingHub {
   }
 }
 
-async function fleet() {
+async function cluster() {
   const world = await DeviceWorld.begin();
   const [hub, store] = [new LosingHub(), new MemoryRelayStore()];
   const [left, right] = [world.relay(store, hub), world.relay(store, hub)];
@@ -76,7 +76,7 @@ const shows = async (device: TestDevice, text: string) => (await device.texts())
 
 describe("a relay whose cluster bus lost messages", () => {
   it("reads the missed entries from the store once for all clients when the loss is reported", async () => {
-    const { world, hub, store, right, at, ana, ben } = await fleet();
+    const { world, hub, store, right, at, ana, ben } = await cluster();
     const others = [ben, await at(right), await at(right)];
     hub.loses = () => true;
     await ana.post("lost");
@@ -97,7 +97,7 @@ describe("a relay whose cluster bus lost messages", () => {
   });
 
   it("detects an unreported gap from the next entry of the same log", async () => {
-    const { world, hub, ana, ben } = await fleet();
+    const { world, hub, ana, ben } = await cluster();
     hub.loses = () => true;
     await ana.post("lost");
     await world.settle();
@@ -110,7 +110,7 @@ describe("a relay whose cluster bus lost messages", () => {
   });
 
   it("gets a crashed relay's unpublished entries when another relay opens the space", async () => {
-    const { world, hub, store, ana, ben } = await fleet();
+    const { world, hub, store, ana, ben } = await cluster();
     hub.loses = () => true;
     await ana.post("its last word");
     await world.settle();
@@ -124,7 +124,7 @@ describe("a relay whose cluster bus lost messages", () => {
   });
 
   it("discovers the logs of new devices", async () => {
-    const { world, hub, left, at, ben } = await fleet();
+    const { world, hub, left, at, ben } = await cluster();
     hub.loses = () => true;
     const carl = await at(left);
     await carl.post("from carl");
@@ -137,7 +137,7 @@ describe("a relay whose cluster bus lost messages", () => {
   });
 
   it("delivers the status records of a device on another relay once the loss is reported", async () => {
-    const { world, hub, right, at, ana } = await fleet();
+    const { world, hub, right, at, ana } = await cluster();
     hub.loses = () => true;
     const carl = await at(right);
     const clocksOf = ({ replica }: TestDevice) =>
@@ -154,14 +154,14 @@ describe("a relay whose cluster bus lost messages", () => {
   });
 
   it("learns that a log was pruned", async () => {
-    const { world, hub, left, right, at, ana } = await fleet();
+    const { world, hub, left, right, at, ana } = await cluster();
     hub.loses = () => true;
     await ana.post("two", "three");
     await world.settle();
-    const order = await world.order(1, [await ana.base()]);
-    await ana.link?.request(world.space.tag, { type: "truncate", order });
+    const command = await world.command(1, [await ana.base()]);
+    await ana.link?.request(world.space.tag, { type: "command", command });
     world.nowMs += retentionMs;
-    await left.carryOutOrders(1);
+    await left.carryOutCommands(1);
     await world.settle();
     hub.tell();
     await world.settle();
@@ -172,7 +172,7 @@ describe("a relay whose cluster bus lost messages", () => {
   });
 
   it("still delivers all entries to everyone when two copies of a device write conflicting entries to one log", async () => {
-    const { world, hub, left, right, at, ana } = await fleet();
+    const { world, hub, left, right, at, ana } = await cluster();
     await world.settle(1_000);
     const copy = await world.device({ disk: await copyOf(ana.disk), pair: ana.pair });
     hub.loses = () => true;
@@ -194,7 +194,7 @@ describe("a relay whose cluster bus lost messages", () => {
   });
 
   it("recovers messages lost while it loads the space from the store", async () => {
-    const { world, hub, store, left, at, ana, ben } = await fleet();
+    const { world, hub, store, left, at, ana, ben } = await cluster();
     ben.cut();
     await world.settle();
     const third = world.relay(store, hub);
@@ -219,7 +219,7 @@ describe("a relay whose cluster bus lost messages", () => {
   });
 
   it("loads a space from the store only after subscribing to the bus", async () => {
-    const { world, hub, store, ana } = await fleet();
+    const { world, hub, store, ana } = await cluster();
     let hears = (): void => {};
     hub.ready = new Promise((resolve) => (hears = resolve));
     const carl = await world.device();
@@ -237,7 +237,7 @@ describe("a relay whose cluster bus lost messages", () => {
   });
 
   it("polls the store periodically", async () => {
-    const { world, hub, right, ana, ben } = await fleet();
+    const { world, hub, right, ana, ben } = await cluster();
     hub.loses = () => true;
     await ana.post("lost");
     await world.settle();
@@ -255,7 +255,7 @@ describe("a relay whose cluster bus lost messages", () => {
   });
 
   it("polls the store every few seconds while the bus is down", async () => {
-    const { world, hub, left, right, ana, ben } = await fleet();
+    const { world, hub, left, right, ana, ben } = await cluster();
     hub.loses = () => true;
     hub.state = "down";
     await world.settle(relayLimits.lookAloneMs);
@@ -297,7 +297,7 @@ describe("a relay whose cluster bus lost messages", () => {
   );
 
   it("retries soon after a failed poll", async () => {
-    const { world, hub, store, left, right, ana, ben } = await fleet();
+    const { world, hub, store, left, right, ana, ben } = await cluster();
     hub.loses = () => true;
     await ana.post("lost");
     await world.settle();
@@ -316,7 +316,7 @@ describe("a relay whose cluster bus lost messages", () => {
   });
 
   it("delivers every entry to every client once the bus reports its losses", async () => {
-    const { world, hub, left, right, at, ana, ben } = await fleet();
+    const { world, hub, left, right, at, ana, ben } = await cluster();
     const devices = [ana, ben, await at(left), await at(right)];
     let dice = 7;
     hub.loses = () => {

@@ -8,7 +8,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { openLog } from "@skein/server/base/log.ts";
 import type { RunningRelay } from "@skein/server/serve.ts";
 import { MemoryRelayStore } from "@skein/server/store/memory.ts";
-import { encodeFrame, frameOfRun } from "@skein/shared/protocol/codec.ts";
+import { encodeFrame, frameOfBatch } from "@skein/shared/protocol/codec.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import type { Frame, HeadRow } from "@skein/shared/protocol/messages.ts";
@@ -90,7 +90,7 @@ describe("invalid input", () => {
     const samples = [
       encodeFrame(greeting()),
       encodeFrame(await client.hello(space, [replica])),
-      frameOfRun(0, replica.epoch, await replica.write(3)),
+      frameOfBatch(0, replica.epoch, await replica.write(3)),
       encodeFrame({
         type: "register",
         space: 0,
@@ -98,10 +98,10 @@ describe("invalid input", () => {
         register: (await replica.register(1)).bytes,
       }),
       encodeFrame({
-        type: "whisper",
+        type: "ephemeral",
         space: 0,
         publicKey: replica.pair.publicKey,
-        whisper: await replica.whisper(undefined),
+        ephemeral: await replica.sendEphemeral(undefined),
       }),
       encodeFrame({ type: "ping", token: 1 }),
     ];
@@ -161,8 +161,8 @@ describe("a malicious member", () => {
   test("who appends to another device's log is asked for the previous entry's hash, and nothing is stored", async () => {
     const { client, replica } = await enter(space);
     const before = await held();
-    const run = await replica.write(1);
-    client.push(space, victim.replica, { ...run, replica: victim.replica.id, first: 4 });
+    const batch = await replica.write(1);
+    client.push(space, victim.replica, { ...batch, replica: victim.replica.id, first: 4 });
     expect(await client.next("want")).toMatchObject({ first: 3, last: 3, form: "hashes" });
     expect(await held()).toEqual(before);
   });
@@ -212,10 +212,10 @@ describe("a read-only member", () => {
   test("can read everything and send ephemeral messages", async () => {
     const { client, replica } = await enter(space, { mode: "read" });
     expect(await client.next("entries")).toMatchObject({ first: 1 });
-    const whisper = await replica.whisper(undefined);
+    const ephemeral = await replica.sendEphemeral(undefined);
     const { publicKey } = replica.pair;
-    client.send({ type: "whisper", space: client.numberOf(space), publicKey, whisper });
-    expect((await victim.client.next("whisper"))?.whisper).toEqual(whisper);
+    client.send({ type: "ephemeral", space: client.numberOf(space), publicKey, ephemeral });
+    expect((await victim.client.next("ephemeral"))?.ephemeral).toEqual(ephemeral);
   });
 });
 

@@ -286,10 +286,13 @@ describe("a connection", () => {
       limits: { bytesPerSecond: 200_000, bytesBurst: 50_000 },
     });
     const { client, space, replica } = await inside(connect);
-    const runs = [await replica.write(1, { bodyBytes: 60_000 }), await replica.write(1)] as const;
-    client.push(space, replica, runs[0]);
+    const batches = [
+      await replica.write(1, { bodyBytes: 60_000 }),
+      await replica.write(1),
+    ] as const;
+    client.push(space, replica, batches[0]);
     await expect.poll(() => running.sockets.pausedCount, { interval: 1 }).toBe(1);
-    expect(await client.store(space, replica, runs[1])).toBe(2);
+    expect(await client.store(space, replica, batches[1])).toBe(2);
     // That frame was read just as the pause ended, and may add a millisecond's pause itself.
     await expect.poll(() => running.sockets.pausedCount, { interval: 1 }).toBe(0);
   });
@@ -378,7 +381,7 @@ describe("a space", () => {
     const another = await connect();
     await another.greet();
     await another.enter(space, [replica]);
-    expect(await another.store(space, replica, await replica.run(1, 3))).toBe(3);
+    expect(await another.store(space, replica, await replica.batch(1, 3))).toBe(3);
   });
 
   test("is closed with 4429 and a retry delay above its write rate limit", async () => {
@@ -413,18 +416,18 @@ describe("a space", () => {
 
 describe("ephemeral messages", () => {
   test("are dropped above the rate limit without disconnecting anyone", async () => {
-    const { connect } = await relay({ limits: { whispersPerSecond: 1, whispersBurst: 8 } });
+    const { connect } = await relay({ limits: { ephemeralsPerSecond: 1, ephemeralsBurst: 8 } });
     const writer = await inside(connect);
     const listener = await inside(connect, writer.space);
     const sent = [];
-    for (let count = 0; count < 20; count++) sent.push(await writeWhisper(writer));
+    for (let count = 0; count < 20; count++) sent.push(await writeEphemeral(writer));
     // A register follows them on the same path.
     await writeRegister(writer, 1, 10);
     const heard = [];
     for (;;) {
-      const frame = await listener.client.nextOf("whisper", "register");
-      if (frame?.type !== "whisper") break;
-      heard.push(toHex(frame.whisper));
+      const frame = await listener.client.nextOf("ephemeral", "register");
+      if (frame?.type !== "ephemeral") break;
+      heard.push(toHex(frame.ephemeral));
     }
     expect(heard).toEqual(sent.slice(0, 4));
   });
@@ -444,18 +447,18 @@ describe("a client that stops reading", () => {
   });
 
   test("loses ephemeral messages first", async () => {
-    const { connect, running } = await relay({ limits: { outWhisperBytes: 100_000 } });
+    const { connect, running } = await relay({ limits: { outEphemeralBytes: 100_000 } });
     const writer = await inside(connect);
     const slow = await inside(connect, writer.space);
     slow.client.socket.pause();
     await fill(writer, slow, () => running.sockets.waitingBytes > 100_000);
-    await writeWhisper(writer);
+    await writeEphemeral(writer);
     await isServed(writer);
     slow.client.socket.resume();
     await expect.poll(() => running.sockets.waitingBytes, { timeout: 15_000 }).toBe(0);
-    const heard = await writeWhisper(writer);
-    const frame = await slow.client.next("whisper");
-    expect(toHex(frame?.whisper ?? new Uint8Array())).toBe(heard);
+    const heard = await writeEphemeral(writer);
+    const frame = await slow.client.next("ephemeral");
+    expect(toHex(frame?.ephemeral ?? new Uint8Array())).toBe(heard);
   });
 
   test("is closed with 4430 after the stall timeout", async () => {
@@ -508,11 +511,11 @@ async function writeRegister(
 }
 
 /** Returns the ephemeral message in hexadecimal. */
-async function writeWhisper({ client, space, replica }: Inside): Promise<string> {
-  const whisper = await replica.whisper(undefined);
+async function writeEphemeral({ client, space, replica }: Inside): Promise<string> {
+  const ephemeral = await replica.sendEphemeral(undefined);
   const { publicKey } = replica.pair;
-  client.send({ type: "whisper", space: client.numberOf(space), publicKey, whisper });
-  return toHex(whisper);
+  client.send({ type: "ephemeral", space: client.numberOf(space), publicKey, ephemeral });
+  return toHex(ephemeral);
 }
 
 /**
@@ -521,8 +524,8 @@ async function writeWhisper({ client, space, replica }: Inside): Promise<string>
  */
 async function fill(writer: Inside, slow: Inside, isEnough: () => boolean): Promise<void> {
   const { client, space, replica } = writer;
-  const run = await replica.write(hashesOfOne, { bodyBytes: 24 });
-  expect(await client.store(space, replica, run)).toBe(hashesOfOne);
+  const batch = await replica.write(hashesOfOne, { bodyBytes: 24 });
+  expect(await client.store(space, replica, batch)).toBe(hashesOfOne);
   for (let question = 0; !isEnough(); question++) {
     if (question > 2_000) throw new Error("sixty megabytes were not enough");
     slow.client.send({

@@ -60,8 +60,8 @@ test("counts frames, bytes, forwarded copies, open spaces and store responses", 
   const writer = await inside(space);
   const readers = [await inside(space), await inside(space), await inside(space)];
   const before = await metric("skein_bytes_in_total");
-  const run = await writer.replica.write(1, { bodyBytes: 10_000 });
-  expect(await writer.client.store(space, writer.replica, run)).toBe(1);
+  const batch = await writer.replica.write(1, { bodyBytes: 10_000 });
+  expect(await writer.client.store(space, writer.replica, batch)).toBe(1);
   for (const { client } of readers) await client.next("entries");
   expect(await metric("skein_connections")).toBe(4);
   expect(await metric("skein_rooms")).toBe(1);
@@ -79,11 +79,11 @@ test("counts the copies of a broadcast", async () => {
   const space = await TestSpace.found();
   const writer = await inside(space);
   const readers = [await inside(space), await inside(space), await inside(space)];
-  const whisper = await writer.replica.whisper(undefined);
+  const ephemeral = await writer.replica.sendEphemeral(undefined);
   const { publicKey } = writer.replica.pair;
   const number = writer.client.numberOf(space);
-  writer.client.send({ type: "whisper", space: number, publicKey, whisper });
-  for (const { client } of readers) await client.next("whisper");
+  writer.client.send({ type: "ephemeral", space: number, publicKey, ephemeral });
+  for (const { client } of readers) await client.next("ephemeral");
   expect(await metric("skein_copies_out_total")).toBe(2);
 });
 
@@ -153,7 +153,7 @@ test("counts refusals and disconnections after the upgrade by code", async () =>
   expect(await metric('skein_closed_total{code="4400"}')).toBe(1);
 
   const { client } = await inside(space);
-  client.send({ type: "truncate", space: 0, request: 2, order: testRandom.bytes(300) });
+  client.send({ type: "command", space: 0, request: 2, command: testRandom.bytes(300) });
   const { code } = (await client.next("done")) ?? {};
   expect(await metric(`skein_refused_total{frame="done",code="${code}"}`)).toBe(1);
   client.sendBytes(new Uint8Array(limits.frameBytesMax + 1));
@@ -169,13 +169,18 @@ test("counts refusals and disconnections after the upgrade by code", async () =>
 
 test("counts throttled clients and dropped ephemeral messages", async () => {
   const { inside, metric } = await relay({
-    limits: { bytesPerSecond: 100_000, bytesBurst: 1_000, whispersPerSecond: 1, whispersBurst: 2 },
+    limits: {
+      bytesPerSecond: 100_000,
+      bytesBurst: 1_000,
+      ephemeralsPerSecond: 1,
+      ephemeralsBurst: 2,
+    },
   });
   const space = await TestSpace.found();
   const { client, replica } = await inside(space);
   for (let count = 0; count < 4; count++) {
-    const whisper = await replica.whisper(undefined);
-    client.send({ type: "whisper", space: 0, publicKey: replica.pair.publicKey, whisper });
+    const ephemeral = await replica.sendEphemeral(undefined);
+    client.send({ type: "ephemeral", space: 0, publicKey: replica.pair.publicKey, ephemeral });
   }
   expect(await client.store(space, replica, await replica.write(1, { bodyBytes: 9_000 }))).toBe(1);
   expect(await metric('skein_whispers_lost_total{reason="space_too_fast"}')).toBe(2);

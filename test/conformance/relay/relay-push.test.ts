@@ -59,12 +59,12 @@ async function setUp(limits: RelayStage["limits"] = {}) {
   await client.store(space, replica, run);
   await client.close();
   const hashes = await store.hashes(space.tag, run.replica, 1, 5);
-  const { origin, pass } = await BlobClient.open(relay.port, space);
-  const call = async (method: string, body: unknown, authorization = pass) => {
+  const { origin, accessToken } = await BlobClient.open(relay.port, space);
+  const call = async (method: string, body: unknown, authorization = accessToken) => {
     const init = { method, headers: { authorization }, body: JSON.stringify(body) };
     return (await fetch(`${origin}/push/${space.tag}`, init)).status;
   };
-  const subscribe = (method: string, name: string, authorization = pass) =>
+  const subscribe = (method: string, name: string, authorization = accessToken) =>
     call(method, { secret, subscription: service.subscription(name) }, authorization);
   const requestFor = (seq: number) => ({
     entry: {
@@ -75,14 +75,15 @@ async function setUp(limits: RelayStage["limits"] = {}) {
     },
     pushes: [{ to, data: Buffer.from(`#${seq}`).toString("base64url") }],
   });
-  const push = (seq: number, authorization = pass) => call("POST", requestFor(seq), authorization);
+  const push = (seq: number, authorization = accessToken) =>
+    call("POST", requestFor(seq), authorization);
   const hold = (seq: number) =>
     call("POST", { ...requestFor(seq), pushes: [], held: requestFor(seq).pushes, ticket });
   const postTo = async (port: number, body: unknown, signal: AbortSignal | null = null) => {
     const there = await BlobClient.open(port, space);
     const init = {
       method: "POST",
-      headers: { authorization: there.pass },
+      headers: { authorization: there.accessToken },
       body: JSON.stringify(body),
       signal,
     };

@@ -17,8 +17,8 @@ import { MovableClock, type RelayStage, startRelay } from "../../support/relay.t
 const people = 100;
 const token = "three-cups-of-tea";
 
-const times = <T>(count: number, run: () => Promise<T>): Promise<T[]> =>
-  Promise.all(Array.from({ length: count }, run));
+const times = <T>(count: number, batch: () => Promise<T>): Promise<T[]> =>
+  Promise.all(Array.from({ length: count }, batch));
 
 async function classroom(stage: RelayStage = {}) {
   const store = new MemoryRelayStore();
@@ -26,10 +26,10 @@ async function classroom(stage: RelayStage = {}) {
   onTestFinished(() => relay.close());
   const space = await TestSpace.found();
   const codeHash = testRandom.bytes(16);
-  const sealed = { preview: testRandom.bytes(80), keys: testRandom.bytes(500) };
+  const encrypted = { preview: testRandom.bytes(80), keys: testRandom.bytes(500) };
   await store.putInvite(
     space.tag,
-    { codeHash, expiresMs: Date.now() + 3_600_000, uses: 0, ...sealed },
+    { codeHash, expiresMs: Date.now() + 3_600_000, uses: 0, ...encrypted },
     Date.now(),
   );
   const ask = async (path: string, init: RequestInit = {}): Promise<number> => {
@@ -155,7 +155,7 @@ it("pipelined downloads stuck behind a stalled request do not block another down
   await blobs.bring([photo]);
   const reads = vi.spyOn(store, "blob").mockReturnValueOnce(new Promise(() => {}));
   const socket = connect(relay.port, "127.0.0.1");
-  const head = `Host: ${new URL(blobs.origin).host}\r\nAuthorization: ${blobs.pass}`;
+  const head = `Host: ${new URL(blobs.origin).host}\r\nAuthorization: ${blobs.accessToken}`;
   socket.write(`GET /blobs/${space.tag}/${photo.id} HTTP/1.1\r\n${head}\r\n\r\n`.repeat(3));
   await vi.waitFor(() => expect(reads).toHaveBeenCalled(), { timeout: 20_000 });
   socket.destroy();

@@ -33,8 +33,8 @@ it("buffers at most 2 MiB for a client that stops reading, and then disconnects 
   // More than all intermediate buffers hold together.
   for (let passed = 0; passed < 24; passed++) {
     for (let piece = 0; piece < 8; piece++) {
-      const run = await ana.write(2, { bodyBytes: 65_536 });
-      expect(await author.store(space, ana, run)).toBe(ana.length);
+      const batch = await ana.write(2, { bodyBytes: 65_536 });
+      expect(await author.store(space, ana, batch)).toBe(ana.length);
       most = Math.max(most, sockets.waitingBytes);
     }
   }

@@ -4,7 +4,7 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import { MemoryRelayStore } from "@skein/server/store/memory.ts";
 import { StoreUnavailable } from "@skein/server/base/store-errors.ts";
 import type { TurnOffer } from "@skein/shared/protocol/turn.ts";
-import { BlobClient, type PassOptions } from "../../support/blob-client.ts";
+import { BlobClient, type AccessTokenOptions } from "../../support/blob-client.ts";
 import { RelayClient, TestSpace } from "../../support/relay-client.ts";
 import { type RelayStage, startRelay } from "../../support/relay.ts";
 
@@ -23,9 +23,9 @@ async function setUp(stage: RelayStage = {}) {
   await client.enter(space);
   await client.close();
   const url = `http://127.0.0.1:${relay.port}/turn/${space.tag}`;
-  const ask = async (options: PassOptions = {}, headers = {}): Promise<Response> => {
-    const { pass } = await BlobClient.open(relay.port, space, { mode: "read", ...options });
-    return fetch(url, { headers: { authorization: pass, ...headers } });
+  const ask = async (options: AccessTokenOptions = {}, headers = {}): Promise<Response> => {
+    const { accessToken } = await BlobClient.open(relay.port, space, { mode: "read", ...options });
+    return fetch(url, { headers: { authorization: accessToken, ...headers } });
   };
   return { url, ask };
 }
@@ -81,7 +81,7 @@ it("serves listed apps, and refuses other origins, methods and paths", async () 
   expect((await fetch(`${url}0`)).status).toBe(404);
 });
 
-it("limits requests per address, with or without a pass", async () => {
+it("limits requests per address, with or without an access token", async () => {
   const { url, ask } = await setUp({ limits: { turnRequestsPerMinute: 2 } });
   expect([(await fetch(url)).status, (await ask()).status]).toEqual([401, 200]);
   const { status, headers } = await ask();

@@ -1,6 +1,6 @@
 /** The command that retires replicas, and spaces with more logs than one list holds. */
 import { expect, it, onTestFinished } from "vitest";
-import { signPruning } from "@skein/client/engine/spaces/pruning-orders.ts";
+import { signPruning } from "@skein/client/engine/spaces/prune-commands.ts";
 import { MemoryRelayStore } from "@skein/server/store/memory.ts";
 import { decodeRetiredList, readRetiredList } from "@skein/server/sync/retired-list.ts";
 import { type ReplicaId, spaceTag } from "@skein/shared/id/id.ts";
@@ -21,7 +21,7 @@ async function begin() {
   const relay = world.relay(store);
   const owner = await world.device();
   await owner.connect(relay);
-  const send = (order: Uint8Array) => owner.link?.request(tag, { type: "truncate", order });
+  const send = (command: Uint8Array) => owner.link?.request(tag, { type: "command", command });
   const retire = async (replicas: readonly ReplicaId[], seed = seeds.admin, space = tag) => {
     const groups = [{ scope: "all other", names: [], replicas }] as const;
     const statement = { suite: suite.id, space, groups };
@@ -68,7 +68,7 @@ it("an empty relay accepts 3,100 former devices, and refuses a new device at the
   });
   const snapshot = new Uint8Array(32).fill(1);
   const statement = { suite: suite.id, space: tag, number: 9, snapshot, rows };
-  for (const order of await signPruning(suite, seeds.admin, statement, [])) await send(order);
+  for (const command of await signPruning(suite, seeds.admin, statement, [])) await send(command);
   expect((await store.heads(tag)).length).toBe(3_100);
 
   await retire(rows.map(({ publicKey }) => replicaIdOf(suite, publicKey)));
@@ -82,9 +82,9 @@ it("an empty relay accepts 3,100 former devices, and refuses a new device at the
   await expect.poll(() => session.isClosed).toBe(true);
 
   // The order that deletes the space has no room for the owner's log.
-  await send(await world.order(10, rows.slice(0, limits.logsMax)));
+  await send(await world.command(10, rows.slice(0, limits.logsMax)));
   world.nowMs += retentionMs;
-  await relay.carryOutOrders(1);
+  await relay.carryOutCommands(1);
   expect((await store.usage(tag)).entries).toBe(0);
   expect((await store.heads(tag)).length).toBe(3_101);
 });

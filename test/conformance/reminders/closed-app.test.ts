@@ -7,7 +7,7 @@ import { mkdtemp, readdir, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { remindAfterAnswer } from "@skein/client/features/reminders/event-answer.ts";
+import { remindAfterAnswer } from "@skein/client/views/reminders/event-answer.ts";
 import { SqliteStore } from "@skein/server/store/sqlite/store.ts";
 import { noBounds, StoreRefused } from "@skein/server/store/store.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";

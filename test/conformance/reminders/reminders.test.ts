@@ -5,8 +5,8 @@
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { remindAfterAnswer } from "@skein/client/features/reminders/event-answer.ts";
-import { taskLine } from "@skein/client/features/tasks/message-task.ts";
+import { remindAfterAnswer } from "@skein/client/views/reminders/event-answer.ts";
+import { taskLine } from "@skein/client/views/tasks/message-task.ts";
 import type { Schedule } from "@skein/client/model/events/event.ts";
 import {
   dueValue,

@@ -18,7 +18,7 @@ it("refuses to create an engine whose features declare the same operation kind",
     name: "second chat",
     projection: {
       stores: [],
-      placementOf: (kind) => (kind === postKind ? "projected" : "parked"),
+      placementOf: (kind) => (kind === postKind ? "projected" : "deferred"),
       apply: () => [],
     },
   };

@@ -118,7 +118,7 @@ it("a space syncs if it is removed from the device during startup and then resto
 it("retries applying postponed changes after a storage failure, and clears the warning", async () => {
   const first = ben.tab;
   ben = await another(ben);
-  const replay = vi.spyOn(ben.space.core.device.store, "replayParked").mockRejectedValue(failure);
+  const replay = vi.spyOn(ben.space.core.device.store, "replayDeferred").mockRejectedValue(failure);
   first.close();
   await untilWarnings("storage failed");
   replay.mockReset();

@@ -55,9 +55,9 @@ function tabOf(owner: SigningPair, on: MemoryDisk): Tab {
 
 /** Another device's delivery clock. */
 async function clockOf(other: Tab, vector: VersionVector): Promise<StoredRegister> {
-  const desk = new OwnRegisterStore(env, other.sealer);
-  desk.clockMoved(vector);
-  const [register] = await desk.takeDue();
+  const registerStore = new OwnRegisterStore(env, other.encryptor);
+  registerStore.clockMoved(vector);
+  const [register] = await registerStore.takeDue();
   if (register === undefined) throw new Error("a clock that moved is due");
   return register;
 }
@@ -86,10 +86,11 @@ describe("a new leader tab", () => {
     const leader = tabOf(pair, disk);
     const replica = await leader.lead(topics);
     const author = leader.replicaId;
-    leader.desk?.markRead(topics[1], new Map([[author, 2]]));
+    leader.registerStore?.markRead(topics[1], new Map([[author, 2]]));
     replica.tick();
     // With the same version number, either value might win.
-    for (const seq of [1, 3, 4, 5]) old.desk?.markRead(topics[1], new Map([[author, seq]]));
+    for (const seq of [1, 3, 4, 5])
+      old.registerStore?.markRead(topics[1], new Map([[author, seq]]));
     old.replica?.tick();
     await vi.waitFor(() => expect(old.deposed).toBe(true), patience);
     await vi.waitFor(async () => {
@@ -102,7 +103,7 @@ describe("a new leader tab", () => {
     const replica = await leader.lead(topics);
     const author = leader.replicaId;
     // As a relay has it, from before the profile was restored from a copy.
-    const before = new OwnRegisterStore(env, leader.sealer);
+    const before = new OwnRegisterStore(env, leader.encryptor);
     // Either of two values with one version number may be the newer.
     for (const seq of [1, 3, 5, 7, 9, 11]) {
       before.markRead(topics[1], new Map([[author, seq]]));
@@ -110,7 +111,7 @@ describe("a new leader tab", () => {
       const [register] = await before.takeDue();
       if (register === undefined) throw new Error("a mark that moved is due");
       await leader.store.putRegisters(space.tag, [register]);
-      leader.desk?.markRead(topics[1], new Map([[author, seq + 1]]));
+      leader.registerStore?.markRead(topics[1], new Map([[author, seq + 1]]));
       await vi.waitFor(async () => {
         nowMs += 1_000;
         replica.tick();
@@ -135,8 +136,8 @@ async function published(tab: Tab): Promise<{ number: number; mark: number | und
 
 describe("a profile name whose version number is already used", () => {
   it("is published again with a higher version", async () => {
-    const one = new OwnRegisterStore(env, tabOf(pair, disk).sealer);
-    const two = new OwnRegisterStore(env, tabOf(pair, disk).sealer);
+    const one = new OwnRegisterStore(env, tabOf(pair, disk).encryptor);
+    const two = new OwnRegisterStore(env, tabOf(pair, disk).encryptor);
     one.setProfile("Ana");
     two.setProfile("Ana B");
     const [theirs] = await one.takeDue();

@@ -10,7 +10,7 @@ import { another, openGeneral, spaceOf, talking, untilNewKeys } from "../../supp
 import {
   allTexts,
   archiveSuite,
-  chatUntilPruneOrder,
+  chatUntilPruneCommand,
   intactFiles,
 } from "../../support/archive-suite.ts";
 import {
@@ -107,7 +107,7 @@ it("account recovery still gets old messages whose only copy is a snapshot made 
   world.snapshots = eagerSnapshots;
   const ben = await world.join("Ben", ana.space, "owner");
   world.snapshots = onlyConfirming;
-  const texts = await chatUntilPruneOrder(world, ben, "Ben");
+  const texts = await chatUntilPruneCommand(world, ben, "Ben");
   await world.settle(ana.space, ben.space);
   await ana.space.removeMember(ben.space.core.me);
   await untilNewKeys(ana.space, 3);
@@ -131,7 +131,7 @@ it.each([1, 0])(
     await ana.space.catalog.setStays(ana.channel.id, 90);
     const { chunks } = (await sendFile(ana, "brief.txt")).object;
     await ana.space.catalog.setStays(ana.channel.id, laterDays);
-    await chatUntilPruneOrder(world, ana, "Ana");
+    await chatUntilPruneCommand(world, ana, "Ana");
     const cem = await world.join("Cem", ana.space);
     expect(await allTexts(cem.space)).toContain("brief.txt");
     for (const [days, gone] of [
@@ -214,7 +214,7 @@ it("deletes the files of a space that was deleted for everyone", async () => {
   await world.settle(ana.space);
   await world.idle(8);
   await ana.browser.tab();
-  await vi.waitUntil(() => world.store.order(tag), patiently);
+  await vi.waitUntil(() => world.store.command(tag), patiently);
   expect(await world.lacking(tag, chunks)).toEqual([]);
   await world.idle(31);
   await expect.poll(() => world.lacking(tag, chunks), patiently).toEqual(chunks);

@@ -31,7 +31,7 @@ async function prune({ anaDevice, open, store }: World): Promise<FullSpace> {
   const usual = { ...snapshotPolicy };
   Object.assign(snapshotPolicy, {
     publishEntries: 20,
-    truncateEntries: 10,
+    pruneEntries: 10,
     witnesses: 1,
     idleAfterMs: 200,
     spreadMs: 0,

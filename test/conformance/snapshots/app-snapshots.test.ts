@@ -33,7 +33,7 @@ const eager: SnapshotPolicy = {
   witnesses: 1,
   replayEntriesMax: 10_000,
   renewEveryMs: 3_600_000,
-  truncateEntries: 1_000_000,
+  pruneEntries: 1_000_000,
   againAfterMs: 500,
 };
 

@@ -15,7 +15,7 @@ import { RelayTransport } from "@skein/client/transport/relay-transport.ts";
 import { beginningWith } from "@skein/shared/device/key.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
-import { truncationLabel } from "@skein/shared/log/truncation.ts";
+import { pruneLabel } from "@skein/shared/log/prune-command.ts";
 import { Session } from "@skein/shared/sync/session.ts";
 import { tempFolder } from "../../support/admin.ts";
 import {
@@ -27,7 +27,7 @@ import {
   untilKept,
   untilNewKeys,
 } from "../../support/app-people.ts";
-import { allTexts, chatUntilPruneOrder, intactFiles } from "../../support/archive-suite.ts";
+import { allTexts, chatUntilPruneCommand, intactFiles } from "../../support/archive-suite.ts";
 import {
   ArchiveWorld,
   deleteMessage,
@@ -92,7 +92,7 @@ async function setUp(world = ArchiveWorld.inMemory()) {
       world.snapshots = eagerSnapshots;
       const again = await another(ana);
       world.snapshots = onlyConfirming;
-      await chatUntilPruneOrder(world, again, "Ana");
+      await chatUntilPruneCommand(world, again, "Ana");
       await world.settle(again.space, ben.space);
       return again;
     },
@@ -146,14 +146,14 @@ it(
 
     const { length } = await coveredRows(space);
     await deleteMessage(space, "brief, deleted after");
-    await expect.poll(() => atRelay(later), patiently).toBe("hollow");
+    await expect.poll(() => atRelay(later), patiently).toBe("erased");
     expect(await coveredRows(space)).toHaveLength(length - 1);
 
     await world.idle(100);
     const expired = await reopen();
     await expect
       .poll(() => Promise.all([first, bens].map(atRelay)), patiently)
-      .toEqual(["hollow", "hollow"]);
+      .toEqual(["erased", "erased"]);
     await expect.poll(() => coveredRows(expired), patiently).toEqual([]);
     expect(await briefTexts(expired)).toEqual([]);
     await world.untilReclaimed(expired);
@@ -172,7 +172,7 @@ it("a recovered device hides a message that expired while no device existed, and
   expect([await briefTexts(space), await coveredRows(space)]).toEqual([[], []]);
   await world.idle(2);
   await reopen();
-  await expect.poll(() => atRelay(message), patiently).toBe("hollow");
+  await expect.poll(() => atRelay(message), patiently).toBe("erased");
 });
 
 it("a device that catches up from a snapshot shows both the disappearing messages it had and those it missed", async () => {
@@ -213,10 +213,10 @@ it("the relay prunes a disappearing message's entry only after the message has e
   const message = await post(ana, "brief");
   await publish();
   await world.idle(89);
-  expect(await atRelay(message)).toBe("sealed");
+  expect(await atRelay(message)).toBe("encrypted");
   await world.idle(2);
-  await expect.poll(() => atRelay(message), patiently).toBe("hollow");
-  const ordered = async (): Promise<number> => (await world.store.order(tag))?.number ?? 0;
+  await expect.poll(() => atRelay(message), patiently).toBe("erased");
+  const ordered = async (): Promise<number> => (await world.store.command(tag))?.number ?? 0;
   const before = await ordered();
   await another(ana);
   await untilIdle(ana.browser);
@@ -265,14 +265,14 @@ it("hides disappearing messages from a log whose hashes do not match the snapsho
   await publish();
   await world.idle(1);
   const read = world.store.read.bind(world.store);
-  const body = { kind: "hollow", hash: new Uint8Array(32), length: 64 } as const;
+  const body = { kind: "erased", hash: new Uint8Array(32), length: 64 } as const;
   const corrupted = vi.spyOn(world.store, "read").mockImplementation(async (...range) => {
-    const run = await read(...range);
-    if (run?.replica !== message.log) return run;
-    const entries = run.entries.map((entry, at) =>
-      run.first + at === message.seq + 1 ? { ...entry, body } : entry,
+    const batch = await read(...range);
+    if (batch?.replica !== message.log) return batch;
+    const entries = batch.entries.map((entry, at) =>
+      batch.first + at === message.seq + 1 ? { ...entry, body } : entry,
     );
-    return { ...run, entries };
+    return { ...batch, entries };
   });
   const space = await recover();
   await hurry(space, async () => expect(await briefTexts(space)).toEqual(["brief from Ben"]));
@@ -426,7 +426,7 @@ it("a command to delete old history at the relay is not sent if the device recon
   const stale = new Uint8Array(64).fill(7);
   let hasMoved = false;
   const signing = vi.spyOn(suite, "sign").mockImplementation(async (secret, label, bytes) => {
-    if (label !== truncationLabel || hasMoved) return sign(secret, label, bytes);
+    if (label !== pruneLabel || hasMoved) return sign(secret, label, bytes);
     hasMoved = true;
     await tab.app.setOffline(true);
     await tab.app.setOffline(false);
@@ -435,10 +435,10 @@ it("a command to delete old history at the relay is not sent if the device recon
   const request = vi.spyOn(RelayTransport.prototype, "request");
   onTestFinished(() => [signing, request].forEach((spy) => spy.mockRestore()));
   for (let at = 0; at < 25; at++) await channel.post(`message ${at}`);
-  await hurry(space, async () => expect(await world.store.order(tag)).toBeDefined());
-  const orders = request.mock.calls.flatMap(([, sent]) =>
-    sent.type === "truncate" ? [Buffer.from(sent.order)] : [],
+  await hurry(space, async () => expect(await world.store.command(tag)).toBeDefined());
+  const commands = request.mock.calls.flatMap(([, sent]) =>
+    sent.type === "command" ? [Buffer.from(sent.command)] : [],
   );
   expect(hasMoved).toBe(true);
-  expect(orders.filter((order) => order.includes(Buffer.from(stale)))).toEqual([]);
+  expect(commands.filter((command) => command.includes(Buffer.from(stale)))).toEqual([]);
 });

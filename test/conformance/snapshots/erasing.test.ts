@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import { readErasures } from "@skein/shared/read-models/erasing.ts";
 import { DeviceFileStore } from "@skein/shared/device/file-store.ts";
-import { openHeld } from "@skein/shared/device/open-held.ts";
+import { decryptHeld } from "@skein/shared/device/decrypt-held.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import { noMentions } from "@skein/client/model/chat/statements.ts";
 import { stampOfName } from "@skein/client/runtime/chat/api.ts";
@@ -227,7 +227,7 @@ it("erasing a message's log entry preserves its causal dependencies in the log",
   await keyOf(ben, "swordfish");
   const { keyring, device, log, head } = ana.space.core;
   const lastDeps = async () =>
-    (await openHeld({ keyring, store: device.store }, log, head.get(), 1))[0]?.plain?.deps;
+    (await decryptHeld({ keyring, store: device.store }, log, head.get(), 1))[0]?.plain?.deps;
   const deps = await lastDeps();
   expect(deps).toHaveLength(1);
   await remove(ana, "swordfish");

@@ -43,12 +43,12 @@ const show = async (devices: readonly TestDevice[], texts: readonly string[]) =>
 async function expectConfirmed({ world, relay, device }: Snapshots): Promise<void> {
   const late = await device({ publishEntries: never, worthEntries: never });
   await late.connect(relay);
-  await world.until(() => late.tab.desk?.notice.verdicts.length === 1);
-  expect(late.tab.desk?.notice.verdicts).toMatchObject([{ agrees: true }]);
+  await world.until(() => late.tab.registerStore?.notice.verdicts.length === 1);
+  expect(late.tab.registerStore?.notice.verdicts).toMatchObject([{ agrees: true }]);
   expect(world.bugs).toEqual([]);
 }
 
-const published = (device: TestDevice) => device.tab.desk?.notice.published;
+const published = (device: TestDevice) => device.tab.registerStore?.notice.published;
 
 describe("a snapshot of a log that has forked", () => {
   it("is confirmed by others and loaded by a new member, and syncing continues", async () => {
@@ -59,8 +59,8 @@ describe("a snapshot of a log that has forked", () => {
       const texts = ["a", "b", ...numbered(1, 40)];
       await owner.post(...numbered(9, 40));
       await world.until(() => published(owner) !== undefined);
-      await world.until(() => witness.tab.desk?.notice.verdicts.length === 1);
-      expect(witness.tab.desk?.notice.verdicts).toMatchObject([{ agrees: true }]);
+      await world.until(() => witness.tab.registerStore?.notice.verdicts.length === 1);
+      expect(witness.tab.registerStore?.notice.verdicts).toMatchObject([{ agrees: true }]);
 
       const newcomer = await device(passive);
       await newcomer.connect(relay);
@@ -133,9 +133,9 @@ describe("a snapshot of a log that has forked", () => {
     const { one, two, owner } = await forked(snapshots);
     await owner.post(...numbered(9, 40));
     const { tag } = world.space;
-    await world.until(async () => (await store.order(tag)) !== undefined);
+    await world.until(async () => (await store.command(tag)) !== undefined);
     world.nowMs += retentionMs;
-    expect(await relay.carryOutOrders(10)).toBe(1);
+    expect(await relay.carryOutCommands(10)).toBe(1);
     const heads = await store.heads(tag);
     const branch = heads.find((head) => head.branch !== undefined);
     expect(branch?.from).toBe((branch?.to ?? 0) + 1);

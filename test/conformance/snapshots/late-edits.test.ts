@@ -5,7 +5,7 @@ import { readThreads } from "@skein/client/runtime/export/comments.ts";
 import { documentsFacade } from "@skein/client/sdk/documents.ts";
 import { Lifetime } from "@skein/client/sdk/lifetime.ts";
 import { another, spaceOf, type Talker, talking } from "../../support/app-people.ts";
-import { chatUntilPruneOrder } from "../../support/archive-suite.ts";
+import { chatUntilPruneCommand } from "../../support/archive-suite.ts";
 import { ArchiveWorld, eagerSnapshots, onlyConfirming } from "../../support/archive-world.ts";
 import { idle } from "../../support/chatting.ts";
 import { append, linesOf, sharingOf, written } from "../../support/note-places.ts";
@@ -38,7 +38,7 @@ it("late edits of a deleted document, a moved note and a deleted note survive a 
   await idle(first, cleo);
   first.tab.close();
   world.snapshots = eagerSnapshots;
-  await chatUntilPruneOrder(world, await another(first), "Filler");
+  await chatUntilPruneCommand(world, await another(first), "Filler");
   await world.idle(45);
 
   world.snapshots = onlyConfirming;

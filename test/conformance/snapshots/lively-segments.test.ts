@@ -3,7 +3,7 @@ import type { Space } from "@skein/client/engine/space.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import type { RawOperation, Stamp } from "@skein/shared/crdt/crdt.ts";
-import { objectBytesMax } from "@skein/shared/crypto/sealed-object.ts";
+import { objectBytesMax } from "@skein/shared/crypto/encrypted-object.ts";
 import { post } from "@skein/shared/device/ready-entries.contract.ts";
 import { decodeManifest } from "@skein/shared/device/snapshot/manifest.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
@@ -107,7 +107,7 @@ it("shows the newest messages without older segments, and the oldest with its re
 it("tells only owners that a snapshot cannot be built, until one is published", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const fold = vi.spyOn(snapshotRules, "fold").mockImplementation(async (step, document) => {
-    await step.seal(document, new Uint8Array(objectBytesMax + 1));
+    await step.encrypt(document, new Uint8Array(objectBytesMax + 1));
     return [];
   });
   const problemsOf = ({ tab }: typeof ana) => tab.app.troubles.get().map(({ kind }) => kind);

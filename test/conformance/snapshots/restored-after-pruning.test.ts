@@ -25,7 +25,7 @@ import {
 import {
   allTexts,
   append,
-  chatUntilPruneOrder,
+  chatUntilPruneCommand,
   intactFiles,
   noteText,
 } from "../../support/archive-suite.ts";
@@ -53,7 +53,7 @@ async function start(peers?: PeerHub, world = ArchiveWorld.inMemory()) {
 
 async function prune(world: ArchiveWorld, ana: Talker, ben: Talker): Promise<string[]> {
   await world.settle(ana.space, ben.space);
-  const texts = await chatUntilPruneOrder(world, ana, "Ana");
+  const texts = await chatUntilPruneCommand(world, ana, "Ana");
   await world.settle(ana.space, ben.space);
   await world.idle(45);
   return texts;
@@ -411,7 +411,7 @@ it("sends a restored device's settings without overwriting newer values", async 
   const personal = records.find(({ value }) => value.kind === "personal")?.key ?? ana.space.tag;
   const restore = await backUp(ana);
   for (let at = 0; at < 25; at++) await ana.tab.app.setSetting("both", "original");
-  await vi.waitUntil(() => world.store.order(personal), patiently);
+  await vi.waitUntil(() => world.store.command(personal), patiently);
   await untilIdle(ana.browser);
   const restoreOriginal = await ana.browser.backUp();
   await world.idle(45);

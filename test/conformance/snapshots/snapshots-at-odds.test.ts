@@ -3,7 +3,7 @@
  * far as they safely can, and keep working.
  */
 import { describe, expect, it } from "vitest";
-import { sealObject } from "@skein/shared/crypto/object-cipher.ts";
+import { encryptObject } from "@skein/shared/crypto/object-cipher.ts";
 import type { Gate } from "@skein/shared/device/gate.ts";
 import { advance } from "@skein/shared/device/snapshot/checkpoint-builder.ts";
 import { checkpointRules } from "@skein/shared/read-models/snapshot/checkpoint-rules.ts";
@@ -23,10 +23,10 @@ const publishedBy = (by: TestDevice, of: TestDevice): Published | undefined =>
   by.tab.board.notices.get(of.tab.replicaId)?.published;
 
 const says = (device: TestDevice, published: Published): void =>
-  device.tab.desk?.setNotice({ ...noNotice, published });
+  device.tab.registerStore?.setNotice({ ...noNotice, published });
 
 const refuses = (device: TestDevice, digest: Uint8Array): void =>
-  device.tab.desk?.setNotice({ ...noNotice, verdicts: [{ digest, agrees: false }] });
+  device.tab.registerStore?.setNotice({ ...noNotice, verdicts: [{ digest, agrees: false }] });
 
 async function seconds(world: DeviceWorld, count: number): Promise<void> {
   for (let second = 0; second < count; second++) await world.settle(1_000);
@@ -45,13 +45,17 @@ async function publish(world: DeviceWorld, device: TestDevice): Promise<Publishe
   );
   if (step.kind !== "advanced") throw new Error(step.kind);
   const { suite } = world;
-  const sealed = await sealObject(suite, world.env.random.bytes(32), encodeManifest(step.manifest));
-  const pieces = sealed.blobs.map(({ bytes }): Uint8Array => bytes);
+  const encrypted = await encryptObject(
+    suite,
+    world.env.random.bytes(32),
+    encodeManifest(step.manifest),
+  );
+  const chunks = encrypted.blobs.map(({ bytes }): Uint8Array => bytes);
   for (const id of blobsOf(step.manifest))
-    pieces.push((await ports.blobs.get(id)) ?? new Uint8Array());
-  for (const bytes of pieces) await device.session.askForBlob({ type: "blob", bytes });
+    chunks.push((await ports.blobs.get(id)) ?? new Uint8Array());
+  for (const bytes of chunks) await device.session.askForBlob({ type: "blob", bytes });
   const digest = canonicalDigest(suite, step.manifest);
-  const published = { digest, root: sealed.ref, entries: entriesIn(step.manifest) };
+  const published = { digest, root: encrypted.ref, entries: entriesIn(step.manifest) };
   says(device, published);
   return published;
 }
@@ -67,7 +71,7 @@ describe("a snapshot that a member rejects", () => {
     refuses(other, digest);
     await world.until(() => author.tab.board.notices.get(other.tab.replicaId) !== undefined);
     await seconds(world, 20);
-    expect(author.tab.desk?.notice.published?.root).toEqual(root);
+    expect(author.tab.registerStore?.notice.published?.root).toEqual(root);
   });
 
   it("is still checked by another device after two have rejected it", async () => {
@@ -77,15 +81,15 @@ describe("a snapshot that a member rejects", () => {
     for (const each of [author, ...others]) await each.connect(relay);
     await author.post(...numbered(1, 40));
     await world.until(() => others.every((each) => publishedBy(each, author) !== undefined));
-    const digest = author.tab.desk?.notice.published?.digest ?? new Uint8Array(32);
+    const digest = author.tab.registerStore?.notice.published?.digest ?? new Uint8Array(32);
     for (const each of others) refuses(each, digest);
     const refusals = () =>
       [...author.tab.board.notices.values()].filter(({ verdicts }) => verdicts.length > 0).length;
     await world.until(() => refusals() === 2);
     const third = await device({ publishEntries: never });
     await third.connect(relay);
-    await world.until(() => third.tab.desk?.notice.verdicts.length === 1);
-    expect(third.tab.desk?.notice.verdicts).toEqual([{ digest, agrees: true }]);
+    await world.until(() => third.tab.registerStore?.notice.verdicts.length === 1);
+    expect(third.tab.registerStore?.notice.verdicts).toEqual([{ digest, agrees: true }]);
   });
 
   it("is not loaded by a returning device, even if the relay claims to have pruned the entries", async () => {
@@ -130,13 +134,13 @@ describe("a false snapshot announcement", () => {
     const [one, two] = [await device(), await device({ publishEntries: never })];
     for (const each of [liar, one, two]) await each.connect(relay);
     const { suite, env } = world;
-    const { ref } = await sealObject(suite, env.random.bytes(32), new Uint8Array(10));
+    const { ref } = await encryptObject(suite, env.random.bytes(32), new Uint8Array(10));
     says(liar, { ...nowhere(1_000_000), root: ref });
     await world.until(() => publishedBy(one, liar) !== undefined);
     await world.until(() => publishedBy(two, liar) !== undefined);
     await one.post(...numbered(1, 40));
     await world.until(() => publishedBy(two, one) !== undefined);
-    await world.until(() => (two.tab.desk?.notice.verdicts.length ?? 0) > 0);
+    await world.until(() => (two.tab.registerStore?.notice.verdicts.length ?? 0) > 0);
     expect(world.bugs).toEqual([]);
   });
 
@@ -178,7 +182,7 @@ describe("a device that joined from an unconfirmed snapshot", () => {
     const author = await device({ witnesses: 0 });
     await author.connect(relay);
     await author.post(...numbered(1, 40));
-    await world.until(() => author.tab.desk?.notice.published?.entries === 40);
+    await world.until(() => author.tab.registerStore?.notice.published?.entries === 40);
     await world.settle(2_000);
     const taker = await device({ publishEntries: never });
     await taker.connect(relay);
@@ -187,18 +191,19 @@ describe("a device that joined from an unconfirmed snapshot", () => {
     await author.post(...numbered(41, 80));
     await world.until(() => publishedBy(taker, author)?.entries === 80);
     await seconds(world, 40);
-    expect(taker.tab.desk?.notice.verdicts).toEqual([]);
+    expect(taker.tab.registerStore?.notice.verdicts).toEqual([]);
     const witness = await device({ worthEntries: never, publishEntries: never });
     await witness.connect(relay);
-    await world.until(() => witness.tab.desk?.notice.verdicts.length === 1);
-    await world.until(() => taker.tab.desk?.notice.verdicts.length === 1);
+    await world.until(() => witness.tab.registerStore?.notice.verdicts.length === 1);
+    await world.until(() => taker.tab.registerStore?.notice.verdicts.length === 1);
     const digest = publishedBy(taker, author)?.digest;
-    expect(taker.tab.desk?.notice.verdicts).toEqual([{ digest, agrees: true }]);
+    expect(taker.tab.registerStore?.notice.verdicts).toEqual([{ digest, agrees: true }]);
   });
 });
 
 describe("a device that asks for a snapshot", () => {
-  const wants = (each: TestDevice) => each.tab.desk?.setNotice({ ...noNotice, wants: true });
+  const wants = (each: TestDevice) =>
+    each.tab.registerStore?.setNotice({ ...noNotice, wants: true });
   const heard = (by: TestDevice, of: TestDevice) => () =>
     by.tab.board.notices.get(of.tab.replicaId) !== undefined;
 
@@ -211,12 +216,12 @@ describe("a device that asks for a snapshot", () => {
     await seconds(world, 5);
     wants(other);
     await world.until(heard(author, other));
-    await world.until(() => author.tab.desk?.notice.published?.entries === 5);
+    await world.until(() => author.tab.registerStore?.notice.published?.entries === 5);
     await author.post("message 6");
     await seconds(world, 10);
-    expect(author.tab.desk?.notice.published?.entries).toBe(5);
+    expect(author.tab.registerStore?.notice.published?.entries).toBe(5);
     await seconds(world, 40);
-    expect(author.tab.desk?.notice.published?.entries).toBe(6);
+    expect(author.tab.registerStore?.notice.published?.entries).toBe(6);
   });
 
   it("is ignored if the device does not belong to a member", async () => {
@@ -232,7 +237,7 @@ describe("a device that asks for a snapshot", () => {
     wants(stranger);
     await world.until(heard(author, stranger));
     await seconds(world, 40);
-    expect(author.tab.desk?.notice.published).toBeUndefined();
+    expect(author.tab.registerStore?.notice.published).toBeUndefined();
   });
 });
 
@@ -243,7 +248,7 @@ describe("a device", () => {
     const first = await device({ witnesses: 0 });
     await first.connect(relay);
     await first.post(...numbered(1, 40));
-    await world.until(() => first.tab.desk?.notice.published?.entries === 40);
+    await world.until(() => first.tab.registerStore?.notice.published?.entries === 40);
     await world.settle(2_000);
     first.cut();
     await store.begin(world.space.tag, [await first.base()]);
@@ -255,7 +260,7 @@ describe("a device", () => {
     const { world, relay, again, device } = await restored();
     await again.connect(relay);
     await seconds(world, 5);
-    expect(again.tab.desk?.notice.published?.entries).toBe(40);
+    expect(again.tab.registerStore?.notice.published?.entries).toBe(40);
     const newcomer = await device(passive);
     await newcomer.connect(relay);
     await world.until(async () => (await newcomer.texts()).length === 40);
@@ -270,7 +275,7 @@ describe("a device", () => {
     expect(again.tab.arrivals).toEqual([]);
     expect(await again.texts()).toEqual(["from before", "and since"]);
     expect(again.tab.forks).toContain(again.tab.replicaId);
-    expect(again.tab.desk?.notice.published?.entries).toBe(40);
+    expect(again.tab.registerStore?.notice.published?.entries).toBe(40);
   });
 
   it("that catches up from a snapshot receives later and live messages without delay", async () => {
@@ -281,7 +286,7 @@ describe("a device", () => {
     await world.until(async () => (await away.texts()).length === 1);
     away.cut();
     await author.post(...numbered(2, 40));
-    await world.until(() => author.tab.desk?.notice.published?.entries === 40);
+    await world.until(() => author.tab.registerStore?.notice.published?.entries === 40);
     await world.settle(2_000);
     await store.begin(world.space.tag, [await author.base()]);
     await author.post("after");
@@ -302,7 +307,7 @@ describe("a device", () => {
     const author = await device({ witnesses: 0 });
     await author.connect(relay);
     await author.postAtOnce(...numbered(1, 3_000));
-    await world.until(() => author.tab.desk?.notice.published?.entries === 30);
+    await world.until(() => author.tab.registerStore?.notice.published?.entries === 30);
     await world.settle(2_000);
     const newcomer = await device(passive);
     const lost = new Set<BlobId>();
@@ -320,7 +325,7 @@ describe("a device", () => {
     expect(newcomer.tab.keeper?.phase).toBe("filling");
     newcomer.cut();
     await author.post(...numbered(3_001, 3_040));
-    await world.until(() => author.tab.desk?.notice.published?.entries === 70);
+    await world.until(() => author.tab.registerStore?.notice.published?.entries === 70);
     await world.settle(2_000);
     await store.begin(world.space.tag, [await author.base()]);
     await newcomer.connect(world.relay(store));
@@ -350,7 +355,7 @@ describe("a device", () => {
     for (const each of [stranger, author]) await each.connect(relay);
     await stranger.post("let me in");
     await author.post(...numbered(1, 40));
-    await world.until(() => author.tab.desk?.notice.published !== undefined);
+    await world.until(() => author.tab.registerStore?.notice.published !== undefined);
     expect(author.replica.unapplied).toBe(1);
   });
 
@@ -365,7 +370,7 @@ describe("a device", () => {
     });
     await author.connect(relay);
     await author.post(...numbered(1, 40));
-    await world.until(() => author.tab.desk?.notice.published !== undefined);
+    await world.until(() => author.tab.registerStore?.notice.published !== undefined);
     expect(world.bugs).toHaveLength(1);
   });
 });

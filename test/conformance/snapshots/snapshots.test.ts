@@ -1,7 +1,7 @@
 /** Snapshots end to end: creating, confirming, loading, renewing them at relays, and pruning. */
 import { describe, expect, it } from "vitest";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
-import { openObject, sealObject } from "@skein/shared/crypto/object-cipher.ts";
+import { decryptObject, encryptObject } from "@skein/shared/crypto/object-cipher.ts";
 import { advance } from "@skein/shared/device/snapshot/checkpoint-builder.ts";
 import { checkpointRules } from "@skein/shared/read-models/snapshot/checkpoint-rules.ts";
 import { decodeSegment, encodeSegment } from "@skein/shared/device/snapshot/contents.ts";
@@ -39,18 +39,18 @@ async function publishForged(world: DeviceWorld, liar: TestDevice): Promise<void
     checkpointRules,
   );
   if (step.kind !== "advanced") throw new Error(step.kind);
-  const seal = async (plain: Uint8Array) => {
-    const { ref, blobs } = await sealObject(suite, world.env.random.bytes(32), plain);
+  const encrypt = async (plain: Uint8Array) => {
+    const { ref, blobs } = await encryptObject(suite, world.env.random.bytes(32), plain);
     for (const { bytes } of blobs) await liar.session.askForBlob({ type: "blob", bytes });
     return ref;
   };
   const forge = async (segment: SegmentPart): Promise<SegmentPart> => {
-    const plain = await openObject(suite, segment.object, (id) => ports.blobs.get(id));
+    const plain = await decryptObject(suite, segment.object, (id) => ports.blobs.get(id));
     const content = plain instanceof Uint8Array ? decodeSegment(plain, []) : undefined;
     if (content === undefined || isMalformed(content)) throw new Error("no messages");
     const messages = content.messages.map((each) => ({ ...each, text: "I agree" }));
     const changed = encodeSegment({ ...content, messages });
-    return { ...segment, digest: partDigest(suite, changed), object: await seal(changed) };
+    return { ...segment, digest: partDigest(suite, changed), object: await encrypt(changed) };
   };
   const parts: Part[] = [];
   for (const part of step.manifest.parts) {
@@ -59,12 +59,15 @@ async function publishForged(world: DeviceWorld, liar: TestDevice): Promise<void
   }
   const manifest = { ...step.manifest, parts };
   const { object } = manifest.sessions;
-  const sessions = await openObject(suite, object, (id) => ports.blobs.get(id));
+  const sessions = await decryptObject(suite, object, (id) => ports.blobs.get(id));
   if (!(sessions instanceof Uint8Array)) throw new Error("no sessions");
-  const whole = { ...manifest, sessions: { ...manifest.sessions, object: await seal(sessions) } };
+  const whole = {
+    ...manifest,
+    sessions: { ...manifest.sessions, object: await encrypt(sessions) },
+  };
   const digest = canonicalDigest(suite, whole);
-  const root = await seal(encodeManifest(whole));
-  liar.tab.desk?.setNotice({
+  const root = await encrypt(encodeManifest(whole));
+  liar.tab.registerStore?.setNotice({
     published: { digest, root, entries: 40 },
     verdicts: [],
     wants: false,
@@ -77,7 +80,7 @@ describe("a snapshot", () => {
     const author = await device({ witnesses: 0 });
     await author.connect(relay);
     await author.post(...numbered(1, 60));
-    await world.until(() => author.tab.desk?.notice.published !== undefined);
+    await world.until(() => author.tab.registerStore?.notice.published !== undefined);
     await world.settle(1_000);
     await author.post("after it");
     await world.settle(1_000);
@@ -106,7 +109,7 @@ describe("a snapshot", () => {
     const author = await device();
     await author.connect(relay);
     await author.post(...numbered(1, 30));
-    await world.until(() => author.tab.desk?.notice.published !== undefined);
+    await world.until(() => author.tab.registerStore?.notice.published !== undefined);
     const newcomer = await device({ ...passive, worthEntries: 100 });
     await newcomer.connect(relay);
     await world.until(() => newcomer.replica.applied.vector.size > 0);
@@ -126,7 +129,7 @@ describe("a snapshot", () => {
     await one.post(...numbered(1, 10));
     await author.post(...numbered(11, 40));
     await world.until(() => publishedBy(one, author) !== undefined);
-    const verdicts = (device: TestDevice) => device.tab.desk?.notice.verdicts ?? [];
+    const verdicts = (device: TestDevice) => device.tab.registerStore?.notice.verdicts ?? [];
     await world.until(() => verdicts(one).length > 0 && verdicts(two).length > 0);
     const digest = publishedBy(one, author)?.digest;
     for (const each of [one, two]) expect(verdicts(each)).toEqual([{ digest, agrees: true }]);
@@ -148,9 +151,9 @@ describe("a snapshot", () => {
     await honest.post(...numbered(1, 40));
     await world.until(async () => (await liar.texts()).length === 40);
     await publishForged(world, liar);
-    await world.until(() => honest.tab.desk?.notice.verdicts.length === 1);
+    await world.until(() => honest.tab.registerStore?.notice.verdicts.length === 1);
     const digest = publishedBy(honest, liar)?.digest;
-    expect(honest.tab.desk?.notice.verdicts).toEqual([{ digest, agrees: false }]);
+    expect(honest.tab.registerStore?.notice.verdicts).toEqual([{ digest, agrees: false }]);
     expect(honest.tab.upkeepTroubles).toEqual([
       { kind: "disputed", author: liar.tab.replicaId, digest },
     ]);
@@ -173,9 +176,9 @@ describe("a snapshot", () => {
     const author = await device({ witnesses: 0 });
     await author.connect(relay);
     await author.post(...numbered(1, 30));
-    await world.until(() => author.tab.desk?.notice.published?.entries === 30);
+    await world.until(() => author.tab.registerStore?.notice.published?.entries === 30);
     await author.post(...numbered(31, 60));
-    await world.until(() => author.tab.desk?.notice.published?.entries === 60);
+    await world.until(() => author.tab.registerStore?.notice.published?.entries === 60);
     await world.settle(2_000);
     const newcomer = await device(passive);
     await newcomer.connect(relay);
@@ -190,7 +193,7 @@ describe("a snapshot", () => {
     const author = await device({ witnesses: 0 });
     await author.connect(relay);
     await author.post(...numbered(1, 40));
-    await world.until(() => author.tab.desk?.notice.published !== undefined);
+    await world.until(() => author.tab.registerStore?.notice.published !== undefined);
     await world.settle(1_000);
     const empty = new MemoryRelayStore();
     const other = world.relay(empty);
@@ -210,7 +213,7 @@ describe("a snapshot", () => {
     const author = await device({ witnesses: 0 });
     await author.connect(relay);
     await author.post(...numbered(1, 40));
-    await world.until(() => author.tab.desk?.notice.published !== undefined);
+    await world.until(() => author.tab.registerStore?.notice.published !== undefined);
     await world.settle(1_000);
     author.cut();
     await store.sweepBlobs(Number.MAX_SAFE_INTEGER, 1_000);
@@ -235,11 +238,11 @@ describe("an owner whose snapshot was confirmed", () => {
     away.cut();
     await away.post("written offline");
     await owner.post(...numbered(11, 50));
-    await world.until(() => owner.tab.desk?.notice.published !== undefined);
+    await world.until(() => owner.tab.registerStore?.notice.published !== undefined);
     const { tag } = world.space;
-    await world.until(async () => (await store.order(tag)) !== undefined);
+    await world.until(async () => (await store.command(tag)) !== undefined);
     world.nowMs += retentionMs;
-    expect(await relay.carryOutOrders(10)).toBe(1);
+    expect(await relay.carryOutCommands(10)).toBe(1);
     const head = (await store.heads(tag)).find(({ replica }) => replica === owner.tab.replicaId);
     expect(head?.from).toBeGreaterThan(30);
     await owner.post("later");
@@ -269,9 +272,9 @@ describe("an owner whose snapshot was confirmed", () => {
     const other = await device(passive);
     for (const each of [owner, other]) await each.connect(relay);
     await owner.post(...numbered(1, 60));
-    await world.until(() => owner.tab.desk?.notice.published !== undefined);
+    await world.until(() => owner.tab.registerStore?.notice.published !== undefined);
     for (let second = 0; second < 10; second++) await world.settle(1_000);
-    expect(await store.order(world.space.tag)).toBeUndefined();
+    expect(await store.command(world.space.tag)).toBeUndefined();
   });
 });
 
@@ -281,7 +284,7 @@ describe("a device that is still downloading a snapshot", () => {
     const author = await device({ witnesses: 0 });
     await author.connect(relay);
     await author.postAtOnce(...numbered(1, 3_000));
-    await world.until(() => author.tab.desk?.notice.published?.entries === 30);
+    await world.until(() => author.tab.registerStore?.notice.published?.entries === 30);
     await world.settle(2_000);
     author.cut();
     const newcomer = await device(passive);
@@ -299,7 +302,7 @@ describe("a device that is still downloading a snapshot", () => {
     expect(page.messages.at(-1)?.text).toBe("message 3000");
     expect(page.pending).toBeDefined();
     expect((await newcomer.models.channel(tag, general))?.count).toBe(3_000);
-    expect(newcomer.tab.desk?.wakeAtMs()).toBe(Number.POSITIVE_INFINITY);
+    expect(newcomer.tab.registerStore?.wakeAtMs()).toBe(Number.POSITIVE_INFINITY);
     expect(newcomer.tab.board.clock(newcomer.tab.replicaId).size).toBe(0);
     // After a restart, the download resumes.
     isShort = false;

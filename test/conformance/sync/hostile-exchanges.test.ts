@@ -9,17 +9,13 @@ import { quickSuite } from "@skein/shared/crypto/quick-suite.contract.ts";
 import type { SigningKey } from "@skein/shared/crypto/suite.ts";
 import { bodyDropLabel, bodyDropStatement, encodeBodyDrop } from "@skein/shared/log/body-drop.ts";
 import { zeroHash } from "@skein/shared/log/chain.ts";
-import type { Run } from "@skein/shared/log/entry.ts";
-import {
-  encodeTruncation,
-  truncationLabel,
-  truncationStatement,
-} from "@skein/shared/log/truncation.ts";
+import type { Batch } from "@skein/shared/log/entry.ts";
+import { encodePruneCommand, pruneLabel, pruneStatement } from "@skein/shared/log/prune-command.ts";
 import { encodeFrame } from "@skein/shared/protocol/codec.ts";
 import type { Frame, Hello, Mode } from "@skein/shared/protocol/messages.ts";
 import { protocolVersion } from "@skein/shared/protocol/version.ts";
-import { newKeys, sealRotation } from "@skein/shared/space/rotation.ts";
-import { BlobClient, type PassOptions, testBlob } from "../../support/blob-client.ts";
+import { newKeys, encryptRotation } from "@skein/shared/space/rotation.ts";
+import { BlobClient, type AccessTokenOptions, testBlob } from "../../support/blob-client.ts";
 import { RelayClient, testRandom, TestSpace, UpgradeRefused } from "../../support/relay-client.ts";
 import { type Outcome, WatchedRelay } from "../../support/watched-relay.ts";
 
@@ -55,9 +51,9 @@ beforeAll(async () => {
   member.client.send(invite(member.number, { codeHash }));
   equal((await member.client.next("done"))?.code, 0);
   const owner = await relay.enter(changed);
-  const { order, keys } = await changeOf(changed, { twice: true });
+  const { command, keys } = await changeOf(changed, { twice: true });
   newest = keys.certificates;
-  owner.client.send({ type: "truncate", space: owner.number, request: 1, order });
+  owner.client.send({ type: "command", space: owner.number, request: 1, command });
   equal((await owner.client.next("done"))?.code, 0);
   for (const { client } of [member, owner]) await client.close();
   return () => relay.close(["origin", "host"]);
@@ -76,9 +72,9 @@ async function changeOf(
   const keys = await newKeys(suite, testRandom, { ...founded, admin }, twice);
   const by = { certificates: keys.certificates, admin: keys.seeds.admin };
   const handed = { grants: [], gone: [], older: [] };
-  const [order] = await sealRotation(suite, testRandom, tag, founded.contentKey, by, handed);
-  if (order === undefined) throw new Error("no order");
-  return { keys, order };
+  const [command] = await encryptRotation(suite, testRandom, tag, founded.contentKey, by, handed);
+  if (command === undefined) throw new Error("no order");
+  return { keys, command };
 }
 
 /** An attack and its expected outcome. */
@@ -142,7 +138,7 @@ const speech: readonly Row<() => Frame>[] = [
   ],
   [
     "an entry",
-    () => ({ type: "entry", log: 0, seq: 2, distance: 1, sealed: random(40), signature }),
+    () => ({ type: "entry", log: 0, seq: 2, distance: 1, encrypted: random(40), signature }),
   ],
   [
     "entries",
@@ -152,7 +148,7 @@ const speech: readonly Row<() => Frame>[] = [
         {
           epoch: relay.bystander.replica.epoch,
           writer: { kind: "opens", nonce: random(16) },
-          body: { kind: "sealed", sealed: random(40) },
+          body: { kind: "encrypted", encrypted: random(40) },
         },
       ],
     }),
@@ -173,7 +169,7 @@ const speech: readonly Row<() => Frame>[] = [
   ],
   [
     "an ephemeral message",
-    () => ({ type: "whisper", space: 0, publicKey: publicKey(), whisper: random(300) }),
+    () => ({ type: "ephemeral", space: 0, publicKey: publicKey(), ephemeral: random(300) }),
   ],
   ["a fork", () => ({ type: "fork", space: 0, replica: replica(), seq: 1, hash: random(32) })],
   [
@@ -188,7 +184,7 @@ const speech: readonly Row<() => Frame>[] = [
   ["a blob lease renewal", () => ({ type: "keep", space: 0, request: 1, blobs: [kept.id] })],
   ["a request for a blob", () => ({ type: "get", space: 0, request: 1, blob: kept.id })],
   ["a blob", () => ({ type: "blob", space: 0, request: 1, isAnswer: false, bytes: random(40) })],
-  ["a prune command", () => ({ type: "truncate", space: 0, request: 1, order: random(300) })],
+  ["a prune command", () => ({ type: "command", space: 0, request: 1, command: random(300) })],
   ["a key rotation", () => ({ type: "rotation", yourSpace: 0, rotation: random(300) })],
   ["a welcome", () => ({ type: "welcome", yourSpace: 0, mySpace: 0, certificate: 0, present: [] })],
   ["an unsolicited response", () => ({ type: "done", request: 0, code: 0, detail: "" })],
@@ -340,14 +336,14 @@ async function byOwnRow(client: RelayClient, length: number): Promise<Hello> {
 type Insider = Awaited<ReturnType<WatchedRelay["enter"]>>;
 type Deed = (insider: Insider) => Promise<unknown> | void;
 
-const order = async (
+const command = async (
   key: SigningKey,
   { number = 9, tag = space.tag }: { number?: number; tag?: TestSpace["tag"] } = {},
 ): Promise<Uint8Array> => {
   const row = { publicKey: publicKey(), seq: 2, hash: relay.bystander.replica.hashAt(2) };
   const statement = { suite: 1, space: tag, number, snapshot: zeroHash, rows: [row] } as const;
-  const signed = await suite.sign(key, truncationLabel, truncationStatement(statement));
-  return encodeTruncation({ ...statement, signature: signed });
+  const signed = await suite.sign(key, pruneLabel, pruneStatement(statement));
+  return encodePruneCommand({ ...statement, signature: signed });
 };
 
 const bodyDrop = async (key: SigningKey, by: "author" | "owner"): Promise<Uint8Array> => {
@@ -357,8 +353,8 @@ const bodyDrop = async (key: SigningKey, by: "author" | "owner"): Promise<Uint8A
   return encodeBodyDrop({ ...statement, signature: signed });
 };
 
-const truncate = async ({ client, number }: Insider, bytesOf: Promise<Uint8Array>) =>
-  client.send({ type: "truncate", space: number, request: 3, order: await bytesOf });
+const sendCommand = async ({ client, number }: Insider, bytesOf: Promise<Uint8Array>) =>
+  client.send({ type: "command", space: number, request: 3, command: await bytesOf });
 
 const ofReaders: readonly Row<Deed>[] = [
   [
@@ -381,14 +377,14 @@ const ofReaders: readonly Row<Deed>[] = [
         bytes: random(40),
       }),
   ],
-  ["a prune command", "done 4403", (own) => truncate(own, order(space.write.secret))],
+  ["a prune command", "done 4403", (own) => sendCommand(own, command(space.write.secret))],
   [
     "a key rotation, with an owner's own signature",
     "done 4403",
     (own) =>
-      truncate(
+      sendCommand(
         own,
-        changeOf(space).then((change) => change.order),
+        changeOf(space).then((change) => change.command),
       ),
   ],
   [
@@ -396,8 +392,8 @@ const ofReaders: readonly Row<Deed>[] = [
     "bye 4403",
     async ({ client, number }) =>
       client.send({
-        ...{ type: "whisper", space: number, publicKey: publicKey() },
-        whisper: await relay.bystander.replica.whisper(undefined),
+        ...{ type: "ephemeral", space: number, publicKey: publicKey() },
+        ephemeral: await relay.bystander.replica.sendEphemeral(undefined),
       }),
   ],
   [
@@ -410,60 +406,65 @@ const ofReaders: readonly Row<Deed>[] = [
   ],
 ];
 
-const withEntry = (run: Run, at: number, change: Partial<Run["entries"][number]>): Run => ({
-  ...run,
-  entries: run.entries.map((entry, index) => (index === at ? { ...entry, ...change } : entry)),
+const withEntry = (batch: Batch, at: number, change: Partial<Batch["entries"][number]>): Batch => ({
+  ...batch,
+  entries: batch.entries.map((entry, index) => (index === at ? { ...entry, ...change } : entry)),
 });
 
-const brokenRuns: readonly Row<(run: Run) => Run>[] = [
+const brokenBatches: readonly Row<(batch: Batch) => Batch>[] = [
   [
     "a body that was changed",
     "bye 4409",
-    (run) => withEntry(run, 1, { body: { kind: "sealed", sealed: random(80) } }),
+    (batch) => withEntry(batch, 1, { body: { kind: "encrypted", encrypted: random(80) } }),
   ],
   [
     "a signature that was changed",
     "bye 4409",
-    (run) => ({ ...run, signature: flipped(run.signature, 5) }),
+    (batch) => ({ ...batch, signature: flipped(batch.signature, 5) }),
   ],
-  ["a signature of zeros", "bye 4409", (run) => ({ ...run, signature: new Uint8Array(64) })],
+  ["a signature of zeros", "bye 4409", (batch) => ({ ...batch, signature: new Uint8Array(64) })],
   [
     "a signature whose scalar is too large",
     "bye 4409",
-    (run) => ({ ...run, signature: run.signature.with(63, 0xff) }),
+    (batch) => ({ ...batch, signature: batch.signature.with(63, 0xff) }),
   ],
   [
     "bodies in another order",
     "bye 4409",
-    (run) => {
-      const bodies = run.entries.map(({ body }) => body).toReversed();
-      const entries = run.entries.map((entry, at) => ({
+    (batch) => {
+      const bodies = batch.entries.map(({ body }) => body).toReversed();
+      const entries = batch.entries.map((entry, at) => ({
         ...entry,
         body: bodies[at] ?? entry.body,
       }));
-      return { ...run, entries };
+      return { ...batch, entries };
     },
   ],
-  ["the last entry left out", "bye 4409", (run) => ({ ...run, entries: run.entries.slice(0, -1) })],
+  [
+    "the last entry left out",
+    "bye 4409",
+    (batch) => ({ ...batch, entries: batch.entries.slice(0, -1) }),
+  ],
   [
     "an entry of another epoch",
     "bye 4409",
-    (run) => withEntry(run, 2, { epoch: "0123456789abcdef" as Run["entries"][number]["epoch"] }),
+    (batch) =>
+      withEntry(batch, 2, { epoch: "0123456789abcdef" as Batch["entries"][number]["epoch"] }),
   ],
   [
     "an entry of another writer session",
     "bye 4409",
-    (run) => withEntry(run, 3, { writer: { kind: "continues", distance: 1 } }),
+    (batch) => withEntry(batch, 3, { writer: { kind: "continues", distance: 1 } }),
   ],
   [
     "an erased entry",
     "bye 4409",
-    (run) => withEntry(run, 1, { body: { kind: "hollow", hash: zeroHash, length: 80 } }),
+    (batch) => withEntry(batch, 1, { body: { kind: "erased", hash: zeroHash, length: 80 } }),
   ],
 ];
 
 const ofWriters: readonly Row<Deed>[] = [
-  ...brokenRuns.map(([what, outcome, broken]): Row<Deed> => [
+  ...brokenBatches.map(([what, outcome, broken]): Row<Deed> => [
     `entries with ${what}`,
     outcome,
     async ({ client }) => {
@@ -485,9 +486,9 @@ const ofWriters: readonly Row<Deed>[] = [
     "self-signed entries for another device's log",
     "bye 4409",
     async ({ client, replica: own }) => {
-      const run = await own.write(1);
+      const batch = await own.write(1);
       const first = relay.bystander.replica.length + 1;
-      client.push(space, relay.bystander.replica, { ...run, replica: replica(), first });
+      client.push(space, relay.bystander.replica, { ...batch, replica: replica(), first });
     },
   ],
   [
@@ -495,7 +496,7 @@ const ofWriters: readonly Row<Deed>[] = [
     "want",
     async ({ client, replica: own }) => {
       await own.write(3);
-      client.push(space, own, await own.run(3, 3));
+      client.push(space, own, await own.batch(3, 3));
     },
   ],
   [
@@ -504,7 +505,7 @@ const ofWriters: readonly Row<Deed>[] = [
     ({ client }) =>
       client.send({
         ...{ type: "entry", log: 9, seq: 2, distance: 1 },
-        ...{ sealed: random(40), signature },
+        ...{ encrypted: random(40), signature },
       }),
   ],
   [
@@ -566,8 +567,8 @@ const ofWriters: readonly Row<Deed>[] = [
     "bye 4403",
     async ({ client, number }) =>
       client.send({
-        ...{ type: "whisper", space: number, publicKey: publicKey() },
-        whisper: await relay.bystander.replica.whisper(undefined),
+        ...{ type: "ephemeral", space: number, publicKey: publicKey() },
+        ephemeral: await relay.bystander.replica.sendEphemeral(undefined),
       }),
   ],
   [
@@ -576,8 +577,8 @@ const ofWriters: readonly Row<Deed>[] = [
     async ({ client, number }) => {
       const elsewhere = await changed.newReplica();
       client.send({
-        ...{ type: "whisper", space: number, publicKey: elsewhere.pair.publicKey },
-        whisper: await elsewhere.whisper(undefined),
+        ...{ type: "ephemeral", space: number, publicKey: elsewhere.pair.publicKey },
+        ephemeral: await elsewhere.sendEphemeral(undefined),
       });
     },
   ],
@@ -586,60 +587,60 @@ const ofWriters: readonly Row<Deed>[] = [
     "bye 4406",
     async ({ client, number, replica: own }) =>
       client.send({
-        ...{ type: "whisper", space: number, publicKey: own.pair.publicKey },
-        whisper: (await own.whisper(undefined)).with(0, 9),
+        ...{ type: "ephemeral", space: number, publicKey: own.pair.publicKey },
+        ephemeral: (await own.sendEphemeral(undefined)).with(0, 9),
       }),
   ],
   [
     "a prune command that no owner has signed",
     "done 4409",
-    (own) => truncate(own, order(space.write.secret)),
+    (own) => sendCommand(own, command(space.write.secret)),
   ],
   [
     "an owner's command for another space",
     "done 4409",
-    async (own) => truncate(own, order(await adminOf(space), { tag: changed.tag })),
+    async (own) => sendCommand(own, command(await adminOf(space), { tag: changed.tag })),
   ],
   [
     "a malformed command",
     "done 4406",
-    (own) => truncate(own, Promise.resolve(random(90).with(0, 77))),
+    (own) => sendCommand(own, Promise.resolve(random(90).with(0, 77))),
   ],
   [
     "a self-signed command to erase another member's entries",
     "done 4409",
-    (own) => truncate(own, bodyDrop(own.replica.pair.secret, "author")),
+    (own) => sendCommand(own, bodyDrop(own.replica.pair.secret, "author")),
   ],
   [
     "an erase command that falsely claims to be an owner's",
     "done 4409",
-    (own) => truncate(own, bodyDrop(own.replica.pair.secret, "owner")),
+    (own) => sendCommand(own, bodyDrop(own.replica.pair.secret, "owner")),
   ],
   [
     "new keys for the space, signed by themselves",
     "done 4409",
     (own) =>
-      truncate(
+      sendCommand(
         own,
-        changeOf(space, { admin: space.founded.seeds.write }).then((c) => c.order),
+        changeOf(space, { admin: space.founded.seeds.write }).then((c) => c.command),
       ),
   ],
   [
     "new keys of another space",
     "done 4409",
     (own) =>
-      truncate(
+      sendCommand(
         own,
-        changeOf(unknown).then((change) => change.order),
+        changeOf(unknown).then((change) => change.command),
       ),
   ],
   [
     "a tampered key rotation",
     "done 4409",
     (own) =>
-      truncate(
+      sendCommand(
         own,
-        changeOf(space).then((change) => flipped(change.order)),
+        changeOf(space).then((change) => flipped(change.command)),
       ),
   ],
   [
@@ -699,7 +700,10 @@ const ofNeighbours: readonly Row<Deed>[] = [
 // Over HTTP
 
 const withPass =
-  (pass: PassOptions | (() => PassOptions | Promise<PassOptions>), init: RequestInit = {}) =>
+  (
+    pass: AccessTokenOptions | (() => AccessTokenOptions | Promise<AccessTokenOptions>),
+    init: RequestInit = {},
+  ) =>
   async () => {
     const blobs = await BlobClient.open(
       relay.port,

@@ -41,7 +41,7 @@ const newRelay = (): Relay =>
     store: new MemoryRelayStore(),
     bus: new MemoryBusHub().connect(),
     explain: (error) => ({ code: codes.unavailable, retryAfterMs: 0, detail: String(error) }),
-    mayWhisper: () => true,
+    maySendEphemeral: () => true,
     onEnded: () => {},
     onBug,
   });

@@ -7,7 +7,7 @@ import type { Env } from "@skein/shared/env.ts";
 import { documentId, replicaId, type ReplicaId } from "@skein/shared/id/id.ts";
 import { zeroHash } from "@skein/shared/log/chain.ts";
 import { lastSeq } from "@skein/shared/log/entry.ts";
-import type { VerifiedRun } from "@skein/shared/log/store.ts";
+import type { VerifiedBatch } from "@skein/shared/log/store.ts";
 import { newSpace } from "@skein/shared/space/new-space.ts";
 import { Tab } from "@skein/shared/simulated/party.ts";
 import { toySuite } from "@skein/shared/simulated/toy-suite.ts";
@@ -31,20 +31,20 @@ async function logOf(
   tab: Tab,
   count: number,
   bytesAt = (_seq: number) => 8,
-): Promise<VerifiedRun[]> {
-  const { space, publicKey } = tab.sealer;
-  const runs: VerifiedRun[] = [];
+): Promise<VerifiedBatch[]> {
+  const { space, publicKey } = tab.encryptor;
+  const batches: VerifiedBatch[] = [];
   let previous: Uint8Array = zeroHash;
   for (let seq = 1; seq <= count; seq++) {
     const payload = new Uint8Array(bytesAt(seq));
     await tab.writer.append(document, () => [{ kind: 0x70, payload }]);
-    const run = await tab.store.read(space, tab.replicaId, seq, 1);
-    if (run === undefined || lastSeq(run) !== seq) throw new Error("one entry each");
+    const batch = await tab.store.read(space, tab.replicaId, seq, 1);
+    if (batch === undefined || lastSeq(batch) !== seq) throw new Error("one entry each");
     const hashes = await tab.store.hashes(space, tab.replicaId, seq, seq);
-    runs.push({ ...run, publicKey, previous, hashes });
+    batches.push({ ...batch, publicKey, previous, hashes });
     previous = hashes[0] ?? previous;
   }
-  return runs;
+  return batches;
 }
 
 /** An author, and a replica that receives their log. */
@@ -74,12 +74,12 @@ async function two(gate: Partial<Gate>) {
   const author = await newTab();
   const reader = await newTab();
   const replica = await reader.lead();
-  const hand = async (runs: readonly VerifiedRun[]): Promise<void> => {
-    for (const run of runs) {
-      const [outcome] = await reader.store.append(space.tag, [run]);
+  const hand = async (batches: readonly VerifiedBatch[]): Promise<void> => {
+    for (const batch of batches) {
+      const [outcome] = await reader.store.append(space.tag, [batch]);
       if (outcome?.kind !== "held") throw new Error("it continues the log");
       replica.exchange.holdings.setHead(outcome.head);
-      replica.onHeld(run);
+      replica.onHeld(batch);
       await Promise.resolve();
     }
   };

@@ -1,7 +1,7 @@
 /** Importing a calendar again makes the agenda match the newest file. */
 import * as fc from "fast-check";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { agendaEntries } from "@skein/client/features/events/calendar-export.ts";
+import { agendaEntries } from "@skein/client/views/events/calendar-export.ts";
 import { writeCalendar } from "@skein/client/model/events/ics/write-calendar.ts";
 import { occurrencesIn } from "@skein/client/model/events/occurrences.ts";
 import type { CalendarImportOptions } from "@skein/client/runtime/events/api.ts";

@@ -8,7 +8,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { text as readText } from "node:stream/consumers";
 import { assert, afterEach, beforeEach, describe, expect, it } from "vitest";
-import { readChosen } from "@skein/client/features/import/read-archive.ts";
+import { readChosen } from "@skein/client/views/import/read-archive.ts";
 import type { SavedNode, SpaceFile } from "@skein/client/model/export/space-file.ts";
 import { detectSource } from "@skein/client/model/import/detect-source.ts";
 import { exportSpace } from "@skein/client/runtime/export/export-space.ts";

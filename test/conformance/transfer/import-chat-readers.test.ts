@@ -1,7 +1,7 @@
 /** How the chat importers parse exports, and what they exclude from notes. */
 import { describe, expect, it, vi } from "vitest";
-import { findChats, type FoundChats } from "@skein/client/features/import/import-chats.ts";
-import { readChosen } from "@skein/client/features/import/read-archive.ts";
+import { findChats, type FoundChats } from "@skein/client/views/import/import-chats.ts";
+import { readChosen } from "@skein/client/views/import/read-archive.ts";
 import { memoryFile } from "@skein/client/model/import/note-source.ts";
 import { keepNoteOf } from "@skein/client/model/import/sources/keep.ts";
 import { caseFile, chatsInCase } from "../../support/import-cases.ts";

@@ -7,9 +7,9 @@ import { afterEach, assert, beforeEach, expect, it, vi } from "vitest";
 import {
   destinationsIn,
   suggestedDestinations,
-} from "@skein/client/features/import/chat-destinations.ts";
+} from "@skein/client/views/import/chat-destinations.ts";
 import { searchSpaces } from "@skein/client/runtime/api/search-spaces.ts";
-import { findChats, importChats } from "@skein/client/features/import/import-chats.ts";
+import { findChats, importChats } from "@skein/client/views/import/import-chats.ts";
 import type { SpaceFile } from "@skein/client/model/export/space-file.ts";
 import { detectSource } from "@skein/client/model/import/detect-source.ts";
 import { memoryFile } from "@skein/client/model/import/note-source.ts";

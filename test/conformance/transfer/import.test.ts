@@ -5,11 +5,11 @@
 import { tmpdir } from "node:os";
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
 import * as Y from "yjs";
-import { exportArchive } from "@skein/client/features/export/export-archive.ts";
+import { exportArchive } from "@skein/client/views/export/export-archive.ts";
 import { exportSpace } from "@skein/client/runtime/export/export-space.ts";
 import { readSpaceFile } from "@skein/client/model/export/space-file.ts";
 import { importSpace } from "@skein/client/headless/import-space.ts";
-import { NoArchive, readChosen } from "@skein/client/features/import/read-archive.ts";
+import { NoArchive, readChosen } from "@skein/client/views/import/read-archive.ts";
 import type { Vault } from "@skein/client/model/import/vault-file.ts";
 import type { Space } from "@skein/client/engine/space.ts";
 import { eventually, type Person, spaceOf, together } from "../../support/app-people.ts";

@@ -2,15 +2,15 @@
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { realEnv } from "@skein/client/engine/core/page-platform.ts";
-import { openKeys } from "@skein/client/runtime/lock/passkey-keys.ts";
+import { decryptKeys } from "@skein/client/runtime/lock/passkey-keys.ts";
 import { fromHex } from "@skein/shared/bytes/bytes.ts";
 import { nobleSuite } from "@skein/shared/crypto/noble-suite.contract.ts";
 import { verifyRegister } from "@skein/shared/log/register-signature.ts";
 import {
   decodePasskeyRecord,
   isEnding,
-  openSeed,
-  sealEnding,
+  decryptSeed,
+  encryptEnding,
   vaultOf,
 } from "@skein/shared/space/passkey-vault.ts";
 
@@ -27,12 +27,12 @@ it("a stored passkey opens its seed, and that seed can end it", async () => {
   const record = decodePasskeyRecord(bytes("record"));
   if (record === undefined) throw new Error("the record does not decode");
   expect(record).toMatchObject({ host: "skein.example", certificate: vault.certificate });
-  expect(await openSeed(suite, vault, record.register)).toEqual(bytes("seed"));
+  expect(await decryptSeed(suite, vault, record.register)).toEqual(bytes("seed"));
   expect([record.register, bytes("ending")].map(isEnding)).toEqual([false, true]);
 
   const stored = await verifyRegister(suite, vault.tag, record.publicKey, bytes("ending"));
   if (!("name" in stored)) throw new Error("the ending does not verify");
-  const again = await sealEnding(suite, random, vault.tag, stored.name, bytes("seed"));
+  const again = await encryptEnding(suite, random, vault.tag, stored.name, bytes("seed"));
   expect(again.replica).toBe(stored.replica);
 });
 
@@ -44,7 +44,7 @@ it("a truncated record, or one of a later format, is ignored", () => {
 });
 
 it("a stored lock opens with its passkey", () => {
-  const row = { sealed: 1, bytes: bytes("lock") };
+  const row = { encrypted: 1, bytes: bytes("lock") };
   const lock = { version: 1, credential: new Uint8Array(), row } as const;
-  expect(openKeys(random, lock, bytes("secret"))).toEqual([bytes("rowKey")]);
+  expect(decryptKeys(random, lock, bytes("secret"))).toEqual([bytes("rowKey")]);
 });

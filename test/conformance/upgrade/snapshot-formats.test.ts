@@ -24,15 +24,15 @@ import {
   type Manifest,
   type PartRef,
 } from "@skein/shared/device/snapshot/manifest.ts";
-import { openPart } from "@skein/shared/device/snapshot/open-part.ts";
+import { decryptPart } from "@skein/shared/device/snapshot/decrypt-part.ts";
 import { hasSameContent } from "@skein/shared/device/snapshot/same-content.ts";
 import {
   Checkpointer,
   openAll,
-  SealedHistory,
+  EncryptedHistory,
   suite,
   writers,
-} from "@skein/shared/device/snapshot/sealed-history.contract.ts";
+} from "@skein/shared/device/snapshot/encrypted-history.contract.ts";
 import { deviceStores } from "@skein/shared/device/stores.ts";
 import { blobIdOf } from "@skein/shared/log/blob.ts";
 import { appStore } from "@skein/shared/read-models/device-store.ts";
@@ -66,7 +66,7 @@ function storedStory(): TestSpace {
 /** A device whose checkpoint is the stored snapshot. */
 async function opened(format: Format, tailMessages = 0) {
   const story = storedStory();
-  const history = await SealedHistory.of(story.entries);
+  const history = await EncryptedHistory.of(story.entries);
   const { cutLimits } = new Checkpointer(history).ports;
   const device = new Checkpointer(history, {
     cutLimits: { ...cutLimits!, tailMessages },
@@ -84,7 +84,7 @@ async function opened(format: Format, tailMessages = 0) {
 const openerOf =
   (...devices: Checkpointer[]) =>
   async (ref: PartRef) => {
-    const bytes = await openPart(
+    const bytes = await decryptPart(
       suite,
       async () => compression,
       ref,
@@ -177,6 +177,6 @@ it("erases a message of a format 1 snapshot whose entries were pruned", async ()
       new TextDecoder().decode(bytes).includes(target.text),
     );
   expect([await hasText(manifest), await hasText(after)]).toEqual([true, false]);
-  const whole = await SealedHistory.of(story.entries);
+  const whole = await EncryptedHistory.of(story.entries);
   expect(digestOf(after)).toBe(digestOf(await new Checkpointer(whole).reach(whole.vector)));
 });

@@ -4,14 +4,19 @@
  */
 import { concatBytes, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed, type Malformed } from "@skein/shared/bytes/malformed.ts";
-import type { Run } from "@skein/shared/log/entry.ts";
+import type { Batch } from "@skein/shared/log/entry.ts";
 import { encodeRegister, parseRegister } from "@skein/shared/log/register.ts";
 import { parseAccessCertificate } from "@skein/shared/protocol/access-certificate.ts";
 import { encodeAccessCertificate } from "@skein/shared/protocol/access.ts";
-import { decodeFrame, encodeFrame, frameOfRun, runOfFrame } from "@skein/shared/protocol/codec.ts";
+import {
+  decodeFrame,
+  encodeFrame,
+  frameOfBatch,
+  batchOfFrame,
+} from "@skein/shared/protocol/codec.ts";
 import type { Frame } from "@skein/shared/protocol/messages.ts";
-import { encodeWhisper } from "@skein/shared/protocol/whisper.ts";
-import { parseWhisper } from "@skein/shared/protocol/whisper-intake.ts";
+import { encodeEphemeral } from "@skein/shared/protocol/ephemeral.ts";
+import { parseEphemeral } from "@skein/shared/protocol/ephemeral-intake.ts";
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
@@ -19,8 +24,8 @@ import {
   arbitraryFrame,
   arbitraryFrames,
   arbitraryRegister,
-  arbitraryRun,
-  arbitraryWhisper,
+  arbitraryBatch,
+  arbitraryEphemeral,
 } from "../../support/arbitrary-frames.ts";
 
 type Found = "by the frame" | "by what it carries" | "by its signature" | "not at all";
@@ -33,8 +38,8 @@ function found(bytes: Uint8Array): Found {
   const carried =
     frame.type === "register"
       ? parseRegister(frame.register)
-      : frame.type === "whisper"
-        ? parseWhisper(frame.whisper)
+      : frame.type === "ephemeral"
+        ? parseEphemeral(frame.ephemeral)
         : undefined;
   return isMalformed(carried) ? "by what it carries" : "not at all";
 }
@@ -43,7 +48,7 @@ function found(bytes: Uint8Array): Found {
 const allowed: Readonly<Partial<Record<string, readonly Found[]>>> = {
   entry: ["by the frame", "by its signature"],
   register: ["by the frame", "by what it carries"],
-  whisper: ["by the frame", "by what it carries"],
+  ephemeral: ["by the frame", "by what it carries"],
 };
 const allowedFor = (type: string): readonly Found[] => allowed[type] ?? ["by the frame"];
 
@@ -106,24 +111,24 @@ describe("a number in a frame", () => {
 describe("a batch of entries", () => {
   it("round-trips through a network frame, whatever numeric alias the frame uses for its log", async () => {
     await fc.assert(
-      fc.property(arbitraryRun, fc.nat(), fc.boolean(), (run, log, sameEpoch) => {
-        const alias = (sameEpoch ? run.entries[0] : run.entries.at(-1))?.epoch;
+      fc.property(arbitraryBatch, fc.nat(), fc.boolean(), (batch, log, sameEpoch) => {
+        const alias = (sameEpoch ? batch.entries[0] : batch.entries.at(-1))?.epoch;
         if (alias === undefined) throw new Error("a run is never empty");
-        const frame = decodeFrame(frameOfRun(log, alias, run));
-        expect(runOf(frame, run.replica, alias)).toEqual(run);
+        const frame = decodeFrame(frameOfBatch(log, alias, batch));
+        expect(batchOf(frame, batch.replica, alias)).toEqual(batch);
       }),
     );
   });
 });
 
-function runOf(
+function batchOf(
   frame: Frame | Malformed,
-  replica: Run["replica"],
-  alias: Run["entries"][number]["epoch"],
-): Run | Malformed | undefined {
+  replica: Batch["replica"],
+  alias: Batch["entries"][number]["epoch"],
+): Batch | Malformed | undefined {
   if (isMalformed(frame)) return frame;
-  const carriesRun = frame.type === "entry" || frame.type === "entries";
-  return carriesRun ? runOfFrame(replica, alias, frame) : undefined;
+  const carriesBatch = frame.type === "entry" || frame.type === "entries";
+  return carriesBatch ? batchOfFrame(replica, alias, frame) : undefined;
 }
 
 // Hostile bytes
@@ -239,7 +244,7 @@ const frames: readonly fc.Arbitrary<Frame>[] = Object.values(arbitraryFrames);
 const decoders: readonly [Decoder, hostileMin: number, takenMin: number][] = [
   [await decoder("frames", frames, encodeFrame, decodeFrame), 100_000, 5_000],
   [await decoder("registers", [arbitraryRegister], encodeRegister, parseRegister), 10_000, 400],
-  [await decoder("whispers", [arbitraryWhisper], encodeWhisper, parseWhisper), 10_000, 400],
+  [await decoder("whispers", [arbitraryEphemeral], encodeEphemeral, parseEphemeral), 10_000, 400],
   [
     await decoder(
       "certificates",

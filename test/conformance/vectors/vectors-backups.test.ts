@@ -4,7 +4,7 @@
  */
 import { webcrypto } from "node:crypto";
 import { expect, it } from "vitest";
-import { openSealedFile, SealingFile } from "../../../client/src/engine/api/sealed-file.ts";
+import { decryptFile, EncryptingFile } from "../../../client/src/engine/api/encrypted-file.ts";
 import { readValue, writeValue } from "@skein/shared/device/value-bytes.ts";
 import { realEnv } from "@skein/client/engine/core/page-platform.ts";
 import { webSuite } from "@skein/client/engine/crypto/web-suite.ts";
@@ -17,11 +17,11 @@ interface BackupVector {
   readonly passphrase: string;
   readonly head: readonly Field[];
   readonly plain: readonly Field[];
-  readonly pieces: readonly Field[];
+  readonly chunks: readonly Field[];
 }
 const [vector] = loadVectors<BackupVector>("backups.json");
 if (vector === undefined) throw new Error("no vector");
-const { passphrase, head, plain, pieces } = vector;
+const { passphrase, head, plain, chunks } = vector;
 
 const value = [
   ...["tea", undefined, null, false, true, 300, -1.5, Uint8Array.of(0xbe, 0xef)],
@@ -37,16 +37,16 @@ it("backup values encode to the golden bytes", () => {
 
 it("the passphrase decrypts the golden backup, and encrypting reproduces it", async () => {
   const suite = await webSuite();
-  const bytes = concatBytes(bytesOf(head), bytesOf(pieces));
+  const bytes = concatBytes(bytesOf(head), bytesOf(chunks));
   const opened: string[] = [];
-  for await (const piece of openSealedFile(suite, new Blob([bytes]), passphrase)) {
-    opened.push(toHex(piece));
+  for await (const chunk of decryptFile(suite, new Blob([bytes]), passphrase)) {
+    opened.push(toHex(chunk));
   }
   expect(opened).toEqual([hexOf(plain)]);
   const { random } = realEnv(webcrypto as unknown as Crypto);
   const dice = { ...random, bytes: () => fieldOf(head, "salt") };
   const cost = { memoryKib: 64, passes: 2, lanes: 2 };
-  const file = await SealingFile.begin(suite, dice, passphrase, cost);
+  const file = await EncryptingFile.begin(suite, dice, passphrase, cost);
   await file.add(bytesOf(plain));
   const made = new Uint8Array(await (await file.finish()).arrayBuffer());
   expect(toHex(made)).toBe(toHex(bytes));

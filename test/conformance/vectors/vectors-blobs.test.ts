@@ -16,16 +16,16 @@ import { blobIdOf } from "@skein/shared/log/blob.ts";
 import { signatureBytes } from "@skein/shared/log/entry.ts";
 import { parseAccessCertificate } from "@skein/shared/protocol/access-certificate.ts";
 import {
-  blobPassMessage,
-  encodeBlobPass,
-  faultOfPass,
-  parseBlobPass,
-  passLifeMsMax,
-} from "@skein/shared/protocol/blob-pass.ts";
+  accessTokenMessage,
+  encodeAccessToken,
+  faultOfAccessToken,
+  parseAccessToken,
+  accessTokenLifeMsMax,
+} from "@skein/shared/protocol/access-token.ts";
 import { describe, expect, it } from "vitest";
 import { bytesOf, type Field, hexOf, loadVectors, type SeedVector } from "../../support/vectors.ts";
 
-interface PassVector {
+interface AccessTokenVector {
   readonly name: string;
   readonly origin: string;
   readonly space: string;
@@ -57,27 +57,30 @@ const rows = <T extends { readonly name: string }>(file: string) =>
   loadVectors<T>(file).map((vector) => [vector.name, vector] as const);
 
 describe("a blob access token", () => {
-  it.each(rows<PassVector>("passes.json"))("matches the golden vector: %s", async (_, vector) => {
-    const text = vector.header.replace("Skein ", "");
-    const pass = taken(parseBlobPass(text));
-    expect(encodeBlobPass(pass)).toBe(text);
-    const { mode, untilMs } = vector;
-    expect(pass).toMatchObject({ suite: 1, mode, untilMs });
-    const place = { origin: vector.origin, space: spaceTag(fromHex(vector.space)) };
-    expect(toHex(blobPassMessage(place, pass))).toBe(hexOf(vector.message));
+  it.each(rows<AccessTokenVector>("access-tokens.json"))(
+    "matches the golden vector: %s",
+    async (_, vector) => {
+      const text = vector.header.replace("Skein ", "");
+      const accessToken = taken(parseAccessToken(text));
+      expect(encodeAccessToken(accessToken)).toBe(text);
+      const { mode, untilMs } = vector;
+      expect(accessToken).toMatchObject({ suite: 1, mode, untilMs });
+      const place = { origin: vector.origin, space: spaceTag(fromHex(vector.space)) };
+      expect(toHex(accessTokenMessage(place, accessToken))).toBe(hexOf(vector.message));
 
-    const newest = taken(parseAccessCertificate(fromHex(vector.certificate)));
-    const fault = (at = place, nowMs = untilMs - 1, certificate = newest) =>
-      faultOfPass(suite, at, certificate, pass, nowMs);
-    expect(await fault()).toBeUndefined();
-    expect(await fault(place, untilMs - passLifeMsMax)).toBeUndefined();
-    expect(await fault(place, untilMs - passLifeMsMax - 1)).toBe("time");
-    expect(await fault(place, untilMs)).toBe("time");
-    expect(await fault({ ...place, origin: "https://relay.example" })).toBe("forged");
-    expect(await fault({ ...place, space: spaceTag(new Uint8Array(16)) })).toBe("forged");
-    const swapped = { ...newest, readKey: newest.writeKey, writeKey: newest.readKey };
-    expect(await fault(place, untilMs - 1, swapped)).toBe("forged");
-  });
+      const newest = taken(parseAccessCertificate(fromHex(vector.certificate)));
+      const fault = (at = place, nowMs = untilMs - 1, certificate = newest) =>
+        faultOfAccessToken(suite, at, certificate, accessToken, nowMs);
+      expect(await fault()).toBeUndefined();
+      expect(await fault(place, untilMs - accessTokenLifeMsMax)).toBeUndefined();
+      expect(await fault(place, untilMs - accessTokenLifeMsMax - 1)).toBe("time");
+      expect(await fault(place, untilMs)).toBe("time");
+      expect(await fault({ ...place, origin: "https://relay.example" })).toBe("forged");
+      expect(await fault({ ...place, space: spaceTag(new Uint8Array(16)) })).toBe("forged");
+      const swapped = { ...newest, readKey: newest.writeKey, writeKey: newest.readKey };
+      expect(await fault(place, untilMs - 1, swapped)).toBe("forged");
+    },
+  );
 });
 
 describe("a command to delete blobs", () => {

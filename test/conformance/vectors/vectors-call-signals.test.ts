@@ -9,9 +9,9 @@ import {
 } from "@skein/client/model/chat/call-facts.ts";
 import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import {
-  decodeWhisperContent,
-  encodeWhisperContent,
-} from "@skein/shared/gossip/whisper-content.ts";
+  decodeEphemeralContent,
+  encodeEphemeralContent,
+} from "@skein/shared/gossip/ephemeral-content.ts";
 import { documentId } from "@skein/shared/id/id.ts";
 import {
   type CallContent,
@@ -37,8 +37,8 @@ describe.each(loadVectors<Vector>("call-signals.json"))("$name", ({ value, bytes
   it("travels in an ephemeral message of kind 14", () => {
     const content = { kind: "call", code: bytesOf(bytes) } as const;
     const plain = `0e${hexOf(bytes)}`;
-    expect(toHex(encodeWhisperContent(content))).toBe(plain);
-    expect(decodeWhisperContent(fromHex(plain))).toEqual(content);
+    expect(toHex(encodeEphemeralContent(content))).toBe(plain);
+    expect(decodeEphemeralContent(fromHex(plain))).toEqual(content);
   });
 });
 

@@ -2,9 +2,9 @@
 import { expect, it } from "vitest";
 import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import {
-  decodeWhisperContent,
-  encodeWhisperContent,
-} from "@skein/shared/gossip/whisper-content.ts";
+  decodeEphemeralContent,
+  encodeEphemeralContent,
+} from "@skein/shared/gossip/ephemeral-content.ts";
 import { encodeHandCode } from "@skein/shared/sync/hand-code.ts";
 import { bytesOf, type Field, hexOf, loadVectors } from "../../support/vectors.ts";
 
@@ -19,9 +19,9 @@ it.each(loadVectors<Vector>("carried-signals.json"))(
     const field = (name: string) => fromHex(hexOf(bytes.filter(([each]) => each === name)));
     const code = encodeHandCode({
       publicKey: field("replica public key"),
-      whisper: field("whisper"),
+      ephemeral: field("ephemeral"),
     });
-    expect(toHex(encodeWhisperContent({ kind: "carried", code }))).toBe(hexOf(bytes));
-    expect(decodeWhisperContent(bytesOf(bytes))).toEqual({ kind: "carried", code });
+    expect(toHex(encodeEphemeralContent({ kind: "carried", code }))).toBe(hexOf(bytes));
+    expect(decodeEphemeralContent(bytesOf(bytes))).toEqual({ kind: "carried", code });
   },
 );

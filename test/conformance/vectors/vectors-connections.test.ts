@@ -4,9 +4,9 @@ import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { connectionsMax } from "@skein/shared/gossip/connections.ts";
 import {
   type ConnectionsContent,
-  decodeWhisperContent,
-  encodeWhisperContent,
-} from "@skein/shared/gossip/whisper-content.ts";
+  decodeEphemeralContent,
+  encodeEphemeralContent,
+} from "@skein/shared/gossip/ephemeral-content.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { describe, expect, it } from "vitest";
 import { bytesOf, type Field, hexOf, loadVectors } from "../../support/vectors.ts";
@@ -25,16 +25,16 @@ describe.each(loadVectors<ConnectionsVector>("connections.json"))(
     const content = JSON.parse(JSON.stringify(value), revive) as ConnectionsContent;
 
     it("decodes and encodes as in the golden vector", () => {
-      expect(decodeWhisperContent(bytesOf(bytes))).toEqual(content);
-      expect(toHex(encodeWhisperContent(content))).toBe(hexOf(bytes));
+      expect(decodeEphemeralContent(bytesOf(bytes))).toEqual(content);
+      expect(toHex(encodeEphemeralContent(content))).toBe(hexOf(bytes));
     });
 
     it("is rejected when truncated or followed by extra bytes", () => {
       const whole = bytesOf(bytes);
       for (let length = 0; length < whole.length; length++) {
-        expect(isMalformed(decodeWhisperContent(whole.subarray(0, length)))).toBe(true);
+        expect(isMalformed(decodeEphemeralContent(whole.subarray(0, length)))).toBe(true);
       }
-      expect(isMalformed(decodeWhisperContent(Uint8Array.of(...whole, 0)))).toBe(true);
+      expect(isMalformed(decodeEphemeralContent(Uint8Array.of(...whole, 0)))).toBe(true);
     });
   },
 );
@@ -43,13 +43,13 @@ it("a connection report cannot list more devices than the connection limit", () 
   const replica = "b60fab3373f9239d265ebdfbd18f79a7" as ReplicaId;
   const peers = Array.from({ length: connectionsMax + 1 }, () => ({ replica, passed: 1 }));
   const connections = { relay: undefined, peers };
-  const bytes = encodeWhisperContent({ kind: "connections", connections });
+  const bytes = encodeEphemeralContent({ kind: "connections", connections });
   const first = peers.slice(1);
-  expect(decodeWhisperContent(bytes)).toEqual({
+  expect(decodeEphemeralContent(bytes)).toEqual({
     ...{ kind: "connections", connections: { relay: undefined, peers: first } },
   });
   const [countAt, rowBytes] = [2, 17];
   const more = Uint8Array.of(...bytes, ...bytes.slice(-rowBytes));
   more[countAt] = connectionsMax + 1;
-  expect(isMalformed(decodeWhisperContent(more))).toBe(true);
+  expect(isMalformed(decodeEphemeralContent(more))).toBe(true);
 });

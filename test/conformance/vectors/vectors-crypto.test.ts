@@ -9,7 +9,7 @@ import { concatBytes, fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { automergeActor, peerSeed, yjsClientId } from "@skein/shared/crdt/engine/peer.ts";
 import type { AccessSeeds, Role } from "@skein/shared/crypto/access-keys.ts";
-import { openGrant, sealGrant } from "@skein/shared/crypto/epoch-grant.ts";
+import { decryptGrant, encryptGrant } from "@skein/shared/crypto/epoch-grant.ts";
 import {
   deviceIdOf,
   introductionPayload,
@@ -21,9 +21,13 @@ import {
 import { epochIdOf, Keyring } from "@skein/shared/crypto/keyring.ts";
 import { agreementPublicKey } from "@skein/shared/crypto/noble-curves.ts";
 import { nobleSuite } from "@skein/shared/crypto/noble-suite.contract.ts";
-import { type EntrySealer, openRun, sealEntry } from "@skein/shared/crypto/seal.ts";
-import { openRegister } from "@skein/shared/crypto/sealed-register.ts";
-import { sealRegister } from "@skein/shared/crypto/seal-register.ts";
+import {
+  type EntryEncryptor,
+  decryptBatch,
+  encryptEntry,
+} from "@skein/shared/crypto/entry-cipher.ts";
+import { decryptRegister } from "@skein/shared/crypto/encrypted-register.ts";
+import { encryptRegister } from "@skein/shared/crypto/encrypt-register.ts";
 import type { AgreementPair, Suite } from "@skein/shared/crypto/suite.ts";
 import type { Random } from "@skein/shared/env.ts";
 import { documentId, memberId, registerName, replicaId, spaceTag } from "@skein/shared/id/id.ts";
@@ -32,7 +36,7 @@ import type { Entry, WriterSession } from "@skein/shared/log/entry.ts";
 import { type KnownDocument, knownDocument } from "@skein/shared/log/known-document.ts";
 import { decodePlain, type Plain } from "@skein/shared/log/plain.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
-import { parseWhisper } from "@skein/shared/protocol/whisper-intake.ts";
+import { parseEphemeral } from "@skein/shared/protocol/ephemeral-intake.ts";
 import {
   type AdmissionLabel,
   signAdmission,
@@ -41,10 +45,10 @@ import {
 import {
   type InviteKeys,
   type InvitePreview,
-  openKeys,
-  openPreview,
-  sealKeys,
-  sealPreview,
+  decryptKeys,
+  decryptPreview,
+  encryptKeys,
+  encryptPreview,
 } from "@skein/shared/space/invite-bundle.ts";
 import {
   formatInviteLink,
@@ -52,7 +56,7 @@ import {
   parseInviteLink,
 } from "@skein/shared/space/invite-link.ts";
 import { newSpace } from "@skein/shared/space/new-space.ts";
-import { openWhisper, sealWhisper } from "@skein/shared/sync/sealed-whisper.ts";
+import { decryptEphemeral, encryptEphemeral } from "@skein/shared/sync/encrypted-ephemeral.ts";
 import {
   AES256GCM,
   ed25519PublicKey,
@@ -140,7 +144,7 @@ interface LogVector {
   readonly entries: readonly EntryVector[];
   readonly head: { readonly message: readonly Field[]; readonly signature: string };
 }
-interface SealedVector {
+interface EncryptedVector {
   readonly name: string;
   readonly epochKey: string;
   readonly replicaKey: SeedVector;
@@ -163,7 +167,7 @@ interface GrantVector {
   readonly shared: string;
   readonly key: string;
   readonly plain: readonly Field[];
-  readonly sealed: string;
+  readonly encrypted: string;
 }
 interface BundleVector {
   readonly key: string;
@@ -184,11 +188,11 @@ interface InviteVector {
 const ids = loadVectors<{ name: string; label: string; input: Field[]; id: string }>("ids.json");
 const certificates = loadVectors<CertificateVector>("certificates.json");
 const logs = loadVectors<LogVector>("entries.json");
-const registers = loadVectors<SealedVector>("registers.json");
+const registers = loadVectors<EncryptedVector>("registers.json");
 const registerNames = loadVectors<{ name: string; firstKey: string; tag: string }>(
   "register-names.json",
 );
-const whispers = loadVectors<SealedVector & { aeadNonce: string }>("whispers.json");
+const ephemerals = loadVectors<EncryptedVector & { aeadNonce: string }>("ephemeral-messages.json");
 const admissions = loadVectors<AdmissionVector>("admissions.json");
 const grants = loadVectors<GrantVector>("grants.json");
 const invites = loadVectors<InviteVector>("invites.json");
@@ -251,12 +255,12 @@ function seedsOf(plain: readonly Field[]): AccessSeeds {
   }
 }
 
-const sealerFrom = async (
+const encryptorFrom = async (
   suite: Suite,
   space: string,
   key: string,
   replicaKey: SeedVector,
-): Promise<EntrySealer> => {
+): Promise<EntryEncryptor> => {
   const tag = spaceTag(fromHex(space));
   const { publicKey, secret } = await suite.signingPairFromSeed(fromHex(replicaKey.seed));
   const replica = replicaIdOf(suite, publicKey);
@@ -338,7 +342,7 @@ describe.each(suites)("our cipher suite in %s", (_, open) => {
   it("encrypts and decrypts the golden entries", async () => {
     const { suite } = await open();
     for (const log of logs) {
-      const sealer = await sealerFrom(suite, log.space, log.epochKey, log.replicaKey);
+      const encryptor = await encryptorFrom(suite, log.space, log.epochKey, log.replicaKey);
       const nonce = fromHex(log.sessionNonce);
       const entries: Entry[] = [];
       const hashes: Uint8Array[] = [];
@@ -351,17 +355,23 @@ describe.each(suites)("our cipher suite in %s", (_, open) => {
         const writer: WriterSession =
           distance === 0 ? { kind: "opens", nonce } : { kind: "continues", distance };
         const previous = hashes.at(-1) ?? zeroHash;
-        const sealed = await sealEntry(sealer, { seq, previous, writer, nonce, plain: decoded });
-        expect(sealed.entry.body).toEqual({ kind: "sealed", sealed: fromHex(body) });
-        expect(toHex(sealed.hash)).toBe(hash);
-        head = toHex(sealed.signature);
-        entries.push(sealed.entry);
-        hashes.push(sealed.hash);
+        const encrypted = await encryptEntry(encryptor, {
+          seq,
+          previous,
+          writer,
+          nonce,
+          plain: decoded,
+        });
+        expect(encrypted.entry.body).toEqual({ kind: "encrypted", encrypted: fromHex(body) });
+        expect(toHex(encrypted.hash)).toBe(hash);
+        head = toHex(encrypted.signature);
+        entries.push(encrypted.entry);
+        hashes.push(encrypted.hash);
         plains.push(decoded);
       }
       expect(head).toBe(log.head.signature);
-      const run = { replica: sealer.replica, first: 1, entries, previous: zeroHash, hashes };
-      expect(await openRun(sealer.keyring, run, () => undefined)).toEqual(plains);
+      const batch = { replica: encryptor.replica, first: 1, entries, previous: zeroHash, hashes };
+      expect(await decryptBatch(encryptor.keyring, batch, () => undefined)).toEqual(plains);
     }
   });
 
@@ -379,32 +389,32 @@ describe.each(suites)("our cipher suite in %s", (_, open) => {
     async (_name, vector) => {
       const { suite } = await open();
       const space = toHex(fieldOf(vector.bytes, "spaceTag"));
-      const sealer = await sealerFrom(suite, space, vector.epochKey, vector.replicaKey);
+      const encryptor = await encryptorFrom(suite, space, vector.epochKey, vector.replicaKey);
       const plain = fromHex(vector.plain);
-      const register = await sealRegister(sealer, {
+      const register = await encryptRegister(encryptor, {
         name: registerName(fieldOf(vector.bytes, "name")),
         number: Number.parseInt(toHex(fieldOf(vector.bytes, "number")), 16),
         nonce: fieldOf(vector.bytes, "nonce"),
         plain,
       });
       expect(toHex(register.bytes)).toBe(hexOf(vector.bytes));
-      expect(await openRegister(sealer.keyring, bytesOf(vector.bytes))).toEqual(plain);
+      expect(await decryptRegister(encryptor.keyring, bytesOf(vector.bytes))).toEqual(plain);
     },
   );
 
-  it.each(named(whispers))(
+  it.each(named(ephemerals))(
     "encrypts and decrypts the ephemeral message %s",
     async (_name, vector) => {
       const { suite } = await open();
       const space = toHex(fieldOf(vector.bytes, "spaceTag"));
-      const sealer = await sealerFrom(suite, space, vector.epochKey, vector.replicaKey);
-      const whisper = parseWhisper(bytesOf(vector.bytes));
-      if (isMalformed(whisper)) throw whisper;
-      const { to, nonce, counter } = whisper;
+      const encryptor = await encryptorFrom(suite, space, vector.epochKey, vector.replicaKey);
+      const ephemeral = parseEphemeral(bytesOf(vector.bytes));
+      if (isMalformed(ephemeral)) throw ephemeral;
+      const { to, nonce, counter } = ephemeral;
       const plain = fromHex(vector.plain);
-      const sealed = await sealWhisper(sealer, { to, nonce, counter, plain });
-      expect(toHex(sealed)).toBe(hexOf(vector.bytes));
-      expect(await openWhisper(sealer.keyring, whisper)).toEqual(plain);
+      const encrypted = await encryptEphemeral(encryptor, { to, nonce, counter, plain });
+      expect(toHex(encrypted)).toBe(hexOf(vector.bytes));
+      expect(await decryptEphemeral(encryptor.keyring, ephemeral)).toEqual(plain);
     },
   );
 
@@ -442,9 +452,9 @@ describe.each(suites)("our cipher suite in %s", (_, open) => {
     const { suite, agreementPair } = await open();
     const recipient = await agreementPair(vector.recipient.secret);
     expect(toHex(recipient.publicKey)).toBe(vector.recipient.public);
-    const grant = await openGrant(suite, spaceTag(fromHex(vector.space)), recipient, {
+    const grant = await decryptGrant(suite, spaceTag(fromHex(vector.space)), recipient, {
       ephemeral: fromHex(vector.ephemeral.public),
-      sealed: fromHex(vector.sealed),
+      encrypted: fromHex(vector.encrypted),
     });
     expect(grant).toEqual({
       contentKey: fieldOf(vector.plain, "K_e"),
@@ -469,9 +479,14 @@ describe.each(suites)("our cipher suite in %s", (_, open) => {
         role: seeds.role,
         expiresMs: seeds.role === "owner" ? undefined : 1_798_761_600_000,
       };
-      const sealedPreview = await sealPreview(suite, loaded(vector.preview.nonce), token, preview);
-      expect(toHex(sealedPreview)).toBe(vector.preview.bytes);
-      expect(await openPreview(suite, token, sealedPreview)).toEqual(preview);
+      const encryptedPreview = await encryptPreview(
+        suite,
+        loaded(vector.preview.nonce),
+        token,
+        preview,
+      );
+      expect(toHex(encryptedPreview)).toBe(vector.preview.bytes);
+      expect(await decryptPreview(suite, token, encryptedPreview)).toEqual(preview);
 
       const keys: InviteKeys = {
         seeds,
@@ -482,9 +497,9 @@ describe.each(suites)("our cipher suite in %s", (_, open) => {
         inviteSeed: fieldOf(vector.keys.plain, "invite seed"),
         addresses: [origin, "http://localhost:8787"],
       };
-      const sealedKeys = await sealKeys(suite, loaded(vector.keys.nonce), token, keys);
-      expect(toHex(sealedKeys)).toBe(vector.keys.bytes);
-      expect(await openKeys(suite, token, sealedKeys)).toEqual(keys);
+      const encryptedKeys = await encryptKeys(suite, loaded(vector.keys.nonce), token, keys);
+      expect(toHex(encryptedKeys)).toBe(vector.keys.bytes);
+      expect(await decryptKeys(suite, token, encryptedKeys)).toEqual(keys);
     },
   );
 });
@@ -494,13 +509,13 @@ it.each(named(grants))(
   async (_name, vector) => {
     const suite = nobleSuite(loaded(vector.ephemeral.secret));
     const recipient = fromHex(vector.recipient.public);
-    const box = await sealGrant(suite, spaceTag(fromHex(vector.space)), recipient, {
+    const box = await encryptGrant(suite, spaceTag(fromHex(vector.space)), recipient, {
       contentKey: fieldOf(vector.plain, "K_e"),
       seeds: seedsOf(vector.plain),
     });
     expect(box).toEqual({
       ephemeral: fromHex(vector.ephemeral.public),
-      sealed: fromHex(vector.sealed),
+      encrypted: fromHex(vector.encrypted),
     });
   },
 );
@@ -581,18 +596,25 @@ describe("an independent OpenSSL implementation", () => {
     },
   );
 
-  it.each(named(whispers))("reproduces the ephemeral message %s", (_name, { bytes, ...vector }) => {
-    const context = concatBytes(fieldOf(bytes, "from"), fieldOf(bytes, "nonce"));
-    const key = KDF(fromHex(vector.epochKey), "skein/whisper/1", context);
-    expect(hex(key)).toBe(vector.contentKey);
-    const whole = bytesOf(bytes);
-    const nonce = fromHex(vector.aeadNonce);
-    const body = AES256GCM(key, nonce, fromHex(vector.plain), whole.subarray(0, 86));
-    expect(hex(body)).toBe(hex(fieldOf(bytes, "body")));
-    expect(hex(H("skein/whisper-body/1", body))).toBe(hex(fieldOf(bytes, "bodyHash")));
-    const signature = S(fromHex(vector.replicaKey.seed), "skein/whisper/1", whole.subarray(0, 118));
-    expect(hex(signature)).toBe(hex(fieldOf(bytes, "signature")));
-  });
+  it.each(named(ephemerals))(
+    "reproduces the ephemeral message %s",
+    (_name, { bytes, ...vector }) => {
+      const context = concatBytes(fieldOf(bytes, "from"), fieldOf(bytes, "nonce"));
+      const key = KDF(fromHex(vector.epochKey), "skein/whisper/1", context);
+      expect(hex(key)).toBe(vector.contentKey);
+      const whole = bytesOf(bytes);
+      const nonce = fromHex(vector.aeadNonce);
+      const body = AES256GCM(key, nonce, fromHex(vector.plain), whole.subarray(0, 86));
+      expect(hex(body)).toBe(hex(fieldOf(bytes, "body")));
+      expect(hex(H("skein/whisper-body/1", body))).toBe(hex(fieldOf(bytes, "bodyHash")));
+      const signature = S(
+        fromHex(vector.replicaKey.seed),
+        "skein/whisper/1",
+        whole.subarray(0, 118),
+      );
+      expect(hex(signature)).toBe(hex(fieldOf(bytes, "signature")));
+    },
+  );
 
   it.each(named(admissions))("reproduces the signature of a %s", (_name, vector) => {
     const seed = fromHex(vector.signer.seed);
@@ -629,8 +651,8 @@ describe("an independent OpenSSL implementation", () => {
       const key = KDF(shared, "skein/sealed/1", fromHex(ephemeral.public + recipient.public));
       expect(hex(key)).toBe(vector.key);
       const plain = bytesOf(vector.plain);
-      const sealed = AES256GCM(key, new Uint8Array(12), plain, fromHex(vector.space));
-      expect(hex(sealed)).toBe(vector.sealed);
+      const encrypted = AES256GCM(key, new Uint8Array(12), plain, fromHex(vector.space));
+      expect(hex(encrypted)).toBe(vector.encrypted);
     },
   );
 
@@ -646,8 +668,8 @@ describe("an independent OpenSSL implementation", () => {
         const key = KDF(fromHex(vector.secret), label, code);
         expect(hex(key)).toBe(bundle.key);
         const nonce = fromHex(bundle.nonce);
-        const sealed = AES256GCM(key, nonce, bytesOf(bundle.plain), new Uint8Array(0));
-        expect(bundle.nonce + hex(sealed)).toBe(bundle.bytes);
+        const encrypted = AES256GCM(key, nonce, bytesOf(bundle.plain), new Uint8Array(0));
+        expect(bundle.nonce + hex(encrypted)).toBe(bundle.bytes);
       }
       const text = `${Buffer.from(code).toString("base64url")}.`;
       expect(vector.link).toContain(text + Buffer.from(vector.secret, "hex").toString("base64url"));

@@ -9,7 +9,7 @@ const device = deviceId(new Uint8Array(16).fill(2));
 const grantOf = (...bytes: readonly number[]) => ({
   recipient: device,
   ephemeral: new Uint8Array(32),
-  sealed: Uint8Array.from(bytes),
+  encrypted: Uint8Array.from(bytes),
 });
 
 it.each([

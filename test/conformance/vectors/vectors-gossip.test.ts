@@ -2,10 +2,10 @@
 import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import { bucketCount, bucketOf, printOf } from "@skein/shared/gossip/gossip.ts";
 import {
-  decodeWhisperContent,
-  encodeWhisperContent,
+  decodeEphemeralContent,
+  encodeEphemeralContent,
   type GossipContent,
-} from "@skein/shared/gossip/whisper-content.ts";
+} from "@skein/shared/gossip/ephemeral-content.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { describe, expect, it } from "vitest";
 import { bytesOf, type Field, hexOf, loadVectors } from "../../support/vectors.ts";
@@ -30,8 +30,8 @@ describe.each(loadVectors<GossipVector>("gossip.json"))("$name", ({ value, prese
   const content = JSON.parse(JSON.stringify(value), revive) as GossipContent;
 
   it("a message about who is online encodes to and decodes from the test vector's bytes", () => {
-    expect(decodeWhisperContent(bytesOf(bytes))).toEqual(content);
-    expect(toHex(encodeWhisperContent(content))).toBe(hexOf(bytes));
+    expect(decodeEphemeralContent(bytesOf(bytes))).toEqual(content);
+    expect(toHex(encodeEphemeralContent(content))).toBe(hexOf(bytes));
   });
 
   it("the checksums in a message about who is online match those computed from the list of online devices", () => {
@@ -64,7 +64,7 @@ describe.each(loadVectors<ReceiptsVector>("receipts.json"))("$name", ({ parts, b
         vector: new Map(rows),
       })),
     };
-    expect(decodeWhisperContent(bytesOf(bytes))).toEqual(content);
-    expect(toHex(encodeWhisperContent(content))).toBe(hexOf(bytes));
+    expect(decodeEphemeralContent(bytesOf(bytes))).toEqual(content);
+    expect(toHex(encodeEphemeralContent(content))).toBe(hexOf(bytes));
   });
 });

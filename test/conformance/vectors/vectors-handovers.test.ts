@@ -4,7 +4,7 @@ import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { nobleSuite } from "@skein/shared/crypto/noble-suite.contract.ts";
 import { replicaId, spaceTag } from "@skein/shared/id/id.ts";
-import { type HandedOver, openHandover, sealHandover } from "@skein/shared/space/handover.ts";
+import { type HandedOver, decryptHandover, encryptHandover } from "@skein/shared/space/handover.ts";
 import { decodeHandovers, encodeHandovers } from "@skein/shared/space/handover-format.ts";
 import { AES256GCM, KDF, X25519 } from "../../support/open-ssl.ts";
 import {
@@ -22,7 +22,7 @@ interface HandoverVector {
   readonly recipient: SecretVector;
   readonly ephemeral: SecretVector;
   readonly plain: readonly Field[];
-  readonly sealed: string;
+  readonly encrypted: string;
   /** Whose keys they are, in `invites.json`. */
   readonly invite: string;
   readonly register: readonly Field[];
@@ -49,8 +49,8 @@ describe.each(vectors.map((vector) => [vector.name, vector] as const))(
       const shared = X25519(fromHex(ephemeral.secret), fromHex(recipient.public));
       const key = KDF(shared, "skein/sealed/1", fromHex(ephemeral.public + recipient.public));
       const aad = fromHex(vector.space + vector.from);
-      const sealed = AES256GCM(key, new Uint8Array(12), bytesOf(vector.plain), aad);
-      expect(toHex(sealed)).toBe(vector.sealed);
+      const encrypted = AES256GCM(key, new Uint8Array(12), bytesOf(vector.plain), aad);
+      expect(toHex(encrypted)).toBe(vector.encrypted);
     });
 
     it("round-trip to the golden bytes, and only their recipient can decrypt them", async () => {
@@ -60,17 +60,17 @@ describe.each(vectors.map((vector) => [vector.name, vector] as const))(
       expect(toHex(encodeHandovers(handovers))).toBe(hexOf(vector.register));
       const [handover] = handovers;
       if (handover === undefined) throw new Error("nothing is handed over");
-      const handed = await openHandover(suite, place, await pairOf(recipient), handover);
+      const handed = await decryptHandover(suite, place, await pairOf(recipient), handover);
       expect(handed).toMatchObject({
         kind: vector.name === "a private channel" ? "private" : "direct",
         keys: { seeds: { role: "owner" } },
       });
       expect(
-        await openHandover(suite, place, await suite.newAgreementPair(), handover),
+        await decryptHandover(suite, place, await suite.newAgreementPair(), handover),
       ).toBeUndefined();
       const elsewhere = { ...place, from: replicaId(new Uint8Array(16)) };
       expect(
-        await openHandover(suite, elsewhere, await pairOf(recipient), handover),
+        await decryptHandover(suite, elsewhere, await pairOf(recipient), handover),
       ).toBeUndefined();
       await expectHandedOn(handed);
     });
@@ -80,7 +80,7 @@ describe.each(vectors.map((vector) => [vector.name, vector] as const))(
       if (handed === undefined) throw new Error("not opened");
       const pairs = await Promise.all([1, 2, 3].map(() => suite.newAgreementPair()));
       const keys = pairs.map(({ publicKey }) => publicKey);
-      const again = await sealHandover(
+      const again = await encryptHandover(
         suite,
         { ...random, fraction: () => 0 },
         place,
@@ -89,7 +89,7 @@ describe.each(vectors.map((vector) => [vector.name, vector] as const))(
       );
       expect(again.boxes).toHaveLength(4);
       for (const pair of pairs) {
-        expect(await openHandover(suite, place, pair, again)).toEqual(handed);
+        expect(await decryptHandover(suite, place, pair, again)).toEqual(handed);
       }
     }
   },

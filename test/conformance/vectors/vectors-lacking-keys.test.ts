@@ -4,11 +4,11 @@ import { concatBytes, fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { epochIdOf } from "@skein/shared/crypto/keyring.ts";
 import { nobleSuite } from "@skein/shared/crypto/noble-suite.contract.ts";
-import { openWithKey, sealToKey } from "@skein/shared/crypto/sealing-to-key.ts";
+import { decryptWithKey, encryptToKey } from "@skein/shared/crypto/encrypt-to-key.ts";
 import {
-  decodeWhisperContent,
-  encodeWhisperContent,
-} from "@skein/shared/gossip/whisper-content.ts";
+  decodeEphemeralContent,
+  encodeEphemeralContent,
+} from "@skein/shared/gossip/ephemeral-content.ts";
 import { replicaId } from "@skein/shared/id/id.ts";
 import { AES256GCM, H, KDF, X25519, x25519PublicKey } from "../../support/open-ssl.ts";
 import { bytesOf, type Field, fieldOf, hexOf, loadVectors } from "../../support/vectors.ts";
@@ -38,8 +38,8 @@ it("a request for missing keys matches the golden vector", () => {
     epoch: epochIdOf(suite(), fromHex(question.keys[at] ?? "")),
   }));
   const content = { kind: "lack", attempt: question.attempt, logs } as const;
-  expect(toHex(encodeWhisperContent(content))).toBe(hexOf(question.bytes));
-  expect(decodeWhisperContent(bytesOf(question.bytes))).toEqual(content);
+  expect(toHex(encodeEphemeralContent(content))).toBe(hexOf(question.bytes));
+  expect(decodeEphemeralContent(bytesOf(question.bytes))).toEqual(content);
   for (const [at, { epoch }] of logs.entries()) {
     const name = H("skein/epoch", fromHex(question.keys[at] ?? "")).subarray(0, 8);
     expect(epoch).toBe(name.toString("hex"));
@@ -52,15 +52,20 @@ it("the missing keys are encrypted to the requesting device as in the golden vec
   const once = fromHex(answer.ephemeral.secret);
   const [own, ephemeral] = [x25519PublicKey(secret), x25519PublicKey(once)];
   const key = KDF(X25519(once, own), "skein/sealed/1", Buffer.concat([ephemeral, own]));
-  const sealed = AES256GCM(key, new Uint8Array(12), keys, space);
-  expect(toHex(sealed)).toBe(toHex(fieldOf(answer.bytes, "sealed")));
+  const encrypted = AES256GCM(key, new Uint8Array(12), keys, space);
+  expect(toHex(encrypted)).toBe(toHex(fieldOf(answer.bytes, "encrypted")));
 
-  const given = await sealToKey(suite(answer.ephemeral.secret), new Uint8Array(own), keys, space);
+  const given = await encryptToKey(
+    suite(answer.ephemeral.secret),
+    new Uint8Array(own),
+    keys,
+    space,
+  );
   if (given === undefined) throw new Error("a key that agrees with nobody");
   const content = { kind: "keys", ...given } as const;
-  expect(toHex(encodeWhisperContent(content))).toBe(hexOf(answer.bytes));
-  const read = decodeWhisperContent(bytesOf(answer.bytes));
+  expect(toHex(encodeEphemeralContent(content))).toBe(hexOf(answer.bytes));
+  const read = decodeEphemeralContent(bytesOf(answer.bytes));
   if (isMalformed(read) || read.kind !== "keys") throw new Error("it reads otherwise");
   const pair = await suite(answer.recipient.secret).newAgreementPair();
-  expect(await openWithKey(suite(), pair, read.ephemeral, read.sealed, space)).toEqual(keys);
+  expect(await decryptWithKey(suite(), pair, read.ephemeral, read.encrypted, space)).toEqual(keys);
 });

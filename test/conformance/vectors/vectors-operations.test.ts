@@ -12,11 +12,16 @@ import { encodeFile, fileOf } from "@skein/shared/chat/file.ts";
 import { draftPost, postKind, understandChannel } from "@skein/shared/chat/post.ts";
 import type { RawOperation, Stamp } from "@skein/shared/crdt/crdt.ts";
 import { nobleSuite } from "@skein/shared/crypto/noble-suite.contract.ts";
-import { readRumour, type Rumour, verifyRumour, writeRumour } from "@skein/shared/gossip/rumour.ts";
 import {
-  decodeWhisperContent,
-  encodeWhisperContent,
-} from "@skein/shared/gossip/whisper-content.ts";
+  readPresenceUpdate,
+  type PresenceUpdate,
+  verifyPresenceUpdate,
+  writePresenceUpdate,
+} from "@skein/shared/gossip/presence-update.ts";
+import {
+  decodeEphemeralContent,
+  encodeEphemeralContent,
+} from "@skein/shared/gossip/ephemeral-content.ts";
 import { type DocumentId, replicaId, spaceTag } from "@skein/shared/id/id.ts";
 import { knownDocument } from "@skein/shared/log/known-document.ts";
 import {
@@ -52,12 +57,12 @@ interface OperationVector {
   readonly payload: readonly Field[];
 }
 
-interface RumourVector {
+interface PresenceUpdateVector {
   readonly name: string;
   readonly label: string;
   readonly signer: SeedVector;
   readonly space: string;
-  readonly value: Omit<Rumour, "replica" | "signature" | "where"> & {
+  readonly value: Omit<PresenceUpdate, "replica" | "signature" | "where"> & {
     readonly where: string | null;
   };
   readonly bytes: readonly Field[];
@@ -81,7 +86,7 @@ interface IntroductionVector {
 
 const operations = loadVectors<OperationVector>("operations.json");
 const files = loadVectors<OperationVector>("files.json");
-const rumours = loadVectors<RumourVector>("rumours.json");
+const presenceUpdates = loadVectors<PresenceUpdateVector>("presence-updates.json");
 
 const rawOf = ({ kind, payload }: OperationVector): RawOperation => ({
   kind,
@@ -169,7 +174,7 @@ const inHex = (value: unknown): unknown =>
 function meaningOf(raw: RawOperation): Readonly<Record<string, unknown>> | null {
   const understood = understand(raw);
   if (understood.kind === "void") throw new Error(understood.reason);
-  if (understood.kind === "parked") return null;
+  if (understood.kind === "deferred") return null;
   const said = Object.entries(understood.op);
   if (raw.kind === setKind) {
     return Object.fromEntries(
@@ -205,14 +210,14 @@ function rewritten(raw: RawOperation): RawOperation {
   }
   const understood = understandMembership(raw);
   if (understood.kind === "void") throw new Error(understood.reason);
-  if (understood.kind === "parked") return understood.raw;
+  if (understood.kind === "deferred") return understood.raw;
   const op: MembershipOperation = understood.op;
   return encodeMembershipOperation(op);
 }
 
 it("the golden first entry of a space admits the space's creator and sets its name", async () => {
   const [genesis] = loadVectors<AdmissionVector>("admissions.json");
-  const [first] = rumours;
+  const [first] = presenceUpdates;
   if (genesis === undefined || first === undefined) throw new Error("vectors are missing");
   const space = spaceTag(fromHex(first.space));
   const replica = replicaIdOf(suite, fromHex(first.signer.public));
@@ -234,10 +239,10 @@ it("the golden first entry of a space admits the space's creator and sets its na
   expect(gate.membership.spaceName).toBe("Gärtchen");
 });
 
-describe.each(rumours.map((vector) => [vector.name, vector] as const))(
+describe.each(presenceUpdates.map((vector) => [vector.name, vector] as const))(
   "a presence update: %s",
   (_, vector) => {
-    const rumour: Rumour = {
+    const presenceUpdate: PresenceUpdate = {
       ...vector.value,
       where: (vector.value.where ?? undefined) as DocumentId | undefined,
       replica: replicaId(fieldOf(vector.bytes, "replica")),
@@ -246,23 +251,26 @@ describe.each(rumours.map((vector) => [vector.name, vector] as const))(
 
     it("matches the golden bytes", () => {
       const writer = new Writer();
-      writeRumour(writer, rumour);
+      writePresenceUpdate(writer, presenceUpdate);
       expect(toHex(writer.finish())).toBe(hexOf(vector.bytes));
-      expect(decode(bytesOf(vector.bytes), readRumour)).toEqual(rumour);
+      expect(decode(bytesOf(vector.bytes), readPresenceUpdate)).toEqual(presenceUpdate);
     });
 
     it("is signed as OpenSSL signs it", async () => {
       const said = fromHex(vector.space + hexOf(vector.bytes.slice(0, -1)));
       const signature = S(fromHex(vector.signer.seed), vector.label, said);
-      expect(toHex(signature)).toBe(toHex(rumour.signature));
+      expect(toHex(signature)).toBe(toHex(presenceUpdate.signature));
       const [key, space] = [fromHex(vector.signer.public), spaceTag(fromHex(vector.space))];
-      expect(await verifyRumour(suite, key, space, rumour)).toBe(true);
+      expect(await verifyPresenceUpdate(suite, key, space, presenceUpdate)).toBe(true);
     });
 
     it("round-trips in an ephemeral message", () => {
-      const plain = encodeWhisperContent({ kind: "presence", rumours: [rumour] });
+      const plain = encodeEphemeralContent({ kind: "presence", presenceUpdates: [presenceUpdate] });
       expect(toHex(plain)).toBe(`0101${hexOf(vector.bytes)}`);
-      expect(decodeWhisperContent(plain)).toEqual({ kind: "presence", rumours: [rumour] });
+      expect(decodeEphemeralContent(plain)).toEqual({
+        kind: "presence",
+        presenceUpdates: [presenceUpdate],
+      });
     });
   },
 );

@@ -32,13 +32,13 @@ import {
   refusalOfBodyDrop,
 } from "@skein/shared/log/body-drop.ts";
 import { chainHashes, verifyHead, zeroHash } from "@skein/shared/log/chain.ts";
-import { type Entry, headerAad, headMessage, type Run } from "@skein/shared/log/entry.ts";
+import { type Entry, headerAad, headMessage, type Batch } from "@skein/shared/log/entry.ts";
 import { decodePlain, encodePlain } from "@skein/shared/log/plain.ts";
 import {
-  encodeTruncation,
-  parseTruncation,
-  verifyTruncation,
-} from "@skein/shared/log/truncation.ts";
+  encodePruneCommand,
+  parsePruneCommand,
+  verifyPruneCommand,
+} from "@skein/shared/log/prune-command.ts";
 import { encodeRegister, parseRegister, registerAad } from "@skein/shared/log/register.ts";
 import { registerHeader, verifyRegister } from "@skein/shared/log/register-signature.ts";
 import { commentsOn } from "@skein/shared/note/comments-channel.ts";
@@ -56,10 +56,19 @@ import {
   spaceTagOf,
   verifyCertificateChain,
 } from "@skein/shared/protocol/access.ts";
-import { decodeFrame, encodeFrame, frameOfRun, runOfFrame } from "@skein/shared/protocol/codec.ts";
+import {
+  decodeFrame,
+  encodeFrame,
+  frameOfBatch,
+  batchOfFrame,
+} from "@skein/shared/protocol/codec.ts";
 import type { Frame } from "@skein/shared/protocol/messages.ts";
-import { encodeWhisper, whisperAad, whisperHeader } from "@skein/shared/protocol/whisper.ts";
-import { parseWhisper, verifyWhisper } from "@skein/shared/protocol/whisper-intake.ts";
+import {
+  encodeEphemeral,
+  ephemeralAad,
+  ephemeralHeader,
+} from "@skein/shared/protocol/ephemeral.ts";
+import { parseEphemeral, verifyEphemeral } from "@skein/shared/protocol/ephemeral-intake.ts";
 import { describe, expect, it } from "vitest";
 import { arbitraryFrames } from "../../support/arbitrary-frames.ts";
 
@@ -136,8 +145,8 @@ const derive = (secret: string, label: string, context: string): string => {
   );
 };
 
-function open(key: string, nonce: string, aad: string, sealed: string): string {
-  const body = fromHex(sealed);
+function open(key: string, nonce: string, aad: string, encrypted: string): string {
+  const body = fromHex(encrypted);
   const decipher = createDecipheriv("aes-256-gcm", fromHex(key), fromHex(nonce));
   decipher.setAAD(fromHex(aad)).setAuthTag(body.subarray(-16));
   return Buffer.concat([decipher.update(body.subarray(0, -16)), decipher.final()]).toString("hex");
@@ -204,7 +213,7 @@ describe("assembled by hand from docs/protocol.md, the frame", () => {
         log: 5,
         seq: 128,
         distance: 127,
-        sealed: fromHex("b0d1"),
+        encrypted: fromHex("b0d1"),
         signature: fromHex(bytes64),
       },
     ],
@@ -217,7 +226,7 @@ describe("assembled by hand from docs/protocol.md, the frame", () => {
         "e0e1e2e3e4e5e6e7" +
         bytes16 +
         "8002" +
-        bytes32 + // hollow, opens, epoch
+        bytes32 + // erased, opens, epoch
         "00" +
         "01" +
         "03" +
@@ -231,12 +240,12 @@ describe("assembled by hand from docs/protocol.md, the frame", () => {
           {
             epoch,
             writer: { kind: "opens", nonce: fromHex(bytes16) },
-            body: { kind: "hollow", length: 256, hash: fromHex(bytes32) },
+            body: { kind: "erased", length: 256, hash: fromHex(bytes32) },
           },
           {
             epoch: undefined,
             writer: { kind: "continues", distance: 1 },
-            body: { kind: "sealed", sealed: fromHex("b0d1e5") },
+            body: { kind: "encrypted", encrypted: fromHex("b0d1e5") },
           },
         ],
         signature: fromHex(bytes64),
@@ -399,7 +408,7 @@ interface EntriesVector {
   }[];
   readonly head: { readonly message: readonly Field[]; readonly signature: string };
   readonly frame: readonly Field[];
-  readonly frameWithTheSecondHollow: readonly Field[];
+  readonly frameWithTheSecondErased: readonly Field[];
 }
 
 describe.each(load<EntriesVector>("entries.json"))("the log: $name", (vector) => {
@@ -413,25 +422,25 @@ describe.each(load<EntriesVector>("entries.json"))("the log: $name", (vector) =>
       ? { kind: "opens", nonce: fromHex(field(header, "nonce")) }
       : { kind: "continues", distance };
   };
-  const run: Run = {
+  const batch: Batch = {
     replica,
     first: 1,
     signature,
     entries: vector.entries.map(({ header, body }) => ({
       epoch,
       writer: writerOf(header),
-      body: { kind: "sealed", sealed: fromHex(body) },
+      body: { kind: "encrypted", encrypted: fromHex(body) },
     })),
   };
-  const hollowed: Run = {
-    ...run,
-    entries: run.entries.map((entry, index) => {
+  const withErased: Batch = {
+    ...batch,
+    entries: batch.entries.map((entry, index) => {
       const header = vector.entries[index]?.header ?? [];
       if (index !== 1) return entry;
       const length = Number.parseInt(field(header, "bodyLength"), 16);
       return {
         ...entry,
-        body: { kind: "hollow", hash: fromHex(field(header, "bodyHash")), length },
+        body: { kind: "erased", hash: fromHex(field(header, "bodyHash")), length },
       };
     }),
   };
@@ -439,7 +448,7 @@ describe.each(load<EntriesVector>("entries.json"))("the log: $name", (vector) =>
 
   it("has the golden headers and hashes", () => {
     vector.entries.forEach(({ seq, header, body, hash: expected }, index) => {
-      const entry = run.entries[index];
+      const entry = batch.entries[index];
       if (entry === undefined) throw new Error("no entry");
       const aad = headerAad({
         suite: 1,
@@ -455,8 +464,8 @@ describe.each(load<EntriesVector>("entries.json"))("the log: $name", (vector) =>
       expect(hash("skein/body/1", body)).toBe(field(header, "bodyHash"));
       expect(hash("skein/entry/1", hexOf(header))).toBe(expected);
     });
-    expect(chainHashes(openSsl, space, run, zeroHash).map(toHex)).toEqual(hashes);
-    expect(chainHashes(openSsl, space, hollowed, zeroHash).map(toHex)).toEqual(hashes);
+    expect(chainHashes(openSsl, space, batch, zeroHash).map(toHex)).toEqual(hashes);
+    expect(chainHashes(openSsl, space, withErased, zeroHash).map(toHex)).toEqual(hashes);
   });
 
   it("has the golden signature over its last entry's hash", async () => {
@@ -465,18 +474,18 @@ describe.each(load<EntriesVector>("entries.json"))("the log: $name", (vector) =>
     expect(toHex(headMessage(space, replica, hashes.length, last))).toBe(message);
     expect(signatureOf(vector.replicaKey, "skein/head/1", message)).toBe(vector.head.signature);
     const publicKey = fromHex(vector.replicaKey.public);
-    const chain = chainHashes(openSsl, space, run, zeroHash);
-    expect(await verifyHead(openSsl, space, run, chain, publicKey)).toBe(true);
+    const chain = chainHashes(openSsl, space, batch, zeroHash);
+    expect(await verifyHead(openSsl, space, batch, chain, publicKey)).toBe(true);
   });
 
   it("encodes to the golden frames, both complete and with an erased entry", () => {
     for (const [sent, fields] of [
-      [run, vector.frame],
-      [hollowed, vector.frameWithTheSecondHollow],
+      [batch, vector.frame],
+      [withErased, vector.frameWithTheSecondErased],
     ] as const) {
-      expect(toHex(frameOfRun(5, epoch, sent))).toBe(hexOf(fields));
+      expect(toHex(frameOfBatch(5, epoch, sent))).toBe(hexOf(fields));
       const frame = decodeFrame(bytesOf(fields)) as Extract<Frame, { type: "entries" }>;
-      expect(runOfFrame(replica, epoch, frame)).toEqual(sent);
+      expect(batchOfFrame(replica, epoch, frame)).toEqual(sent);
     }
   });
 
@@ -493,7 +502,7 @@ describe.each(load<EntriesVector>("entries.json"))("the log: $name", (vector) =>
 
 // Registers and ephemeral messages
 
-interface SealedVector {
+interface EncryptedVector {
   readonly name: string;
   readonly epochKey: string;
   readonly replicaKey: Key;
@@ -502,7 +511,7 @@ interface SealedVector {
   readonly bytes: readonly Field[];
 }
 
-describe.each(load<SealedVector>("registers.json"))(
+describe.each(load<EncryptedVector>("registers.json"))(
   "a device's signed value (register): $name",
   (vector) => {
     const { bytes } = vector;
@@ -543,7 +552,7 @@ describe.each(load<SealedVector>("registers.json"))(
   },
 );
 
-describe.each(load<SealedVector & { readonly aeadNonce: string }>("whispers.json"))(
+describe.each(load<EncryptedVector & { readonly aeadNonce: string }>("ephemeral-messages.json"))(
   "the ephemeral message: $name",
   (vector) => {
     const { bytes } = vector;
@@ -552,10 +561,10 @@ describe.each(load<SealedVector & { readonly aeadNonce: string }>("whispers.json
     const body = field(bytes, "body");
 
     it("has the documented byte layout", () => {
-      const parts = taken(parseWhisper(bytesOf(bytes)));
-      expect(toHex(encodeWhisper(parts))).toBe(hexOf(bytes));
-      expect(toHex(whisperAad(parts, parts.body.length))).toBe(aad);
-      expect(toHex(whisperHeader(parts, parts.body.length, parts.bodyHash))).toBe(header);
+      const parts = taken(parseEphemeral(bytesOf(bytes)));
+      expect(toHex(encodeEphemeral(parts))).toBe(hexOf(bytes));
+      expect(toHex(ephemeralAad(parts, parts.body.length))).toBe(aad);
+      expect(toHex(ephemeralHeader(parts, parts.body.length, parts.bodyHash))).toBe(header);
       const { space, from, to, epoch, nonce, counter } = parts;
       expect([space, from, to ?? "00".repeat(16), epoch]).toEqual(
         ["spaceTag", "from", "to", "epochId"].map((each) => field(bytes, each)),
@@ -576,7 +585,7 @@ describe.each(load<SealedVector & { readonly aeadNonce: string }>("whispers.json
 
       const space = spaceTag(fromHex(field(bytes, "spaceTag")));
       const publicKey = fromHex(vector.replicaKey.public);
-      const heard = taken(await verifyWhisper(openSsl, space, publicKey, bytesOf(bytes)));
+      const heard = taken(await verifyEphemeral(openSsl, space, publicKey, bytesOf(bytes)));
       expect(toHex(heard.body)).toBe(body);
     });
   },
@@ -659,7 +668,7 @@ describe.each(load<AccessVector>("access.json"))("the handshake test vector $nam
 
 // Erase and prune commands
 
-interface TruncationVector {
+interface PruneVector {
   readonly name: string;
   readonly signer: Key;
   readonly space: string;
@@ -722,20 +731,20 @@ describe("the command to erase entry bodies", () => {
 });
 
 describe("the prune command", () => {
-  const vectors = load<TruncationVector>("truncations.json");
+  const vectors = load<PruneVector>("prune-commands.json");
 
   it.each(vectors.map((vector) => [vector.name, vector] as const))(
     "matches the golden vector: %s",
     async (_, vector) => {
       const bytes = bytesOf(vector.bytes);
-      const read = taken(parseTruncation(bytes));
-      expect(toHex(encodeTruncation(read))).toBe(toHex(bytes));
+      const read = taken(parsePruneCommand(bytes));
+      expect(toHex(encodePruneCommand(read))).toBe(toHex(bytes));
       expect(toHex(read.snapshot)).toBe(vector.snapshot);
       const space = spaceTag(fromHex(vector.space));
       const admin = fromHex(vector.signer.public);
-      const order = taken(await verifyTruncation(openSsl, space, admin, bytes));
-      expect(order.number).toBe(vector.number);
-      const bases = order.bases.map(({ replica, publicKey, seq, hash, branch }) => ({
+      const command = taken(await verifyPruneCommand(openSsl, space, admin, bytes));
+      expect(command.number).toBe(vector.number);
+      const bases = command.bases.map(({ replica, publicKey, seq, hash, branch }) => ({
         replica,
         publicKey: toHex(publicKey),
         seq,
@@ -746,11 +755,11 @@ describe("the prune command", () => {
 
       const forged = bytes.slice();
       forged[forged.length - 1] = (forged[forged.length - 1] ?? 0) ^ 1;
-      expect(await verifyTruncation(openSsl, space, admin, forged)).toMatchObject({
+      expect(await verifyPruneCommand(openSsl, space, admin, forged)).toMatchObject({
         fault: "forged",
       });
       const elsewhere = spaceTag(new Uint8Array(16));
-      expect(await verifyTruncation(openSsl, elsewhere, admin, bytes)).toMatchObject({
+      expect(await verifyPruneCommand(openSsl, elsewhere, admin, bytes)).toMatchObject({
         fault: "foreign",
       });
     },

@@ -9,7 +9,7 @@ import type { RelayOrigin } from "@skein/client/transport/address.ts";
 import { relaySuite } from "@skein/server/base/suite.ts";
 import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import { amendmentOf, encodeAmendment } from "@skein/shared/chat/amendment.ts";
-import { openPreview, sealPreview } from "@skein/shared/chat/push-preview.ts";
+import { decryptPreview, encryptPreview } from "@skein/shared/chat/push-preview.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
 import { nobleSuite } from "@skein/shared/crypto/noble-suite.contract.ts";
 import { documentId, idBytes, replicaId, spaceTag } from "@skein/shared/id/id.ts";
@@ -79,13 +79,13 @@ it.each([
   const [ephemeral, target] = [x25519PublicKey(ephemeralSeed), x25519PublicKey(seed)];
   const shared = X25519(ephemeralSeed, target);
   const key = KDF(shared, "skein/sealed/1", Buffer.concat([ephemeral, target]));
-  const sealed = AES256GCM(key, new Uint8Array(12), plain, Buffer.from("skein/push-preview/1"));
-  const expected = Uint8Array.of(...ephemeral, ...sealed);
+  const encrypted = AES256GCM(key, new Uint8Array(12), plain, Buffer.from("skein/push-preview/1"));
+  const expected = Uint8Array.of(...ephemeral, ...encrypted);
   expect(hash("sha256", expected)).toBe(sha256);
 
   const preview = { space, channel, note, message, title, body };
-  expect(await sealPreview(suite, target, preview)).toEqual(expected);
-  expect(await openPreview(suite, seed, expected)).toEqual(preview);
+  expect(await encryptPreview(suite, target, preview)).toEqual(expected);
+  expect(await decryptPreview(suite, seed, expected)).toEqual(preview);
 });
 
 it.each([
@@ -151,8 +151,8 @@ it("the longest notice fits in the longest push preview", async () => {
     sender,
     notice: data,
   };
-  const sealed = await sealPreview(suite, x25519PublicKey(seed), preview);
-  expect((await openPreview(suite, seed, sealed))?.notice).toEqual(data);
+  const encrypted = await encryptPreview(suite, x25519PublicKey(seed), preview);
+  expect((await decryptPreview(suite, seed, encrypted))?.notice).toEqual(data);
   expect(decodeNotice(data)?.place).toMatch(/^語+…$/u);
 });
 

@@ -15,7 +15,7 @@ const keyring = new Keyring(suite, space, filled(2));
 const base = { seq: 10, hash: filled(3) };
 
 /** One session for each Lamport time, onto a snapshot at time 20. */
-async function firstRun(...lamports: number[]) {
+async function firstBatch(...lamports: number[]) {
   const { publicKey, secret } = await suite.newSigningPair();
   const replica = replicaIdOf(suite, publicKey);
   const operations = [{ kind: clockKind, payload: Uint8Array.of(1) }];
@@ -23,14 +23,14 @@ async function firstRun(...lamports: number[]) {
     ...{ seq: at + 1, openedAt: at + 1, hash: filled(4 + at), nonces: new Map() },
     plain: { deps: [], lamport, document: "ab".repeat(16), operations },
   }));
-  const { runs } = await reissue(
+  const { batches } = await reissue(
     { keyring, space, replica, publicKey, secret },
     { lamport: 20, logs: [base] } as never,
     base as never,
     { replica, publicKey, to: entries.length } as never,
     entries as never,
   );
-  return runs[0]!;
+  return batches[0]!;
 }
 
 it("the nonce for re-encrypting unsent changes after loading a snapshot matches the one that OpenSSL derives", async () => {
@@ -43,9 +43,9 @@ it("the nonce for re-encrypting unsent changes after loading a snapshot matches 
     Buffer.of(1),
   ];
   const nonce = new Uint8Array(H("skein/rebase/1", Buffer.concat(input)).subarray(0, 16));
-  expect((await firstRun(5)).entries[0]?.writer).toEqual({ kind: "opens", nonce });
+  expect((await firstBatch(5)).entries[0]?.writer).toEqual({ kind: "opens", nonce });
 });
 
 it("re-encrypting an unsent change after loading a snapshot gives the same bytes whether or not more changes follow it", async () => {
-  expect(await firstRun(5, 99)).toEqual(await firstRun(5));
+  expect(await firstBatch(5, 99)).toEqual(await firstBatch(5));
 });

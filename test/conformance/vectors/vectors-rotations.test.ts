@@ -4,9 +4,9 @@ import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { nobleSuite } from "@skein/shared/crypto/noble-suite.contract.ts";
 import {
-  decodeWhisperContent,
-  encodeWhisperContent,
-} from "@skein/shared/gossip/whisper-content.ts";
+  decodeEphemeralContent,
+  encodeEphemeralContent,
+} from "@skein/shared/gossip/ephemeral-content.ts";
 import { deviceId, spaceTag } from "@skein/shared/id/id.ts";
 import { isRefusal } from "@skein/shared/log/refusal.ts";
 import { parseAccessCertificate } from "@skein/shared/protocol/access-certificate.ts";
@@ -15,14 +15,14 @@ import { encodeRotation, verifyRotation } from "@skein/shared/protocol/rotation.
 import { decodeEpoch, encodeEpoch } from "@skein/shared/space/epoch-operation.ts";
 import { Epochs } from "@skein/shared/space/epochs.ts";
 import {
-  openGrants,
-  openOlder,
-  openRotation,
+  decryptGrants,
+  decryptOlder,
+  decryptRotation,
   type OwnKeys,
   saltOf,
-  sealRotation,
+  encryptRotation,
 } from "@skein/shared/space/rotation.ts";
-import { openSkip, sealSkip } from "@skein/shared/space/skip-command.ts";
+import { decryptSkip, encryptSkip } from "@skein/shared/space/skip-command.ts";
 import { joinedKeys } from "@skein/shared/space/writing-key.ts";
 import { AES256GCM, KDF } from "../../support/open-ssl.ts";
 import { bytesOf, type Field, fieldOf, hexOf, loadVectors } from "../../support/vectors.ts";
@@ -41,7 +41,7 @@ interface RotationVector {
   readonly epoch: readonly Field[];
   readonly plain: readonly Field[];
   readonly record: readonly Field[];
-  readonly plea: readonly Field[];
+  readonly keyRequest: readonly Field[];
   readonly other: string;
   readonly joined: string;
 }
@@ -74,7 +74,7 @@ describe.each(vectors)("key rotation: $name", (vector) => {
     const agreement = await agreementPair(vector.device);
     expect(toHex(agreement.publicKey)).toBe(vector.device.public);
     const own = { device: deviceId(fromHex(vector.device.id)), agreement, firstKey };
-    const given = await openGrants(suite, space, own, certificate, epoch.grants);
+    const given = await decryptGrants(suite, space, own, certificate, epoch.grants);
     const seeds = { role: "editor", read: fromHex(vector.readSeed) };
     expect(given).toEqual({ contentKey, seeds: { ...seeds, write: fromHex(vector.writeSeed) } });
   });
@@ -83,27 +83,27 @@ describe.each(vectors)("key rotation: $name", (vector) => {
     const rotation = await verifyRotation(suite, space, bytes);
     if (isRefusal(rotation)) throw new Error(rotation.words);
     expect(toHex(encodeRotation(rotation))).toBe(hexOf(vector.record));
-    const handed = await openRotation(suite, firstKey, rotation);
+    const handed = await decryptRotation(suite, firstKey, rotation);
     expect(handed?.gone).toEqual([vector.gone]);
     const agreement = await agreementPair(vector.device);
     const own = { device: deviceId(fromHex(vector.device.id)), agreement };
-    const older = await openOlder(suite, space, own, handed?.older ?? []);
+    const older = await decryptOlder(suite, space, own, handed?.older ?? []);
     expect(older.map(toHex)).toEqual([vector.older]);
 
-    dice = [rotation.sealed.slice(0, 12)];
+    dice = [rotation.encrypted.slice(0, 12)];
     const by = { certificates: [certificate], admin: fromHex(vector.adminSeed) };
-    const [again] = await sealRotation(suite, random, space, firstKey, by, handed ?? never());
+    const [again] = await encryptRotation(suite, random, space, firstKey, by, handed ?? never());
     expect(toHex(again ?? new Uint8Array())).toBe(hexOf(vector.record));
   });
 
   it("has a request for missed keys that round-trips to the golden bytes", () => {
-    const plea = decodeWhisperContent(bytesOf(vector.plea));
+    const keyRequest = decodeEphemeralContent(bytesOf(vector.keyRequest));
     const before = parseAccessCertificate(fromHex(vector.before));
-    if (isMalformed(plea) || plea.kind !== "plea" || isMalformed(before))
-      throw new Error("no plea");
-    expect(plea.certificates.map(toHex)).toEqual([toHex(certificateHash(suite, before))]);
-    expect(plea.operations.map(({ kind }) => kind)).toEqual([0x01, 0x13]);
-    expect(toHex(encodeWhisperContent(plea))).toBe(hexOf(vector.plea));
+    if (isMalformed(keyRequest) || keyRequest.kind !== "keyRequest" || isMalformed(before))
+      throw new Error("no key request");
+    expect(keyRequest.certificates.map(toHex)).toEqual([toHex(certificateHash(suite, before))]);
+    expect(keyRequest.operations.map(({ kind }) => kind)).toEqual([0x01, 0x13]);
+    expect(toHex(encodeEphemeralContent(keyRequest))).toBe(hexOf(vector.keyRequest));
   });
 
   it("yields the golden combined key when another rotation happens concurrently", () => {
@@ -129,12 +129,12 @@ describe("a skip command", () => {
   const space = spaceTag(fieldOf(vector.record, "space tag"));
   const salt = fieldOf(plain, "salt");
 
-  async function seal() {
+  async function encrypt() {
     const epoch = decodeEpoch(bytesOf(vector.epoch));
     if (isMalformed(epoch)) throw epoch;
     dice = [Uint8Array.from(salt)];
     const skip = { contentKey, grants: epoch.grants, skipped: skipped.map(fromHex) };
-    return sealSkip(suite, random, space, skip);
+    return encryptSkip(suite, random, space, skip);
   }
 
   async function ownKeys(): Promise<OwnKeys> {
@@ -144,16 +144,21 @@ describe("a skip command", () => {
 
   it("has the golden plaintext, whose skipped keys OpenSSL encrypts alike", async () => {
     const by = { certificates: [certificate], admin: fromHex(vector.adminSeed) };
-    const handed = await seal();
+    const handed = await encrypt();
     dice = [new Uint8Array(12)];
-    const [command] = await sealRotation(suite, random, space, firstKey, by, handed);
+    const [command] = await encryptRotation(suite, random, space, firstKey, by, handed);
     const rotation = await verifyRotation(suite, space, command ?? never());
     if (isRefusal(rotation)) throw new Error(rotation.words);
     const parsed = parseAccessCertificate(certificate);
     if (isMalformed(parsed)) throw parsed;
     const boxKey = KDF(firstKey, "skein/rotation-box/1", certificateHash(suite, parsed));
-    const box = AES256GCM(boxKey, rotation.sealed.subarray(0, 12), bytesOf(plain), fromHex(space));
-    expect(toHex(rotation.sealed.subarray(12))).toBe(toHex(box));
+    const box = AES256GCM(
+      boxKey,
+      rotation.encrypted.subarray(0, 12),
+      bytesOf(plain),
+      fromHex(space),
+    );
+    expect(toHex(rotation.encrypted.subarray(12))).toBe(toHex(box));
 
     const key = KDF(contentKey, "skein/skipped-keys/1", salt);
     const keys = AES256GCM(key, new Uint8Array(12), fromHex(skipped.join("")), fromHex(space));
@@ -161,14 +166,14 @@ describe("a skip command", () => {
   });
 
   it("gives the recipient of a grant the newest and the skipped keys", async () => {
-    const opened = await openSkip(suite, space, [await ownKeys()], certificate, await seal());
+    const opened = await decryptSkip(suite, space, [await ownKeys()], certificate, await encrypt());
     expect(opened).toMatchObject({ contentKey, skipped: skipped.map(fromHex) });
   });
 
   it("gives no keys if the skipped ones are corrupted", async () => {
-    const handed = await seal();
-    handed.older[0]?.sealed.fill(0, 0, 4);
-    expect(await openSkip(suite, space, [await ownKeys()], certificate, handed)).toBeUndefined();
+    const handed = await encrypt();
+    handed.older[0]?.encrypted.fill(0, 0, 4);
+    expect(await decryptSkip(suite, space, [await ownKeys()], certificate, handed)).toBeUndefined();
   });
 });
 

@@ -8,11 +8,11 @@ import { join } from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { realEnv } from "@skein/client/engine/core/page-platform.ts";
 import { requestPasskey } from "@skein/client/platform/webauthn.ts";
-import { RowSeal } from "@skein/shared/device/sealed-kv.ts";
+import { RowCipher } from "@skein/shared/device/encrypted-kv.ts";
 import { decodePasskeyRecord, vaultOf } from "@skein/shared/space/passkey-vault.ts";
 import { lateEditsId } from "@skein/client/runtime/audiences/late-edits-note.ts";
 import { columnDigest } from "@skein/client/runtime/audiences/withheld-columns.ts";
-import { bridgeOrigin } from "@skein/client/runtime/bridge/bridge.ts";
+import { bridgeOrigin } from "@skein/client/runtime/bridge/room-merger.ts";
 import { nextDocument } from "@skein/client/engine/core/deleted-documents.ts";
 import { documentNamed } from "@skein/client/engine/core/stored-document.ts";
 import { relaySuite } from "@skein/server/base/suite.ts";
@@ -26,7 +26,7 @@ import { signKeyCheckpoint } from "@skein/shared/space/key-checkpoint.ts";
 import { omissionOrigin } from "@skein/shared/crdt/engine/omission.ts";
 import { remoteOrigin } from "@skein/shared/crdt/engine/yjs-document.ts";
 import type { Writing } from "@skein/shared/device/kv.ts";
-import { joined, newSegment, packRun } from "@skein/shared/device/log-segments.ts";
+import { joined, newSegment, packBatch } from "@skein/shared/device/log-segments.ts";
 import { putSpare } from "@skein/shared/device/spares.ts";
 import {
   documentId,
@@ -74,7 +74,7 @@ function tagOfSecret(secret: Uint8Array, label: string): string {
 }
 
 it.each([
-  ["truncations.json", "skein/truncation/1"],
+  ["prune-commands.json", "skein/truncation/1"],
   ["body-drops.json", "skein/body-drop/1"],
   ["blob-drops.json", "skein/blob-drop/1"],
 ])("OpenSSL reproduces the signatures of %s", (file, label) => {
@@ -84,18 +84,24 @@ it.each([
   }
 });
 
-it.each(all("passes.json"))("OpenSSL reproduces an access token that %s", (_name, vector) => {
-  const { seed } = vector["key"] as { readonly seed: string };
-  const message = bytesOf(vector["message"] as readonly Field[]);
-  const signature = S(raw(seed), "skein/blob-pass/1", message);
-  expect(signature.toString("hex")).toBe(signatureOf(vector.bytes));
-});
+it.each(all("access-tokens.json"))(
+  "OpenSSL reproduces an access token that %s",
+  (_name, vector) => {
+    const { seed } = vector["key"] as { readonly seed: string };
+    const message = bytesOf(vector["message"] as readonly Field[]);
+    const signature = S(raw(seed), "skein/blob-pass/1", message);
+    expect(signature.toString("hex")).toBe(signatureOf(vector.bytes));
+  },
+);
 
-it.each(all("rumours.json"))("OpenSSL reproduces a presence update: %s", (_name, vector) => {
-  const message = Buffer.concat([raw(vector["space"]), signed(vector.bytes)]);
-  const signature = S(seedOf(vector), "skein/presence/1", message);
-  expect(signature.toString("hex")).toBe(signatureOf(vector.bytes));
-});
+it.each(all("presence-updates.json"))(
+  "OpenSSL reproduces a presence update: %s",
+  (_name, vector) => {
+    const message = Buffer.concat([raw(vector["space"]), signed(vector.bytes)]);
+    const signature = S(seedOf(vector), "skein/presence/1", message);
+    expect(signature.toString("hex")).toBe(signatureOf(vector.bytes));
+  },
+);
 
 it.each(all("members.json"))("OpenSSL derives the keys and the space from %s", (_name, vector) => {
   const seed = raw(vector["seed"]);
@@ -123,11 +129,11 @@ it.each(all("objects.json"))("OpenSSL reproduces an encrypted object: %s", (_nam
     readonly length?: number;
   };
   const plain = hex === undefined ? Buffer.alloc(length, raw(byte)) : raw(hex);
-  const pieces = vector["pieces"] as readonly { readonly id: string }[];
-  for (const [at, { id }] of pieces.entries()) {
-    const nonce = Buffer.concat([u32(0), u32(at === pieces.length - 1 ? 1 : 0), u32(at)]);
-    const piece = plain.subarray(at * 196_608, (at + 1) * 196_608);
-    expect(H("skein/blob/1", AES256GCM(key, nonce, piece, nothing)).toString("hex")).toBe(id);
+  const chunks = vector["chunks"] as readonly { readonly id: string }[];
+  for (const [at, { id }] of chunks.entries()) {
+    const nonce = Buffer.concat([u32(0), u32(at === chunks.length - 1 ? 1 : 0), u32(at)]);
+    const chunk = plain.subarray(at * 196_608, (at + 1) * 196_608);
+    expect(H("skein/blob/1", AES256GCM(key, nonce, chunk, nothing)).toString("hex")).toBe(id);
   }
 });
 
@@ -143,9 +149,9 @@ it.each(all("rotations.json"))(
     const signature = S(raw(vector["adminSeed"]), "skein/rotation/1", signed(record));
     expect(signature.toString("hex")).toBe(signatureOf(record));
     const hash = H("skein/access-certificate", signed(certificate));
-    const sealed = Buffer.from(fieldOf(record, "sealed"));
+    const encrypted = Buffer.from(fieldOf(record, "encrypted"));
     // The length is followed by a nonce and the ciphertext.
-    const nonce = sealed.subarray(2, 14);
+    const nonce = encrypted.subarray(2, 14);
     const plain = bytesOf(vector["plain"] as readonly Field[]);
     const box = AES256GCM(
       KDF(before, "skein/rotation-box/1", hash),
@@ -153,7 +159,7 @@ it.each(all("rotations.json"))(
       plain,
       fieldOf(record, "space tag"),
     );
-    expect(sealed.subarray(14)).toEqual(box);
+    expect(encrypted.subarray(14)).toEqual(box);
     const keys = [now, raw(vector["other"])].toSorted((a, b) => a.compare(b));
     expect(H("skein/joined-content-keys", Buffer.concat(keys)).toString("hex")).toBe(
       vector["joined"],
@@ -182,8 +188,8 @@ it.each(all("linking.json"))(
 it("OpenSSL derives the id of the mailbox for an invite link's join requests from the link's secret", () => {
   const vector = first("asking.json");
   const { plain } = vector["preview"] as { readonly plain: readonly Field[] };
-  const secret = fieldOf(plain, "anteroom secret");
-  expect(tagOfSecret(secret, "skein/anteroom/1")).toBe(vector["anteroom"]);
+  const secret = fieldOf(plain, "lobby secret");
+  expect(tagOfSecret(secret, "skein/anteroom/1")).toBe(vector["lobby"]);
 });
 
 it("OpenSSL derives a passkey's vault, its replica key and the key that unlocks a device", async () => {
@@ -196,7 +202,7 @@ it("OpenSSL derives a passkey's vault, its replica key and the key that unlocks 
   expect(Buffer.from(decodePasskeyRecord(raw(stored["record"]))?.publicKey ?? [])).toEqual(replica);
   const key = new Uint8Array(hkdfSync("sha256", secret, nothing, "skein/passkey-lock/1", 32));
   const row = { sealed: 1, bytes: new Uint8Array(raw(stored["lock"])) };
-  const keys = new RowSeal([key], random).open("meta", "lock", row);
+  const keys = new RowCipher([key], random).decrypt("meta", "lock", row);
   expect(keys).toEqual([new Uint8Array(raw(stored["rowKey"]))]);
 });
 
@@ -226,12 +232,12 @@ it("OpenSSL reproduces the checksums of a device's stored data", () => {
   const entry: Entry = {
     epoch: epochId(Buffer.alloc(8)),
     writer: { kind: "opens", nonce: Buffer.alloc(16) },
-    body: { kind: "sealed", sealed: Buffer.alloc(80, 3) },
+    body: { kind: "encrypted", encrypted: Buffer.alloc(80, 3) },
   };
-  const run = { first: 1, entries: [entry], signature: Buffer.alloc(64, 2) };
+  const batch = { first: 1, entries: [entry], signature: Buffer.alloc(64, 2) };
   const id = Buffer.alloc(16);
-  putSpare(tx as unknown as Writing, suite, spaceTag(id), replicaId(id), run);
-  expect(rows.map((row) => Buffer.from(row.check))).toEqual([H("skein/spare/1", packRun(run))]);
+  putSpare(tx as unknown as Writing, suite, spaceTag(id), replicaId(id), batch);
+  expect(rows.map((row) => Buffer.from(row.check))).toEqual([H("skein/spare/1", packBatch(batch))]);
 });
 
 it("OpenSSL derives the address of a Yjs room", () => {
@@ -296,7 +302,7 @@ it("OpenSSL reproduces a snapshot's digests, and the points where it splits a ch
 });
 
 it("a snapshot's digest is the hash of its manifest without blob references", () => {
-  const ofReferences = new Set(["key", "size", "pieces", "blob id"]);
+  const ofReferences = new Set(["key", "size", "chunks", "blob id"]);
   for (const [name, { bytes, canonicalDigest }] of all("snapshots.json")) {
     if (!name.startsWith("manifest")) continue;
     const said = bytes.filter(([field]) => !ofReferences.has(field));
@@ -310,12 +316,12 @@ it("OpenSSL reproduces the response to a join request", () => {
   const { plain } = vector["request"] as { readonly plain: readonly Field[] };
   const secret = KDF(raw(seed), "skein/asking-answer-secret/1", nothing);
   expect(secret).toEqual(Buffer.from(fieldOf(plain, "answer secret")));
-  const place = Buffer.concat([raw(vector["anteroom"]), raw(vector["replica"])]);
+  const place = Buffer.concat([raw(vector["lobby"]), raw(vector["replica"])]);
   const declined = vector["declined"] as readonly Field[];
   const key = KDF(secret, "skein/asking-answer/1", place);
-  const sealed = AES256GCM(key, fieldOf(declined, "nonce"), Buffer.of(0), nothing);
+  const encrypted = AES256GCM(key, fieldOf(declined, "nonce"), Buffer.of(0), nothing);
   // Skips the length.
-  expect(sealed).toEqual(Buffer.from(fieldOf(declined, "sealed").subarray(1)));
+  expect(encrypted).toEqual(Buffer.from(fieldOf(declined, "encrypted").subarray(1)));
 });
 
 it("OpenSSL derives the key of a backup", () => {
@@ -333,8 +339,10 @@ it("OpenSSL derives the key of a backup", () => {
   expect(slow.toString("hex")).toBe(vector["key"]);
   const key = KDF(slow, "skein/backup/1", bytesOf(head));
   const plain = bytesOf(vector["plain"] as readonly Field[]);
-  const sealed = AES256GCM(key, Buffer.alloc(12), plain, nothing);
-  expect(sealed).toEqual(Buffer.from(fieldOf(vector["pieces"] as readonly Field[], "sealed")));
+  const encrypted = AES256GCM(key, Buffer.alloc(12), plain, nothing);
+  expect(encrypted).toEqual(
+    Buffer.from(fieldOf(vector["chunks"] as readonly Field[], "encrypted")),
+  );
 });
 
 it("the id of a note of late edits is a hash of the edited note's id and the occasion", () => {
@@ -390,8 +398,8 @@ it("OpenSSL's signature verifies for the relay command that restores erased entr
   const [seed, tag, log] = [Buffer.alloc(32, 1), Buffer.alloc(16, 2), Buffer.alloc(16, 3)];
   const fields = Buffer.concat([raw("0601"), tag, log, raw("020501aa0202bbcc")]);
   const bodies = [
-    { seq: 5, sealed: raw("aa") },
-    { seq: 7, sealed: raw("bbcc") },
+    { seq: 5, encrypted: raw("aa") },
+    { seq: 7, encrypted: raw("bbcc") },
   ];
   const statement = bodyRestoreStatement({
     suite: suite.id,

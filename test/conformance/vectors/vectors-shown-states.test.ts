@@ -2,10 +2,10 @@
 import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import {
-  decodeWhisperContent,
-  encodeWhisperContent,
+  decodeEphemeralContent,
+  encodeEphemeralContent,
   type ShownContent,
-} from "@skein/shared/gossip/whisper-content.ts";
+} from "@skein/shared/gossip/ephemeral-content.ts";
 import { NoteAuthors } from "@skein/shared/read-models/authored-updates.ts";
 import { snapshotEngines } from "@skein/shared/read-models/snapshot/engines.ts";
 import { digestSpace } from "@skein/shared/read-models/state-digests.ts";
@@ -33,16 +33,16 @@ describe.each(loadVectors<ShownVector>("shown-states.json"))("$name", ({ value, 
   const content = JSON.parse(JSON.stringify(value), revive) as ShownContent;
 
   it("a message for comparing devices' content encodes to and decodes from the test vector's bytes", () => {
-    expect(decodeWhisperContent(bytesOf(bytes))).toEqual(content);
-    expect(toHex(encodeWhisperContent(content))).toBe(hexOf(bytes));
+    expect(decodeEphemeralContent(bytesOf(bytes))).toEqual(content);
+    expect(toHex(encodeEphemeralContent(content))).toBe(hexOf(bytes));
   });
 
   it("is rejected when truncated or followed by extra bytes", () => {
     const whole = bytesOf(bytes);
     for (let length = 0; length < whole.length; length++) {
-      expect(isMalformed(decodeWhisperContent(whole.subarray(0, length)))).toBe(true);
+      expect(isMalformed(decodeEphemeralContent(whole.subarray(0, length)))).toBe(true);
     }
-    expect(isMalformed(decodeWhisperContent(Uint8Array.of(...whole, 0)))).toBe(true);
+    expect(isMalformed(decodeEphemeralContent(Uint8Array.of(...whole, 0)))).toBe(true);
   });
 });
 

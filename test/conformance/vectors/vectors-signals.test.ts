@@ -1,9 +1,9 @@
 /** The golden vectors of connection set-up between devices: docs/protocol.md sections 6.2, 8.5 and 10. */
 import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import {
-  decodeWhisperContent,
-  encodeWhisperContent,
-} from "@skein/shared/gossip/whisper-content.ts";
+  decodeEphemeralContent,
+  encodeEphemeralContent,
+} from "@skein/shared/gossip/ephemeral-content.ts";
 import { decodeSignal, encodeSignal, type Signal } from "@skein/shared/protocol/signal.ts";
 import { formatHandInvite, parseHandInvite } from "@skein/shared/space/hand-invite.ts";
 import { encodeHandCode, formatHandCode, parseHandCode } from "@skein/shared/sync/hand-code.ts";
@@ -31,9 +31,9 @@ describe.each(loadVectors<SignalVector>("signals.json"))("$name", ({ value, byte
   });
 
   it("round-trips in an ephemeral message", () => {
-    const plain = encodeWhisperContent({ kind: "signal", signal });
+    const plain = encodeEphemeralContent({ kind: "signal", signal });
     expect(toHex(plain)).toBe(`03${hexOf(bytes)}`);
-    expect(decodeWhisperContent(plain)).toEqual({ kind: "signal", signal });
+    expect(decodeEphemeralContent(plain)).toEqual({ kind: "signal", signal });
   });
 });
 
@@ -42,7 +42,7 @@ describe.each(
 )("$name", ({ text, bytes }) => {
   const code = {
     publicKey: fieldOf(bytes, "replica public key"),
-    whisper: fieldOf(bytes, "whisper"),
+    ephemeral: fieldOf(bytes, "ephemeral"),
   };
 
   it("a connection code is formatted as in the test vector, and is recognised inside pasted text with line breaks", () => {

@@ -9,8 +9,8 @@ import { Writer } from "@skein/shared/bytes/writer.ts";
 import { orderKey } from "@skein/shared/crdt/order-key.ts";
 import type { Message } from "@skein/shared/crdt/op/channel.ts";
 import { nobleSuite } from "@skein/shared/crypto/noble-suite.contract.ts";
-import { readObjectRef, writeObjectRef } from "@skein/shared/crypto/sealed-object.ts";
-import { openObject, sealObject } from "@skein/shared/crypto/object-cipher.ts";
+import { readObjectRef, writeObjectRef } from "@skein/shared/crypto/encrypted-object.ts";
+import { decryptObject, encryptObject } from "@skein/shared/crypto/object-cipher.ts";
 import { mergeIntoSegments } from "@skein/shared/read-models/snapshot/channel-segments.ts";
 import {
   decodeOperations,
@@ -35,7 +35,7 @@ interface ObjectVector {
   readonly name: string;
   readonly key: string;
   readonly plain: { readonly hex: string } | { readonly byte: string; readonly length: number };
-  readonly pieces: readonly { readonly sealed?: string; readonly id: string }[];
+  readonly chunks: readonly { readonly encrypted?: string; readonly id: string }[];
   readonly bytes: readonly Field[];
 }
 
@@ -98,22 +98,22 @@ describe("an encrypted object", () => {
   it.each(objects.map((vector) => [vector.name, vector] as const))(
     "of %s matches its golden vector",
     async (_, vector) => {
-      const { key, plain: spec, pieces, bytes } = vector;
+      const { key, plain: spec, chunks, bytes } = vector;
       const plain =
         "hex" in spec
           ? fromHex(spec.hex)
           : new Uint8Array(spec.length).fill(Number.parseInt(spec.byte, 16));
-      const { ref, blobs } = await sealObject(suite, fromHex(key), plain);
-      expect(blobs.map(({ id }) => id)).toEqual(pieces.map(({ id }) => id));
-      for (const [at, { sealed }] of pieces.entries()) {
+      const { ref, blobs } = await encryptObject(suite, fromHex(key), plain);
+      expect(blobs.map(({ id }) => id)).toEqual(chunks.map(({ id }) => id));
+      for (const [at, { encrypted }] of chunks.entries()) {
         const ours = blobs[at]?.bytes ?? new Uint8Array();
-        expect(toHex(ours)).toBe(sealed ?? toHex(ours));
+        expect(toHex(ours)).toBe(encrypted ?? toHex(ours));
       }
       expect(toHex(writeObjectRef(new Writer(), ref).finish())).toBe(hexOf(bytes));
       const read = known(decode(bytesOf(bytes), readObjectRef));
       expect(read).toEqual(ref);
       const held = new Map<BlobId, Uint8Array>(blobs.map((blob) => [blob.id, blob.bytes]));
-      expect(await openObject(suite, read, async (id) => held.get(id))).toEqual(plain);
+      expect(await decryptObject(suite, read, async (id) => held.get(id))).toEqual(plain);
     },
   );
 });
@@ -237,7 +237,7 @@ describe("a snapshot matches the golden vectors for", () => {
       {
         suite,
         open: async () => [],
-        make: async (piece) => ({ first: orderKey(piece[0] as Message), seq: piece[0]?.id.seq }),
+        make: async (chunk) => ({ first: orderKey(chunk[0] as Message), seq: chunk[0]?.id.seq }),
         limits: { messagesMin: 1, messagesMax: 1e9, textUnitsMax: 1e9, boundaryMask: 0x1ff },
       },
       [],

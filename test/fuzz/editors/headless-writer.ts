@@ -4,8 +4,8 @@ import { yUndoPluginKey, yXmlFragmentToProseMirrorRootNode } from "@tiptap/y-tip
 import * as Y from "yjs";
 import { newDocument, remoteOrigin } from "@skein/shared/crdt/engine/yjs-document.ts";
 import { defineNote, trackSchemaVersion, noteContent } from "@skein/shared/note/note-schema.ts";
-import { noteExtensions } from "../../../client/src/features/notes/editor/extensions.ts";
-import { makeSchemaTolerant } from "../../../client/src/features/notes/editor/tolerant-schema.ts";
+import { noteExtensions } from "../../../client/src/views/notes/editor/extensions.ts";
+import { makeSchemaTolerant } from "../../../client/src/views/notes/editor/tolerant-schema.ts";
 import { noteKit } from "../../../client/src/model/note/note-kit.ts";
 
 type View = Editor["view"];

@@ -1,5 +1,5 @@
 /** Pairs of concurrent edits to one note, and the result that both writers meant. */
-import { moveBlocks } from "../../../client/src/features/notes/aids/move-blocks.ts";
+import { moveBlocks } from "../../../client/src/views/notes/aids/move-blocks.ts";
 import { line, type Node, table, tasks, type Writer } from "./headless-writer.ts";
 
 export const note = [

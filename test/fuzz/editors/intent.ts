@@ -1,6 +1,6 @@
 /** Three writers edit a table and a task list at random and sync now and then, under the intent oracle. */
 import { Prng } from "@skein/shared/simulated/prng.ts";
-import { moveBlocks } from "../../../client/src/features/notes/aids/move-blocks.ts";
+import { moveBlocks } from "../../../client/src/views/notes/aids/move-blocks.ts";
 import { line, table, tasks, Writer } from "./headless-writer.ts";
 import { type Axis, type Known, look, Oracle, type SeenCell } from "./intent-oracle.ts";
 

@@ -4,8 +4,8 @@ import { yUndoPluginKey } from "@tiptap/y-tiptap";
 import type * as Y from "yjs";
 import { afterEach, expect, it } from "vitest";
 import { noteContent, noteCopies } from "@skein/shared/note/note-schema.ts";
-import { blockKinds } from "../../../client/src/features/notes/aids/block-kinds.tsx";
-import { moveBlocks } from "../../../client/src/features/notes/aids/move-blocks.ts";
+import { blockKinds } from "../../../client/src/views/notes/aids/block-kinds.tsx";
+import { moveBlocks } from "../../../client/src/views/notes/aids/move-blocks.ts";
 import { press, type } from "./random-edits.ts";
 import { Person, settle, shareAll } from "./story.ts";
 

@@ -4,9 +4,9 @@
  */
 import type { Editor } from "@tiptap/core";
 import type { Prng } from "@skein/shared/simulated/prng.ts";
-import { blockKinds } from "../../../client/src/features/notes/aids/block-kinds.tsx";
-import { type BlockMove, moveBlocks } from "../../../client/src/features/notes/aids/move-blocks.ts";
-import { tableActions } from "../../../client/src/features/notes/aids/table-actions.tsx";
+import { blockKinds } from "../../../client/src/views/notes/aids/block-kinds.tsx";
+import { type BlockMove, moveBlocks } from "../../../client/src/views/notes/aids/move-blocks.ts";
+import { tableActions } from "../../../client/src/views/notes/aids/table-actions.tsx";
 
 type View = Editor["view"];
 

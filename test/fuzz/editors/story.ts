@@ -10,12 +10,9 @@ import { canonicalState } from "@skein/shared/crdt/engine/yjs-canonical.ts";
 import type { AuthoredUpdate } from "@skein/shared/crdt/engine/yjs-document.ts";
 import { NoteSession } from "@skein/shared/note/note-session.ts";
 import { Prng } from "@skein/shared/simulated/prng.ts";
-import { followCuts } from "../../../client/src/features/notes/aids/cut-lines.ts";
-import { addWritingKeys } from "../../../client/src/features/notes/aids/writing-keys.ts";
-import {
-  noteEditor,
-  type NoteEditor,
-} from "../../../client/src/features/notes/editor/note-editor.ts";
+import { followCuts } from "../../../client/src/views/notes/aids/cut-lines.ts";
+import { addWritingKeys } from "../../../client/src/views/notes/aids/writing-keys.ts";
+import { noteEditor, type NoteEditor } from "../../../client/src/views/notes/editor/note-editor.ts";
 import type { OpenNote } from "../../../client/src/runtime/notes/api.ts";
 import { Cell } from "../../../client/src/platform/observable.ts";
 import type { Input } from "../target.ts";

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { replaceTable } from "../../../client/src/features/notes/aids/replace-table.ts";
-import { sortTable } from "../../../client/src/features/notes/aids/sort-table.ts";
+import { replaceTable } from "../../../client/src/views/notes/aids/replace-table.ts";
+import { sortTable } from "../../../client/src/views/notes/aids/sort-table.ts";
 import { line, table, Writer } from "./headless-writer.ts";
 import { tableIn } from "./intent-cases.ts";
 

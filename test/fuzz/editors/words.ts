@@ -5,8 +5,8 @@
  */
 import type { Editor } from "@tiptap/core";
 import { Prng } from "@skein/shared/simulated/prng.ts";
-import { blockKinds } from "../../../client/src/features/notes/aids/block-kinds.tsx";
-import { moveBlocks } from "../../../client/src/features/notes/aids/move-blocks.ts";
+import { blockKinds } from "../../../client/src/views/notes/aids/block-kinds.tsx";
+import { moveBlocks } from "../../../client/src/views/notes/aids/move-blocks.ts";
 import { press } from "./random-edits.ts";
 import { people, Person, settle, shareAll } from "./story.ts";
 

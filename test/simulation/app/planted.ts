@@ -75,7 +75,11 @@ export const plantedBugs: Readonly<Record<string, readonly Reversal[]>> = {
     { file: "/certificate-history.ts", fixed: "found.length > 0", reverted: "false" },
   ],
   "old keys are not archived": [
-    { file: "/archive-pages.ts", fixed: "desk.setKeyPage(page, value)", reverted: "undefined" },
+    {
+      file: "/archive-pages.ts",
+      fixed: "registerStore.setKeyPage(page, value)",
+      reverted: "undefined",
+    },
   ],
   "an allowed action is always refused": [
     {

@@ -26,7 +26,7 @@ const frequentSnapshots: SnapshotPolicy = {
   ...snapshotPolicy,
   worthEntries: 15,
   publishEntries: 20,
-  truncateEntries: 10,
+  pruneEntries: 10,
   retireBytes: 1_000,
   witnesses: 1,
   idleAfterMs: 1_000,

@@ -4,11 +4,14 @@
  * size on the wire.
  */
 import { varintLength } from "@skein/shared/bytes/writer.ts";
-import { encodeWhisperContent } from "@skein/shared/gossip/whisper-content.ts";
-import type { Rumour, RumourContent } from "@skein/shared/gossip/rumour.ts";
+import { encodeEphemeralContent } from "@skein/shared/gossip/ephemeral-content.ts";
+import type {
+  PresenceUpdate,
+  PresenceUpdateContent,
+} from "@skein/shared/gossip/presence-update.ts";
 import { documentId, idBytes, type ReplicaId } from "@skein/shared/id/id.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
-import { whisperHeadBytes } from "@skein/shared/protocol/whisper.ts";
+import { ephemeralHeadBytes } from "@skein/shared/protocol/ephemeral.ts";
 import { Gossiper, type Outgoing } from "@skein/shared/presence/gossiper.ts";
 import { Prng } from "@skein/shared/simulated/prng.ts";
 
@@ -24,7 +27,7 @@ export interface CrowdOptions {
 /** The one-way delay through a relay. */
 const delayMs = { least: 15, most: 120 };
 /** Frame type, space number, public key and the cipher's tag. */
-const frameBytes = whisperHeadBytes + 1 + 1 + 32 + 16;
+const frameBytes = ephemeralHeadBytes + 1 + 1 + 32 + 16;
 const signature = new Uint8Array(64);
 
 export interface Member {
@@ -48,8 +51,8 @@ export class Crowd {
   readonly random: Prng;
   nowMs = 1_000_000;
   /** The total traffic since the start. */
-  readonly sent = { whispers: 0, bytes: 0 };
-  readonly received = { whispers: 0, bytes: 0 };
+  readonly sent = { ephemerals: 0, bytes: 0 };
+  readonly received = { ephemerals: 0, bytes: 0 };
   /** Called whenever a member's view of presence may have changed. */
   onChanged: (member: Member) => void = () => {};
   readonly #options: CrowdOptions;
@@ -62,24 +65,24 @@ export class Crowd {
   constructor(options: CrowdOptions) {
     this.#options = options;
     this.random = new Prng(options.seed);
-    const rumours: Rumour[] = [];
+    const presenceUpdates: PresenceUpdate[] = [];
     for (let index = 0; index < options.count; index++) {
       const member = this.#newMember(index);
       this.members.push(member);
       this.#membersById.set(member.replica, member);
       const said = member.gossiper.due(this.nowMs);
       if (said === undefined) throw new Error("a device begins by saying that it is here");
-      const rumour = signed(said);
-      member.gossiper.said(rumour);
+      const presenceUpdate = signed(said);
+      member.gossiper.said(presenceUpdate);
       member.gossiper.take();
-      rumours.push(rumour);
+      presenceUpdates.push(presenceUpdate);
     }
     for (const member of this.members) {
-      const gossip = { prints: [0], whole: [], mentions: [], rumours };
+      const gossip = { prints: [0], whole: [], mentions: [], presenceUpdates };
       const teller = this.members[(member.index + 1) % options.count];
       if (teller === undefined) continue;
       const content = { kind: "answer", number: 0, gossip } as const;
-      member.gossiper.hear(teller.replica, content, rumours, false, this.nowMs);
+      member.gossiper.hear(teller.replica, content, presenceUpdates, false, this.nowMs);
       member.gossiper.take();
       // Rounds begin anywhere in the first second.
       this.#wake(member, this.nowMs + 1 + Math.floor(this.random.fraction() * 1_000));
@@ -108,7 +111,7 @@ export class Crowd {
     const where = documentId(this.random.bytes(idBytes.document));
     member.gossiper.set({ status: "online", where, typing: false });
     this.#look(member);
-    return member.gossiper.presence.voice.rumour?.version ?? 0;
+    return member.gossiper.presence.voice.presenceUpdate?.version ?? 0;
   }
 
   /** Restarts the device, which then knows only the up to 20 present devices that a relay lists. */
@@ -169,7 +172,7 @@ export class Crowd {
 
   #arrive({ to, from, out }: Arrival): void {
     if (!to.isAlive) return;
-    this.received.whispers++;
+    this.received.ephemerals++;
     this.received.bytes += bytesOf(out);
     const isForAll = out.to === undefined;
     const genuine = to.gossiper.toCheck(from.replica, out.content);
@@ -194,7 +197,7 @@ export class Crowd {
   }
 
   #send(from: Member, out: Outgoing): void {
-    this.sent.whispers++;
+    this.sent.ephemerals++;
     this.sent.bytes += bytesOf(out);
     const to = out.to === undefined ? this.members : [this.#membersById.get(out.to)];
     for (const member of to) {
@@ -222,23 +225,23 @@ export class Crowd {
   }
 }
 
-const signed = (content: RumourContent): Rumour => ({ ...content, signature });
+const signed = (content: PresenceUpdateContent): PresenceUpdate => ({ ...content, signature });
 
 /** Wire sizes are calculated, and occasionally checked against the real encoding. */
 let asked = 0;
 function bytesOf({ content }: Outgoing): number {
   const length = plainLengthOf(content);
-  if (asked++ % 5_000 === 0 && encodeWhisperContent(content).length !== length) {
+  if (asked++ % 5_000 === 0 && encodeEphemeralContent(content).length !== length) {
     throw new Error(`${length} is not what ${content.kind} takes`);
   }
   return frameBytes + length;
 }
 
 function plainLengthOf(content: Outgoing["content"]): number {
-  if (content.kind === "presence") return 1 + rumoursLength(content.rumours);
-  const { prints, whole, mentions, rumours } = content.gossip;
+  if (content.kind === "presence") return 1 + presenceUpdatesLength(content.presenceUpdates);
+  const { prints, whole, mentions, presenceUpdates } = content.gossip;
   let length = 1 + 1 + 4 * prints.length + 1 + whole.length;
-  length += varintLength(mentions.length) + rumoursLength(rumours);
+  length += varintLength(mentions.length) + presenceUpdatesLength(presenceUpdates);
   for (const { incarnation, version, silentS } of mentions) {
     length += 16 + varintLength(incarnation) + varintLength(version);
     length += varintLength(silentS === undefined ? 0 : silentS + 1);
@@ -247,9 +250,9 @@ function plainLengthOf(content: Outgoing["content"]): number {
   return length + (content.kind === "errand" ? 16 : 0);
 }
 
-const rumoursLength = (rumours: readonly Rumour[]): number =>
-  rumours.reduce(
+const presenceUpdatesLength = (presenceUpdates: readonly PresenceUpdate[]): number =>
+  presenceUpdates.reduce(
     (sum, { incarnation, version, where }) =>
       sum + 83 + varintLength(incarnation) + varintLength(version) + (where === undefined ? 0 : 8),
-    varintLength(rumours.length),
+    varintLength(presenceUpdates.length),
   );

@@ -23,7 +23,7 @@ export function spread(options: CrowdOptions, seconds: number, patienceS = 30): 
   crowd.onChanged = (member) => {
     for (const [replica, change] of open) {
       if (!change.left.has(member)) continue;
-      const known = member.gossiper.presence.rumourOf(replica)?.version ?? 0;
+      const known = member.gossiper.presence.presenceUpdateOf(replica)?.version ?? 0;
       if (known < change.version) continue;
       change.left.delete(member);
       if (change.left.size > 0) continue;
@@ -135,8 +135,8 @@ export interface Stall {
   /** The peak fraction of devices that were wrongly shown as offline. */
   readonly goneMost: number;
   /** Messages per device and second, after the stall and at the peak. */
-  readonly whispersAfter: number;
-  readonly whispersMost: number;
+  readonly ephemeralsAfter: number;
+  readonly ephemeralsMost: number;
 }
 
 /** Pauses a relay that has little spare capacity. No device should appear offline as a result. */
@@ -144,17 +144,17 @@ export function stall(options: CrowdOptions, seconds: number): Stall {
   const crowd = new Crowd(options);
   crowd.run(3_000);
   crowd.stall(seconds * 1_000);
-  let [said, goneMost, whispersMost, whispersAfter] = [crowd.sent.whispers, 0, 0, 0];
+  let [said, goneMost, ephemeralsMost, ephemeralsAfter] = [crowd.sent.ephemerals, 0, 0, 0];
   crowd.run((seconds + 60) * 1_000, () => {
-    whispersAfter = (crowd.sent.whispers - said) / options.count;
-    whispersMost = Math.max(whispersMost, whispersAfter);
-    said = crowd.sent.whispers;
+    ephemeralsAfter = (crowd.sent.ephemerals - said) / options.count;
+    ephemeralsMost = Math.max(ephemeralsMost, ephemeralsAfter);
+    said = crowd.sent.ephemerals;
     const shown = crowd.members.flatMap(({ gossiper }) => gossiper.presence.devices(crowd.nowMs));
     const gone = shown.filter(({ presence }) => presence === "offline").length;
     goneMost = Math.max(goneMost, gone / shown.length);
     return false;
   });
-  return { goneMost, whispersAfter, whispersMost };
+  return { goneMost, ephemeralsAfter, ephemeralsMost };
 }
 
 /** The bytes that an idle device sends per second. */

@@ -134,17 +134,17 @@ function agree(ours: Key, theirs: Key): Key {
 
 function encrypt({ iv, additionalData }: Gcm, key: Key, plain: Uint8Array): ArrayBuffer {
   const cipher = createCipheriv("aes-256-gcm", key.object, iv).setAAD(additionalData);
-  const sealed = Buffer.concat([cipher.update(plain), cipher.final(), cipher.getAuthTag()]);
-  if (sealed.length <= memoizedBytesMax)
-    plaintexts.set(inputsOf(key, iv, additionalData, sealed), Buffer.from(plain));
-  return bufferOf(sealed);
+  const encrypted = Buffer.concat([cipher.update(plain), cipher.final(), cipher.getAuthTag()]);
+  if (encrypted.length <= memoizedBytesMax)
+    plaintexts.set(inputsOf(key, iv, additionalData, encrypted), Buffer.from(plain));
+  return bufferOf(encrypted);
 }
 
-function decrypt({ iv, additionalData }: Gcm, key: Key, sealed: Uint8Array): ArrayBuffer {
+function decrypt({ iv, additionalData }: Gcm, key: Key, encrypted: Uint8Array): ArrayBuffer {
   const open = (): Uint8Array | DOMException => {
     const cipher = createDecipheriv("aes-256-gcm", key.object, iv).setAAD(additionalData);
-    cipher.setAuthTag(sealed.subarray(-tagBytes));
-    const plain = cipher.update(sealed.subarray(0, -tagBytes));
+    cipher.setAuthTag(encrypted.subarray(-tagBytes));
+    const plain = cipher.update(encrypted.subarray(0, -tagBytes));
     try {
       cipher.final();
       return plain;
@@ -153,8 +153,8 @@ function decrypt({ iv, additionalData }: Gcm, key: Key, sealed: Uint8Array): Arr
     }
   };
   const result =
-    sealed.length <= memoizedBytesMax
-      ? plaintexts.get(inputsOf(key, iv, additionalData, sealed), open)
+    encrypted.length <= memoizedBytesMax
+      ? plaintexts.get(inputsOf(key, iv, additionalData, encrypted), open)
       : open();
   if (result instanceof DOMException) throw result;
   return bufferOf(result);

@@ -4,7 +4,7 @@ import type { LinkingState } from "@skein/shared/space/linking.ts";
 import type { Carried } from "@skein/shared/space/linking-secret.ts";
 import type { Observable } from "../../platform/observable.ts";
 import type { DeviceId, SpaceTag } from "@skein/shared/id/id.ts";
-import type { Cost } from "./sealed-file.ts";
+import type { Cost } from "./encrypted-file.ts";
 
 export type Arrival =
   /** `isConnected`: the list of spaces is being requested from a relay or device. */

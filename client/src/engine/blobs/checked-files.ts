@@ -2,7 +2,7 @@
  * Remembers which files a relay was found to have, with a digest of its blobs at that time. While
  * it still has those blobs, a reconnect needs to ask only for newer files.
  */
-import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
+import { nameOfObject } from "@skein/shared/crypto/encrypted-object.ts";
 import type { StoredFile } from "@skein/shared/device/file-reads.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { BlobId } from "@skein/shared/id/id.ts";

@@ -3,7 +3,7 @@
  * (shared/device/file-transfers.ts), and removes deleted ones. A relay keeps a file's encrypted
  * chunks (blobs) under a time-limited lease, which this class renews until the file is deleted.
  */
-import { nameOfObject, type ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
+import { nameOfObject, type ObjectRef } from "@skein/shared/crypto/encrypted-object.ts";
 import type { OpId } from "@skein/shared/crdt/crdt.ts";
 import { isWhole, type StoredFile } from "@skein/shared/device/file-reads.ts";
 import { DeviceFileStore } from "@skein/shared/device/file-store.ts";
@@ -138,7 +138,7 @@ export class FileKeeper implements LeaderFeature {
       core.onFilled.on(() => {
         if (this.fetchesAll) afterParts.request();
       }),
-      core.onHollow.on(({ objects }) => this.inBackground(() => this.#dropGone(objects))),
+      core.onErased.on(({ objects }) => this.inBackground(() => this.#dropGone(objects))),
     ];
     this.#undo = () => undo.forEach((each) => each());
     this.inBackground(() => this.transfers.send());
@@ -338,14 +338,14 @@ export class FileKeeper implements LeaderFeature {
     objects: readonly ObjectRef[],
     erasing: ReadonlySet<string> = new Set(),
   ): Promise<readonly ObjectRef[]> {
-    const pieces = new Set(objects.flatMap(({ chunks }) => chunks));
+    const fileChunks = new Set(objects.flatMap(({ chunks }) => chunks));
     const named = new Set<BlobId>();
-    const wanted = pieces.size > lookedUpChunksMax ? undefined : [...pieces];
+    const wanted = fileChunks.size > lookedUpChunksMax ? undefined : [...fileChunks];
     for await (const files of this.#allFiles(wanted)) {
       for (const placed of files) {
         if (erasing.has(`${placed.id.replica}:${placed.id.seq}`)) continue;
         const chunks = placed.objects.flatMap((object) => object.chunks);
-        const common = chunks.filter((id) => pieces.has(id));
+        const common = chunks.filter((id) => fileChunks.has(id));
         if (common.length === 0 || (await placed.isDeleted())) continue;
         for (const id of common) named.add(id);
       }

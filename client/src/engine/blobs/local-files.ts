@@ -1,12 +1,12 @@
 /** Encrypts files into this device's database, and decrypts them, one chunk at a time. */
 import {
   nameOfObject,
-  type Blob as SealedPiece,
+  type Blob as EncryptedChunk,
   objectKeyBytes,
   type ObjectRef,
   objectChunkBytes,
   objectChunkCount,
-} from "@skein/shared/crypto/sealed-object.ts";
+} from "@skein/shared/crypto/encrypted-object.ts";
 import { chunkDecryptor, chunkEncryptor } from "@skein/shared/crypto/object-cipher.ts";
 import { DeviceFileStore, chunksPerPart } from "@skein/shared/device/file-store.ts";
 import type { BlobId } from "@skein/shared/id/id.ts";
@@ -34,24 +34,24 @@ export class LocalFiles {
     // whole fails.
     if (file.size === 0 && file instanceof Blob) await file.arrayBuffer();
     const { env, suite } = this.#core.device;
-    const seal = await chunkEncryptor(suite, key, file.size);
+    const encrypt = await chunkEncryptor(suite, key, file.size);
     const chunks: BlobId[] = [];
     const object: ObjectRef = { key, size: file.size, chunks };
     try {
-      let pieces: SealedPiece[] = [];
+      let fileChunks: EncryptedChunk[] = [];
       for (let index = 0; index < objectChunkCount(file.size); index++) {
         const begin = index * objectChunkBytes;
         const plain = await file.slice(begin, begin + objectChunkBytes).arrayBuffer();
         signal.throwIfAborted();
-        const piece = await seal(index, new Uint8Array(plain));
-        chunks.push(piece.id);
-        pieces.push(piece);
-        if (pieces.length < chunksPerPart) continue;
-        await this.#blobStore.putPart(pieces, env.clock.now());
-        pieces = [];
+        const chunk = await encrypt(index, new Uint8Array(plain));
+        chunks.push(chunk.id);
+        fileChunks.push(chunk);
+        if (fileChunks.length < chunksPerPart) continue;
+        await this.#blobStore.putPart(fileChunks, env.clock.now());
+        fileChunks = [];
         onBytes(begin + plain.byteLength);
       }
-      await this.#blobStore.keepChosen(object, pieces, env.clock.now());
+      await this.#blobStore.keepChosen(object, fileChunks, env.clock.now());
       signal.throwIfAborted();
     } catch (error) {
       await this.#blobStore.dropParts(object);
@@ -64,9 +64,9 @@ export class LocalFiles {
   /** @param onLacking called if the file has to be downloaded again. */
   async open(object: ObjectRef, type: string, onLacking?: () => void): Promise<Blob | undefined> {
     const parts: Blob[] = [];
-    const pieces = this.read(object);
+    const fileChunks = this.read(object);
     for (;;) {
-      const { done, value } = await pieces.next();
+      const { done, value } = await fileChunks.next();
       if (done !== true) {
         // The browser may keep blobs on disk, so a video need not fit into memory.
         parts.push(new Blob([value.slice()]));
@@ -82,21 +82,21 @@ export class LocalFiles {
   ): AsyncGenerator<Uint8Array, "whole" | "lacking" | "something else"> {
     const open = await chunkDecryptor(this.#core.device.suite, object);
     for (const [index, id] of object.chunks.entries()) {
-      const sealed = await this.#verifiedChunk(id);
-      if (sealed === undefined) return "lacking";
-      const piece = await open(index, sealed);
+      const encrypted = await this.#verifiedChunk(id);
+      if (encrypted === undefined) return "lacking";
+      const chunk = await open(index, encrypted);
       // The chunk matches its hash but does not decrypt. Downloading it again would not help, and
       // it may belong to another file, so it is kept.
-      if (piece === undefined) return "something else";
-      yield piece;
+      if (chunk === undefined) return "something else";
+      yield chunk;
     }
     return "whole";
   }
 
   async #verifiedChunk(id: BlobId): Promise<Uint8Array | undefined> {
-    const sealed = await this.#blobStore.piece(id);
-    return sealed && (await fileChunkIdOf(this.#core.device.suite, sealed)) === id
-      ? sealed
+    const encrypted = await this.#blobStore.chunk(id);
+    return encrypted && (await fileChunkIdOf(this.#core.device.suite, encrypted)) === id
+      ? encrypted
       : undefined;
   }
 
@@ -105,12 +105,12 @@ export class LocalFiles {
    * the only copy.
    */
   async #discardCorrupted(object: ObjectRef): Promise<void> {
-    const pieces = new Set(object.chunks);
+    const fileChunks = new Set(object.chunks);
     const outgoing = this.#core.outgoing.get();
     const isOnlyHere = (await this.#blobStore.outgoing()).some(
-      (own) => outgoing.has(nameOfObject(own)) && own.chunks.some((id) => pieces.has(id)),
+      (own) => outgoing.has(nameOfObject(own)) && own.chunks.some((id) => fileChunks.has(id)),
     );
-    for (const id of isOnlyHere ? [] : pieces) {
+    for (const id of isOnlyHere ? [] : fileChunks) {
       if ((await this.#verifiedChunk(id)) !== undefined) continue;
       await this.#blobStore.spoilt(object, id, this.#core.device.env.clock.now());
     }

@@ -1,5 +1,5 @@
 /** Finds out whether a relay lacks files that it should have. */
-import { nameOfObject, type ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
+import { nameOfObject, type ObjectRef } from "@skein/shared/crypto/encrypted-object.ts";
 import type { StoredFile } from "@skein/shared/device/file-reads.ts";
 import type { DeviceFileStore } from "@skein/shared/device/file-store.ts";
 import type { BlobId } from "@skein/shared/id/id.ts";
@@ -8,7 +8,7 @@ import type { Session } from "@skein/shared/sync/session.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
 /** How many of a file's last chunks are checked: as many as are uploaded in parallel. */
-const checkedPieces = 4;
+const checkedChunks = 4;
 /** Listing this many files costs about as much as comparing a digest. */
 const listedFilesMax = 16;
 
@@ -32,7 +32,7 @@ export async function hasLostFiles(
   const check = await digests?.beginCheck(core, { atMs, sent, others });
   const ends = (check?.unchecked ?? sent).map(({ object }) => ({
     ...object,
-    chunks: object.chunks.slice(-checkedPieces),
+    chunks: object.chunks.slice(-checkedChunks),
   }));
   const lacking = await lackingAt(relay, ends);
   if (lacking?.size === 0) await check?.record();

@@ -41,7 +41,7 @@ class ProgramFileIndex {
     core.onAnew.on(() => discard());
     core.onMissed.on(() => discard());
     core.onFilled.on(discard);
-    core.onHollow.on(({ document }) => discard(document));
+    core.onErased.on(({ document }) => discard(document));
   }
 
   read(): Promise<ProgramFileTable> {

@@ -7,7 +7,7 @@ import {
   type RawOperation,
   type Stamp,
 } from "@skein/shared/crdt/crdt.ts";
-import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
+import { nameOfObject } from "@skein/shared/crypto/encrypted-object.ts";
 import type { BlobId } from "@skein/shared/id/id.ts";
 import { addFileKind, deleteFileKind } from "@skein/shared/space/space-file-kinds.ts";
 import {

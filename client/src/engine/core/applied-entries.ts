@@ -107,7 +107,7 @@ export class AppliedEntries {
   #retract(shown: readonly ReadyEntry[]): void {
     for (const { document, replica, seq } of shown) {
       if (document === undefined) continue;
-      this.#core.onHollow.emit({ document, replica, seq, messages: [], objects: [] });
+      this.#core.onErased.emit({ document, replica, seq, messages: [], objects: [] });
     }
   }
 }

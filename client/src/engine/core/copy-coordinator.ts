@@ -8,6 +8,6 @@ import type { LeaderService } from "./leader-service.ts";
 export interface CopyCoordinator extends LeaderService {
   /** @param present a sample of the replicas that were connected to the relay before this one. */
   onWelcome(present: readonly ReplicaId[]): void;
-  onWhisper(publicKey: Uint8Array, whisper: Uint8Array): void;
+  onEphemeral(publicKey: Uint8Array, ephemeral: Uint8Array): void;
   onOwnStored(): void;
 }

@@ -6,7 +6,7 @@
  */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import type { EpochGrant } from "@skein/shared/crypto/epoch-grant.ts";
-import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
+import type { DecryptedEntry } from "@skein/shared/device/delivery.ts";
 import type { DeviceId, DocumentId, EpochId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { Plain } from "@skein/shared/log/plain.ts";
 import {
@@ -66,7 +66,7 @@ export class HandedKeys {
    * them.
    */
   hear(
-    entries: readonly Pick<OpenedEntry, "replica" | "seq" | "epoch" | "plain">[],
+    entries: readonly Pick<DecryptedEntry, "replica" | "seq" | "epoch" | "plain">[],
     membership: DocumentId,
     device: DeviceId,
   ): void {
@@ -110,14 +110,14 @@ export class HandedKeys {
 
   /**
    * Decrypts the grants, and returns the keys that match their certificates.
-   * @param openGrants is passed in because only the leader tab loads the rotation code.
+   * @param decryptGrants is passed in because only the leader tab loads the rotation code.
    */
   async open(
-    openGrants: (handed: EpochOperation) => Promise<EpochGrant | string>,
+    decryptGrants: (handed: EpochOperation) => Promise<EpochGrant | string>,
   ): Promise<readonly Uint8Array[]> {
     for (const [name, handed] of this.#handed) {
       this.#handed.delete(name);
-      const opened = await openGrants(handed);
+      const opened = await decryptGrants(handed);
       if (typeof opened !== "string") this.#opened.push(opened.contentKey);
     }
     return this.#opened;

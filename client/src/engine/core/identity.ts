@@ -111,13 +111,13 @@ export async function restoreIdentity(
     stored.member && restoreKeys(suite, stored.member),
     restoreKeys(suite, stored.device),
   ]);
-  const { name, seed, sealedSeed, deviceCertificate } = stored;
+  const { name, seed, sealedSeed: encryptedSeed, deviceCertificate } = stored;
   const certificate = parseDeviceCertificate(deviceCertificate);
   if (isMalformed(certificate)) throw certificate;
   return {
     name,
     seed,
-    sealedSeed,
+    sealedSeed: encryptedSeed,
     isSeedTemporary: stored.isSeedTemporary ?? false,
     member,
     device,

@@ -1,5 +1,5 @@
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
-import type { ShownContent } from "@skein/shared/gossip/whisper-content.ts";
+import type { ShownContent } from "@skein/shared/gossip/ephemeral-content.ts";
 import type { BlobId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { ReplicaHost } from "@skein/shared/replica.ts";
 import type { LeaderService } from "./leader-service.ts";

@@ -7,7 +7,7 @@ import type { SpaceCore } from "./space-core.ts";
 export interface LedReplica {
   readonly core: SpaceCore;
   readonly replica: Replica;
-  readonly desk: OwnRegisterStore;
+  readonly registerStore: OwnRegisterStore;
   readonly effects: Effects;
 }
 

@@ -14,13 +14,13 @@ export async function loadSpace(
   const { store, models, kv } = core.device;
   const reads = core.preview?.outline && core.preview.reads;
   const [readingHeads, readingCache] = [store.heads(core.tag), readOpeningCache(kv, core.tag)];
-  const [heads, log, applied, parked, kept, registers, receipts, memo] = await Promise.all([
+  const [heads, log, applied, deferred, kept, registers, receipts, memo] = await Promise.all([
     readingHeads,
     store.ownLog(core.tag, core.replica),
     store.applied(core.tag),
-    // Parked operations are those that an older version could not interpret. Read them first,
+    // Deferred operations are those that an older version could not interpret. Read them first,
     // because the leader tab moves them to `operations`.
-    models.parked(core.tag),
+    models.deferred(core.tag),
     reads?.membership(core, readingHeads, readingCache) ??
       models.operations(core.tag, core.documents.membership),
     reads?.registers(core) ?? store.registers(core.tag).then((all) => ({ registers: all })),
@@ -37,7 +37,7 @@ export async function loadSpace(
   if (head !== undefined) core.ownLog.appendedElsewhere(head);
   core.entries.restore(applied);
   members.rules.holds(heads.reduce((sum, { to }) => sum + to, 0));
-  const unknownBefore = parked.filter(({ document }) => document === core.documents.membership);
+  const unknownBefore = deferred.filter(({ document }) => document === core.documents.membership);
   members.rules.evaluateBy(reads?.evaluation(memo));
   await members.rules.restore([...kept, ...unknownBefore], "kept", memo);
   core.follower?.addMembership(kept);

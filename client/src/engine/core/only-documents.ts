@@ -4,10 +4,10 @@ import type { SpaceCore } from "./space-core.ts";
 
 /**
  * Whether the space has no content except connected documents. Notes and disappearing messages need
- * a catalog, and the operations of chat are either parked or in its read models.
+ * a catalog, and the operations of chat are either deferred or in its read models.
  */
 export function hasOnlyDocuments({ device, tag, catalogDocuments }: SpaceCore): Promise<boolean> {
-  const others = [stores.parked, ...chatStores];
+  const others = [stores.deferred, ...chatStores];
   return device.kv.read([stores.documents, ...others], async (tx) => {
     const rows = await Promise.all([
       ...catalogDocuments.map(async (id) => (await tx.get(stores.documents, [tag, id])) ?? []),

@@ -50,13 +50,13 @@ export class OwnLog {
 
   /** @param lamportSeen the highest Lamport time among messages that are shown but not stored yet. */
   constructor(core: SpaceCore, lamportSeen: () => number) {
-    const { device, tag, sealer } = core;
+    const { device, tag, encryptor } = core;
     this.#core = core;
     this.#scheduler = device.scheduler;
-    this.#log = sealer.replica;
+    this.#log = encryptor.replica;
     this.#writer = new Writer({
       env: device.env,
-      sealer,
+      encryptor,
       store: device.store,
       lock: logLock(device.platform.locks, `${device.name}/log/${tag}`, this.#scheduler),
       leading: () => this.leading,

@@ -61,7 +61,7 @@ export const showToken = (
 ): Promise<RelayAnswer> => post(device, relay, `Bearer ${token}`, founding);
 
 /**
- * Registers a conversation or an anteroom (where join requests wait). Other people hold its keys,
+ * Registers a conversation or a lobby (where join requests wait). Other people hold its keys,
  * so it is registered as a dependant of its parent even if the token is available.
  */
 export async function bringWithin(

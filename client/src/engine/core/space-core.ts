@@ -11,8 +11,8 @@ import type { OrderKey } from "@skein/shared/crdt/order-key.ts";
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { RawOperation, Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { Keyring } from "@skein/shared/crypto/keyring.ts";
-import type { EntrySealer } from "@skein/shared/crypto/seal.ts";
-import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
+import type { EntryEncryptor } from "@skein/shared/crypto/entry-cipher.ts";
+import type { ObjectRef } from "@skein/shared/crypto/encrypted-object.ts";
 import type { SigningPair } from "@skein/shared/crypto/suite.ts";
 import type { MembershipClaim } from "@skein/shared/space/membership-fact.ts";
 import type { Gate } from "@skein/shared/device/gate.ts";
@@ -38,8 +38,8 @@ import type { ReceiptLedger } from "@skein/shared/receipt/ledger.ts";
 import type { Roster } from "@skein/shared/receipt/receipt.ts";
 import type { MembershipOperation } from "@skein/shared/space/membership-operation.ts";
 import type { Membership } from "@skein/shared/space/membership.ts";
-import type { UnheardWord } from "@skein/shared/space/unheard-word.ts";
-import { sealWhisper } from "@skein/shared/sync/sealed-whisper.ts";
+import type { UnheardRuling } from "@skein/shared/space/unheard-ruling.ts";
+import { encryptEphemeral } from "@skein/shared/sync/encrypted-ephemeral.ts";
 import { Cell, Events, until } from "../../platform/observable.ts";
 import { admissionOperations } from "./admission.ts";
 import { AppliedEntries } from "./applied-entries.ts";
@@ -96,7 +96,7 @@ export class SpaceCore {
   readonly keyring: Keyring;
   /** Content keys found in entries that are not applied yet. Filled only in the leader tab. */
   readonly handed = new HandedKeys();
-  readonly sealer: EntrySealer;
+  readonly encryptor: EntryEncryptor;
   /** The membership check that runs before an entry is applied. It is the same in every tab. */
   readonly gate: Gate;
   readonly board: RegisterValues;
@@ -144,7 +144,7 @@ export class SpaceCore {
   /** Fires when this tab missed news of applied entries. Listeners must reload their rows. */
   readonly onMissed = new Events<void>();
   /** Fires when an entry's content is erased, because it was cancelled unsent or has expired. */
-  readonly onHollow = new Events<ErasedEntry>();
+  readonly onErased = new Events<ErasedEntry>();
   /** Fires when a snapshot part of this document has arrived. */
   readonly onFilled = new Events<DocumentId>();
   /** Fires when more of a note's version history has arrived. */
@@ -181,7 +181,7 @@ export class SpaceCore {
   readonly unsentFiles = new UnsentFiles(this);
   readonly #records: SpaceRecords;
   readonly #members: SpaceMembers;
-  #whispers = 0;
+  #ephemerals = 0;
 
   static async open(...options: Parameters<typeof SpaceCore.prepare>): Promise<SpaceCore> {
     return (await SpaceCore.prepare(...options))();
@@ -220,7 +220,7 @@ export class SpaceCore {
       settings: knownDocument(suite, tag, "settings"),
     };
     this.keyring = keyringOf(device, tag, record);
-    this.sealer = {
+    this.encryptor = {
       keyring: this.keyring,
       space: tag,
       replica: replicaIdOf(suite, record.replica.publicKey),
@@ -255,7 +255,7 @@ export class SpaceCore {
   }
 
   get replica(): ReplicaId {
-    return this.sealer.replica;
+    return this.encryptor.replica;
   }
 
   isCatalog(document: DocumentId | undefined): boolean {
@@ -304,13 +304,13 @@ export class SpaceCore {
   }
 
   /** Encrypts an ephemeral (never stored) message for `to`, or for everyone online. */
-  sealWhisper(
+  encryptEphemeral(
     plain: Uint8Array,
     to: ReplicaId | undefined,
     epoch?: EpochId,
   ): Promise<Uint8Array<ArrayBuffer>> {
-    const counter = ++this.#whispers;
-    return sealWhisper(this.sealer, { to, nonce: this.nonce, counter, plain, epoch });
+    const counter = ++this.#ephemerals;
+    return encryptEphemeral(this.encryptor, { to, nonce: this.nonce, counter, plain, epoch });
   }
 
   /** Updates the record with strict durability, and tells other tabs to reload it. */
@@ -428,7 +428,7 @@ export class SpaceCore {
   /** The membership that would result from `words`: removals and role changes in that log. */
   supposing(
     replica: ReplicaId,
-    words: readonly UnheardWord[],
+    words: readonly UnheardRuling[],
     admission?: readonly MembershipClaim[],
   ): Promise<Membership> {
     return this.#members.rules.supposing(replica, words, admission);

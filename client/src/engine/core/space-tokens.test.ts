@@ -16,7 +16,7 @@ const refused = {
 } as const;
 
 /** A scripted relay, and this device's stored settings. */
-function desk(kept: DeviceSettings = { offline: false }) {
+function setUp(kept: DeviceSettings = { offline: false }) {
   const world = { settings: kept, status: 204, shown: [] as string[], connects: 0, changes: 0 };
   const cores = [garden, orchard].map((tag) => ({
     tag,
@@ -49,7 +49,7 @@ function desk(kept: DeviceSettings = { offline: false }) {
 }
 
 it("when a relay requires an access token, the status shows “connecting” until the lookup for a saved token has found none", async () => {
-  const { world, tokens } = desk();
+  const { world, tokens } = setUp();
   expect(tokens.seen(garden, refused)).toEqual({ kind: "connecting", relay: "relay.example" });
   await vi.waitFor(() => expect(world.changes).toBe(1));
   expect(tokens.seen(garden, refused)).toBe(refused);
@@ -57,7 +57,7 @@ it("when a relay requires an access token, the status shows “connecting” unt
 });
 
 it("stores an entered token for its relay, and reuses it for the next space", async () => {
-  const { world, tokens } = desk();
+  const { world, tokens } = setUp();
   expect(await tokens.enter(garden, "tea")).toEqual({ kind: "done", relay });
   expect([world.settings.spaceTokens, world.connects]).toEqual([{ [relay]: "tea" }, 1]);
   tokens.seen(orchard, refused);
@@ -69,7 +69,7 @@ it("stores an entered token for its relay, and reuses it for the next space", as
 });
 
 it("an entered access token is not stored if the relay rejects it or is unavailable, and the reason is reported", async () => {
-  const { world, tokens } = desk();
+  const { world, tokens } = setUp();
   for (const [status, code] of [
     [401, codes.unproven],
     [429, codes.tooFast],
@@ -83,7 +83,7 @@ it("an entered access token is not stored if the relay rejects it or is unavaila
 });
 
 it("if sending a saved access token to the relay fails, the status is “refused”, and trying again reconnects", async () => {
-  const { world, tokens } = desk({ offline: false, spaceTokens: { [relay]: "tea" } });
+  const { world, tokens } = setUp({ offline: false, spaceTokens: { [relay]: "tea" } });
   world.status = 0;
   tokens.seen(garden, refused);
   await vi.waitFor(() => expect(tokens.seen(garden, refused)).toBe(refused));
@@ -95,7 +95,7 @@ it("if sending a saved access token to the relay fails, the status is “refused
 });
 
 it("the statuses “connected” and “over quota” are not mistaken for a missing access token", () => {
-  const { tokens } = desk();
+  const { tokens } = setUp();
   const full = { ...refused, code: codes.quota };
   expect(tokens.seen(garden, full)).toBe(full);
   const connected = { kind: "connected", relay: "relay.example" } as const;

@@ -20,7 +20,7 @@ export interface LeaderStatus {
    * Invite links that need approval, with their pending join requests, in spaces where the user is
    * an owner.
    */
-  readonly desks: ReadonlyMap<SpaceTag, readonly DeskFact[]>;
+  readonly desks: ReadonlyMap<SpaceTag, readonly JoinRequestFact[]>;
   /** The device is still joining spaces and conversations that the user's other devices are in. */
   readonly isEntering?: boolean;
 }
@@ -82,7 +82,7 @@ export type IgnoredBecause =
   | "of no member"
   | "under an unknown key"
   | "not to be opened"
-  | "with a forged rumour"
+  | "with a forged presence update"
   | "a signal for everybody";
 
 /** Other devices that are reached without a relay. */
@@ -141,7 +141,7 @@ export interface AskerFact {
   readonly role: Role;
 }
 
-export interface DeskFact {
+export interface JoinRequestFact {
   readonly invite: InviteId;
   readonly asking: readonly AskerFact[];
 }

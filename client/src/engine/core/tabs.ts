@@ -4,7 +4,7 @@
  * older tab asks the user to reload.
  */
 import type { Rebased } from "@skein/shared/device/snapshot/unsent.ts";
-import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
+import type { ObjectRef } from "@skein/shared/crypto/encrypted-object.ts";
 import type { BlobId, DocumentId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { ReceiptPart } from "@skein/shared/gossip/receipt-part.ts";
 import type { LogHead, StoredRegister } from "@skein/shared/log/store.ts";

@@ -1,7 +1,7 @@
 import { bulkContract } from "@skein/shared/crypto/bulk.contract.ts";
 import { zeroHash } from "@skein/shared/log/chain.ts";
-import type { Run } from "@skein/shared/log/entry.ts";
-import type { PlacedRun } from "@skein/shared/log/suite.ts";
+import type { Batch } from "@skein/shared/log/entry.ts";
+import type { PlacedBatch } from "@skein/shared/log/suite.ts";
 import { epochId, replicaId, spaceTag } from "@skein/shared/id/id.ts";
 import { expect, test, vi } from "vitest";
 import { BulkThread } from "./bulk-thread.ts";
@@ -10,7 +10,7 @@ import { webSuite } from "./web-suite.ts";
 const newWorker = () =>
   new Worker(new URL("../../worker/bulk-worker.ts", import.meta.url), { type: "module" });
 
-const run: Run = {
+const batch: Batch = {
   replica: replicaId(new Uint8Array(16)),
   first: 1,
   entries: Array.from({ length: 40 }, (_, index) => ({
@@ -19,11 +19,11 @@ const run: Run = {
       index === 0
         ? { kind: "opens", nonce: new Uint8Array(16) }
         : { kind: "continues", distance: index },
-    body: { kind: "sealed", sealed: new Uint8Array(20) },
+    body: { kind: "encrypted", encrypted: new Uint8Array(20) },
   })),
   signature: new Uint8Array(64),
 };
-const placed: PlacedRun = { space: spaceTag(new Uint8Array(16)), run, previous: zeroHash };
+const placed: PlacedBatch = { space: spaceTag(new Uint8Array(16)), batch, previous: zeroHash };
 const nobody = new Uint8Array(32);
 
 bulkContract("a worker in Chromium", async () => {
@@ -38,7 +38,7 @@ bulkContract("a worker in Chromium", async () => {
     ...suite,
     bulk: {
       check: (...of) => bulk.check(...of) ?? failing(),
-      open: (...of) => bulk.open(...of) ?? failing(),
+      decrypt: (...of) => bulk.decrypt(...of) ?? failing(),
     },
   };
 });

@@ -1,6 +1,6 @@
 import { chainHashes, zeroHash } from "@skein/shared/log/chain.ts";
-import type { Run } from "@skein/shared/log/entry.ts";
-import type { PlacedRun } from "@skein/shared/log/suite.ts";
+import type { Batch } from "@skein/shared/log/entry.ts";
+import type { PlacedBatch } from "@skein/shared/log/suite.ts";
 import { epochId, replicaId, spaceTag } from "@skein/shared/id/id.ts";
 import { afterEach, expect, test, vi } from "vitest";
 import { BulkThread } from "./bulk-thread.ts";
@@ -21,7 +21,7 @@ class FakeWorker extends EventTarget {
   }
 }
 
-const run: Run = {
+const batch: Batch = {
   replica: replicaId(new Uint8Array(16)),
   first: 1,
   entries: Array.from({ length: 40 }, (_, index) => ({
@@ -30,11 +30,11 @@ const run: Run = {
       index === 0
         ? { kind: "opens", nonce: new Uint8Array(16) }
         : { kind: "continues", distance: index },
-    body: { kind: "sealed", sealed: new Uint8Array(20) },
+    body: { kind: "encrypted", encrypted: new Uint8Array(20) },
   })),
   signature: new Uint8Array(64),
 };
-const placed: PlacedRun = { space: spaceTag(new Uint8Array(16)), run, previous: zeroHash };
+const placed: PlacedBatch = { space: spaceTag(new Uint8Array(16)), batch, previous: zeroHash };
 const nobody = new Uint8Array(32);
 
 async function threadWith(worker: FakeWorker): Promise<BulkThread> {
@@ -91,12 +91,12 @@ test.each(["error", "messageerror"])(
     const suite = await webSuite();
     const bulk = new BulkThread(suite, () => worker as unknown as Worker);
     worker.say({ kind: "ready" });
-    const hashes = chainHashes(suite, placed.space, run, zeroHash);
+    const hashes = chainHashes(suite, placed.space, batch, zeroHash);
     const checking = bulk.check(placed, nobody);
-    const opening = bulk.open({ ...placed, hashes }, []);
+    const decryption = bulk.decrypt({ ...placed, hashes }, []);
     worker.dispatchEvent(new Event(failure, { cancelable: true }));
     expect(await checking).toEqual({ hashes, isSigned: false });
-    expect(await opening).toEqual(run.entries.map(() => undefined));
+    expect(await decryption).toEqual(batch.entries.map(() => undefined));
     expect(worker.terminated).toBe(true);
     expect(bulk.check(placed, nobody)).toBeUndefined();
   },

@@ -4,26 +4,26 @@
  * (because of a policy or low memory), and after it fails, callers do the work themselves, and
  * pending requests finish on this thread.
  */
-import { openBodies } from "@skein/shared/crypto/seal.ts";
+import { decryptBodies } from "@skein/shared/crypto/entry-cipher.ts";
 import type {
   Bulk,
   HashedEntries,
-  OpenedBody,
-  SealingKey,
+  DecryptedBody,
+  EncryptionKey,
   Suite,
 } from "@skein/shared/crypto/suite.ts";
-import { checkRun } from "@skein/shared/log/chain.ts";
+import { checkBatch } from "@skein/shared/log/chain.ts";
 import { bodyBytes, type Entry } from "@skein/shared/log/entry.ts";
-import type { CheckedRun, PlacedRun } from "@skein/shared/log/suite.ts";
+import type { CheckedBatch, PlacedBatch } from "@skein/shared/log/suite.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import { scriptUrl } from "../../platform/trusted-types.ts";
 import {
   type FromBulk,
   packCheck,
-  packOpen,
+  packDecrypt,
   type ToBulk,
   unpackChecked,
-  unpackOpened,
+  unpackDecrypted,
 } from "../../platform/bulk-messages.ts";
 // oxlint-disable-next-line import/default -- Vite makes it of the query.
 import workerAddress from "../../worker/bulk-worker.ts?worker&url";
@@ -58,20 +58,24 @@ export class BulkThread implements Bulk {
     this.#start();
   }
 
-  check(placed: PlacedRun, publicKey: Uint8Array): Promise<CheckedRun> | undefined {
-    if (!this.#accepts(placed.run.entries)) return undefined;
+  check(placed: PlacedBatch, publicKey: Uint8Array): Promise<CheckedBatch> | undefined {
+    if (!this.#accepts(placed.batch.entries)) return undefined;
     return this.#ask(packCheck(++this.#lastId, placed, publicKey)).then((answer) =>
-      answer?.kind === "checked" ? unpackChecked(answer) : checkRun(this.#suite, placed, publicKey),
+      answer?.kind === "checked"
+        ? unpackChecked(answer)
+        : checkBatch(this.#suite, placed, publicKey),
     );
   }
 
-  open(
+  decrypt(
     entries: HashedEntries,
-    keys: readonly (SealingKey | undefined)[],
-  ): Promise<readonly OpenedBody[]> | undefined {
-    if (!this.#accepts(entries.run.entries)) return undefined;
-    return this.#ask(packOpen(++this.#lastId, entries, keys)).then((answer) =>
-      answer?.kind === "opened" ? unpackOpened(answer) : openBodies(this.#suite, entries, keys),
+    keys: readonly (EncryptionKey | undefined)[],
+  ): Promise<readonly DecryptedBody[]> | undefined {
+    if (!this.#accepts(entries.batch.entries)) return undefined;
+    return this.#ask(packDecrypt(++this.#lastId, entries, keys)).then((answer) =>
+      answer?.kind === "decrypted"
+        ? unpackDecrypted(answer)
+        : decryptBodies(this.#suite, entries, keys),
     );
   }
 
@@ -85,8 +89,8 @@ export class BulkThread implements Bulk {
     if (this.#worker === undefined) this.#start();
     return (
       this.#isReady &&
-      entries.length <= limits.runEntriesMax &&
-      bodyBytes({ entries }) <= limits.runBytesMax
+      entries.length <= limits.batchEntriesMax &&
+      bodyBytes({ entries }) <= limits.batchBytesMax
     );
   }
 

@@ -1,5 +1,5 @@
 /**
- * Lazily loads the worker that verifies and decrypts long runs of entries (bulk-thread.ts), when
+ * Lazily loads the worker that verifies and decrypts long batches of entries (bulk-thread.ts), when
  * the first one arrives.
  */
 import type { Bulk, Suite } from "@skein/shared/crypto/suite.ts";
@@ -20,6 +20,6 @@ export function lazyBulk(suite: Suite, scheduler?: Scheduler): Bulk {
   };
   return {
     check: (placed, publicKey) => loaded()?.check(placed, publicKey),
-    open: (entries, keys) => loaded()?.open(entries, keys),
+    decrypt: (entries, keys) => loaded()?.decrypt(entries, keys),
   };
 }

@@ -11,14 +11,14 @@ export function webSuiteContract(platformName: string): void {
   for (const missing of [[], ["Ed25519", "X25519"], ["Ed25519"], ["X25519"]]) {
     const lacking = missing.length === 0 ? "" : ` without ${missing.join(" and ")}`;
     const name = `web suite on ${platformName}${lacking}`;
-    const open = () => webSuite(without(missing));
+    const decrypt = () => webSuite(without(missing));
 
-    suiteContract(name, open);
-    suite1Contract(name, open);
+    suiteContract(name, decrypt);
+    suite1Contract(name, decrypt);
 
     describe(`${name}: key storage`, () => {
       test("keeps signing keys through a structured clone", async () => {
-        const suite = await open();
+        const suite = await decrypt();
         const { publicKey, secret } = await suite.newSigningPair();
         const stored = structuredClone(suite.storable(secret));
         const key = await suite.restoreSigningKey(stored);
@@ -27,7 +27,7 @@ export function webSuiteContract(platformName: string): void {
       });
 
       test("a key-exchange private key still works after a structured clone", async () => {
-        const suite = await open();
+        const suite = await decrypt();
         const ana = await suite.newAgreementPair();
         const ben = await suite.newAgreementPair();
         const stored = structuredClone(suite.storable(ana.secret));
@@ -37,7 +37,7 @@ export function webSuiteContract(platformName: string): void {
       });
 
       test("says that its private keys cannot be exported only if the browser supports both Ed25519 and X25519", async () => {
-        const suite = await open();
+        const suite = await decrypt();
         expect(suite.keepsSecrets).toBe(missing.length === 0);
         const signing = suite.storable((await suite.newSigningPair()).secret);
         const seeded = suite.storable((await suite.signingPairFromSeed(seed)).secret);

@@ -14,7 +14,7 @@ import type {
   AgreementKey,
   AgreementPair,
   Bulk,
-  SealingKey,
+  EncryptionKey,
   SigningKey,
   SigningPair,
   Suite,
@@ -86,7 +86,7 @@ export async function webSuite(
       new Uint8Array(await subtle.digest("SHA-256", labelled(label, bytes))),
     ...signing,
     ...agreement,
-    ...sealing(subtle),
+    ...encrypting(subtle),
     storable: (key) => key as unknown as StorableKey,
   };
   return newBulk === undefined ? suite : { ...suite, bulk: newBulk(suite) };
@@ -203,9 +203,9 @@ function javascriptAgreement(
   };
 }
 
-type Sealing = Pick<WebSuite, "deriveKey" | "deriveBytes" | "seal" | "open">;
+type Encryption = Pick<WebSuite, "deriveKey" | "deriveBytes" | "encrypt" | "decrypt">;
 
-function sealing(subtle: SubtleCrypto): Sealing {
+function encrypting(subtle: SubtleCrypto): Encryption {
   // Opening a space derives about ten register names from one secret at once.
   const importing = new Map<string, Promise<CryptoKey>>();
   const material = (secret: Uint8Array): Promise<CryptoKey> => {
@@ -234,21 +234,21 @@ function sealing(subtle: SubtleCrypto): Sealing {
       const algorithm = { name: "AES-GCM", length: 256 };
       const usages: KeyUsage[] = ["encrypt", "decrypt"];
       const key = await subtle.deriveKey(hkdf(label, context), from, algorithm, false, usages);
-      return key as unknown as SealingKey;
+      return key as unknown as EncryptionKey;
     },
     async deriveBytes(secret, label, context) {
       const from = await material(secret);
       return new Uint8Array(await subtle.deriveBits(hkdf(label, context), from, 256));
     },
-    async seal(key, nonce, plain, aad) {
+    async encrypt(key, nonce, plain, aad) {
       const handle = key as unknown as CryptoKey;
       return new Uint8Array(await subtle.encrypt(gcm(nonce, aad), handle, source(plain)));
     },
-    open(key, nonce, sealed, aad) {
-      if (sealed.length < tagBytes) return Promise.resolve(undefined);
+    decrypt(key, nonce, encrypted, aad) {
+      if (encrypted.length < tagBytes) return Promise.resolve(undefined);
       const handle = key as unknown as CryptoKey;
       // This runs for every entry, and each `async` wrapper would add three promises.
-      return subtle.decrypt(gcm(nonce, aad), handle, source(sealed)).then(bytesIn, refusedTag);
+      return subtle.decrypt(gcm(nonce, aad), handle, source(encrypted)).then(bytesIn, refusedTag);
     },
   };
 }

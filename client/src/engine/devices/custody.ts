@@ -1,11 +1,11 @@
 /**
  * Stores the member seed, the secret that the recovery words encode, and unlocks it for one action.
- * A device keeps it unencrypted, under a passphrase (`sealedSeed`), or not at all.
+ * A device keeps it unencrypted, under a passphrase (`encryptedSeed`), or not at all.
  */
 import type { Identity } from "@skein/shared/crypto/identity.ts";
 import { isSeedOf, memberOfSeed } from "@skein/shared/crypto/member-seed.ts";
 import { parseCarried } from "@skein/shared/space/linking-secret.ts";
-import { CannotOpen, openSealedFile, SealingFile } from "../api/sealed-file.ts";
+import { CannotDecrypt, decryptFile, EncryptingFile } from "../api/encrypted-file.ts";
 import type { Protection } from "../api/devices.ts";
 import { type RecoveryMeans, usedKey } from "../api/passkeys.ts";
 import type { Device } from "../core/device.ts";
@@ -38,10 +38,10 @@ export async function unlockSeed(
   const typed = await seedOfWords(device, me, secret);
   if (typed !== undefined || me.sealedSeed === undefined) return typed;
   try {
-    const first = await openSealedFile(device.suite, new Blob([me.sealedSeed]), secret).next();
+    const first = await decryptFile(device.suite, new Blob([me.sealedSeed]), secret).next();
     return first.done === true ? undefined : first.value.slice();
   } catch (error) {
-    if (error instanceof CannotOpen && error.fault === "wrong passphrase") return undefined;
+    if (error instanceof CannotDecrypt && error.fault === "wrong passphrase") return undefined;
     throw error;
   }
 }
@@ -62,10 +62,15 @@ export async function storeSeed(
   how: Protection["here"],
 ): Promise<void> {
   if (how.kind !== "passphrase") return replaceSeed(device, how.kind === "words" ? { seed } : {});
-  const file = await SealingFile.begin(device.suite, device.env.random, how.passphrase, how.cost);
+  const file = await EncryptingFile.begin(
+    device.suite,
+    device.env.random,
+    how.passphrase,
+    how.cost,
+  );
   await file.add(seed);
-  const sealedSeed = new Uint8Array(await (await file.finish()).arrayBuffer());
-  await replaceSeed(device, { sealedSeed });
+  const encryptedSeed = new Uint8Array(await (await file.finish()).arrayBuffer());
+  await replaceSeed(device, { sealedSeed: encryptedSeed });
 }
 
 export async function replaceSeed(
@@ -74,7 +79,7 @@ export async function replaceSeed(
 ): Promise<void> {
   await identityRecords(kv).update("identity", (held) => {
     if (held === undefined) return undefined;
-    const { seed: _seed, sealedSeed: _sealedSeed, ...rest } = held;
+    const { seed: _seed, sealedSeed: _encryptedSeed, ...rest } = held;
     return { ...rest, ...next, isSeedTemporary: false };
   });
   tabs.post({ kind: "records" });

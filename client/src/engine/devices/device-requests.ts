@@ -63,10 +63,10 @@ export async function updateCustody(
   reload: () => Promise<void>,
 ): Promise<void> {
   const { device, identity, record } = personal.core;
-  const { seed, sealedSeed, deviceId } = identity();
+  const { seed, sealedSeed: encryptedSeed, deviceId } = identity();
   const isRevoked = record.get().removed !== undefined;
   const isAsked = seed !== undefined && (await isSigned(personal, forgetKey(deviceId)));
-  if (isAsked || (isRevoked && (seed ?? sealedSeed) !== undefined)) {
+  if (isAsked || (isRevoked && (seed ?? encryptedSeed) !== undefined)) {
     await (await import("./custody.ts")).replaceSeed(device, {});
     await reload();
   }

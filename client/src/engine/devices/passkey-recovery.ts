@@ -1,6 +1,6 @@
 /** Recovers an identity with a passkey, on a device that has none. Loaded on demand. */
 import { wordsOf } from "@skein/shared/space/linking-secret.ts";
-import { isEnding, openSeed, vaultOf } from "@skein/shared/space/passkey-vault.ts";
+import { isEnding, decryptSeed, vaultOf } from "@skein/shared/space/passkey-vault.ts";
 import { type PasskeyRecovery, usedKey } from "../api/passkeys.ts";
 import type { Device } from "../core/device.ts";
 import type { OwnIdentity } from "../core/identity.ts";
@@ -22,7 +22,7 @@ export async function recoverWithPasskey(
   const registers = await readVault(device, { ...vault, writeSeed: vault.seeds.write });
   if (typeof registers === "string") return registers;
   for (const { bytes } of registers) {
-    const seed = await openSeed(device.suite, vault, bytes);
+    const seed = await decryptSeed(device.suite, vault, bytes);
     if (seed === undefined) continue;
     if ((await host.link(wordsOf(seed))) !== "restored")
       throw new Error("this device already has an identity");

@@ -6,9 +6,9 @@ import { parseRegister } from "@skein/shared/log/register.ts";
 import { wordsOf } from "@skein/shared/space/linking-secret.ts";
 import {
   encodePasskeyRecord,
-  openSeed,
-  sealEnding,
-  sealSeed,
+  decryptSeed,
+  encryptEnding,
+  encryptSeed,
   vaultOf,
 } from "@skein/shared/space/passkey-vault.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
@@ -59,7 +59,7 @@ export class LivePasskeys implements Passkeys {
     const { suite, env } = this.#personal.core.device;
     const seed = await this.#seed(secret);
     const vault = await vaultOf(suite, passkey.secret);
-    const { publicKey, bytes } = await sealSeed(suite, env.random, vault, seed);
+    const { publicKey, bytes } = await encryptSeed(suite, env.random, vault, seed);
     const record = encodePasskeyRecord({
       credential: passkey.credential,
       host: passkey.host,
@@ -86,7 +86,7 @@ export class LivePasskeys implements Passkeys {
       await replaceSeed(device, { seed });
       await this.#host.readRecords();
     }
-    const ending = await sealEnding(device.suite, device.env.random, id, register.name, seed);
+    const ending = await encryptEnding(device.suite, device.env.random, id, register.name, seed);
     if (passkey?.ending === undefined) await personal.set(endingKey(id), ending.bytes);
     return publishPasskey(personal, id);
   }
@@ -97,7 +97,7 @@ export class LivePasskeys implements Passkeys {
     const passkey = listedPasskeys(this.#personal).find(({ id }) => id === vault.tag);
     // A revoked device would not hear that a passkey has ended.
     if (passkey === undefined || !isLive(passkey) || !mayWrite) return undefined;
-    const seed = await openSeed(device.suite, vault, passkey.register);
+    const seed = await decryptSeed(device.suite, vault, passkey.register);
     const isOwn = seed !== undefined && (await isSeedOf(device.suite, seed, identity().memberKeys));
     return isOwn ? wordsOf(seed) : undefined;
   }

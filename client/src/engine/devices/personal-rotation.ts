@@ -5,7 +5,7 @@ import { staying } from "@skein/shared/space/epochs.ts";
 import { membershipKinds } from "@skein/shared/space/membership-operation.ts";
 import { revocationOperations } from "@skein/shared/space/revoking.ts";
 import { nextPersonalKeys } from "@skein/shared/space/personal-epoch.ts";
-import { type NewKeys, newKeys, sealGrants } from "@skein/shared/space/rotation.ts";
+import { type NewKeys, newKeys, encryptGrants } from "@skein/shared/space/rotation.ts";
 import { withKeysAhead } from "../core/key-record.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { endsAlike, newestOf, ownRevoked } from "./personal-keys.ts";
@@ -28,7 +28,7 @@ export const rotateWithout = (
     const denied = new Set([device, ...ownRevoked(core).map((each) => each.device)]);
     const grants = [
       ...[...denied].map((each) => denialGrant({ device: each, reason: "revoked" })),
-      ...(await sealGrants(suite, core.tag, keys, [...recipients.values()])),
+      ...(await encryptGrants(suite, core.tag, keys, [...recipients.values()])),
     ];
     const epoch = { kind: membershipKinds.epoch, payload: encodeEpoch(newestOf(keys), grants) };
     const target = { member: core.me, device, proof };

@@ -1,6 +1,6 @@
 /**
- * The requester's side of join requests (docs/protocol.md section 10.4). A request is posted in an
- * anteroom, a small separate space on the relay. It is also stored in the user's settings, so that
+ * The requester's side of join requests (docs/protocol.md section 10.4). A request is posted in a
+ * lobby, a small separate space on the relay. It is also stored in the user's settings, so that
  * each of their devices waits for the answer and finds it whenever it is given.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
@@ -9,15 +9,15 @@ import { type Asked, askedKey, encodeAsked } from "@skein/shared/space/asked.ts"
 import {
   answerSecretOf,
   answerTopic,
-  anteroomOf,
+  lobbyOf,
   noRequest,
-  openAnswer,
+  decryptAnswer,
   requestTopic,
-  sealRequest,
+  encryptRequest,
 } from "@skein/shared/space/asking.ts";
 import { formatInviteLink, inviteCodeHash } from "@skein/shared/space/invite-link.ts";
 import { seedBytes } from "@skein/shared/crypto/access-keys.ts";
-import { Anteroom } from "../../transport/anteroom.ts";
+import { Lobby } from "../../transport/lobby.ts";
 import { type RelayOrigin, relayOrigin } from "../../transport/address.ts";
 import type { RelayTransport } from "../../transport/relay-transport.ts";
 import type { InviteRefusal } from "../api/invites.ts";
@@ -45,8 +45,8 @@ export async function ask(
     seed: device.env.random.bytes(seedBytes),
     token: link,
     relay,
-    anteroom: asking.secret,
-    desk: asking.desk,
+    lobby: asking.secret,
+    requestKey: asking.requestKey,
     role: preview.role,
     spaceName: preview.space,
     inviterName: preview.inviter,
@@ -66,7 +66,7 @@ export interface JoinRequesterOptions {
 
 interface Waiting {
   readonly asked: Asked;
-  readonly room: Anteroom;
+  readonly room: Lobby;
   readonly answerSecret: Uint8Array;
   readonly relay: RelayOrigin;
   /** No answer can come any more. The relay is checked once more for an existing one. */
@@ -137,7 +137,7 @@ export class JoinRequester {
     const all = new Map(allAsked(personal.bytes).filter(([, asked]) => isOpen(asked)));
     for (const [key, waiting] of this.#waiting) {
       const asked = all.get(key);
-      // The request ended or was renewed, or the link leads to another anteroom after a key
+      // The request ended or was renewed, or the link leads to another lobby after a key
       // rotation.
       if (asked === undefined || !isSame(asked, waiting.asked)) {
         await this.#leave(key, waiting);
@@ -159,9 +159,9 @@ export class JoinRequester {
     const { suite, env, onBug } = device;
     const relay = relayOrigin(asked.relay);
     if (relay === undefined) return undefined;
-    const space = await anteroomOf(suite, asked.anteroom);
+    const space = await lobbyOf(suite, asked.lobby);
     const pair = await suite.signingPairFromSeed(asked.seed);
-    const room = await Anteroom.open({
+    const room = await Lobby.open({
       env,
       suite,
       space,
@@ -174,10 +174,10 @@ export class JoinRequester {
     const certificate = await makeReplicaCertificate(
       ...([suite, own.signing, space.tag, pair.publicKey] as const),
     );
-    const request = await sealRequest(
+    const request = await encryptRequest(
       suite,
-      asked.desk,
-      { anteroom: space.tag, asker: room.replica },
+      asked.requestKey,
+      { lobby: space.tag, asker: room.replica },
       { name, answerSecret, introduction: introductionPayload(deviceCertificate, certificate) },
     );
     if (request === undefined) return undefined;
@@ -195,11 +195,11 @@ export class JoinRequester {
   async #checkAnswers(personal: PersonalSettings, key: string, waiting: Waiting): Promise<void> {
     const { device, enter } = this.#options;
     const { asked, room, answerSecret } = waiting;
-    const place = { anteroom: room.access.tag, asker: room.replica };
+    const place = { lobby: room.access.tag, asker: room.replica };
     // Check this first, because an answer may arrive while the others are being read.
     const isOver = waiting.isClosing && (await room.hasAll(answerTopic(room.replica)));
     for (const { plain } of await room.read(answerTopic(room.replica))) {
-      const answer = await openAnswer(device.suite, place, answerSecret, plain);
+      const answer = await decryptAnswer(device.suite, place, answerSecret, plain);
       if (answer === undefined) continue;
       if (answer.kind === "declined") return this.#end(personal, key, asked, "declined");
       const relay = relayOrigin(asked.relay) ?? device.relay;
@@ -227,7 +227,7 @@ export class JoinRequester {
     transport.add(room.access, [relay]);
   }
 
-  /** Rechecks the invite link, which may have been revoked or now lead to another anteroom. */
+  /** Rechecks the invite link, which may have been revoked or now lead to another lobby. */
   async #readLink(personal: PersonalSettings, key: string, waiting: Waiting): Promise<void> {
     const { device } = this.#options;
     const { asked } = waiting;
@@ -243,7 +243,7 @@ export class JoinRequester {
     }
     const { asking, relay } = found;
     if (asking === undefined) return;
-    const moved = { ...asked, relay, anteroom: asking.secret, desk: asking.desk };
+    const moved = { ...asked, relay, lobby: asking.secret, requestKey: asking.requestKey };
     if (!isSame(moved, asked)) await personal.set(key, encodeAsked(moved));
   }
 
@@ -273,4 +273,4 @@ export class JoinRequester {
 const isSame = (one: Asked, other: Asked): boolean =>
   one.relay === other.relay &&
   equalBytes(one.seed, other.seed) &&
-  equalBytes(one.anteroom, other.anteroom);
+  equalBytes(one.lobby, other.lobby);

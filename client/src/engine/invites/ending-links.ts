@@ -1,6 +1,6 @@
 /** Prepares a removal that ends links (shared/space/link-endings.ts), and waits for its effect. */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
-import { deskKey } from "@skein/shared/space/asking.ts";
+import { lobbySetting } from "@skein/shared/space/asking.ts";
 import { codeOfGiven, overlookedInvites } from "@skein/shared/space/link-endings.ts";
 import { managesOwners } from "@skein/shared/space/membership.ts";
 import { understandSetting } from "@skein/shared/space/setting.ts";
@@ -27,7 +27,7 @@ export async function sparedCodes(core: SpaceCore): Promise<string[]> {
   const links = core.membership
     .get()
     .invites.filter(
-      ({ by, invite, revoked }) => !revoked && written.has(`${by} ${deskKey(invite)}`),
+      ({ by, invite, revoked }) => !revoked && written.has(`${by} ${lobbySetting(invite)}`),
     );
   return [codeOfGiven, ...links.slice(-sparedMax).map(({ codeHash }) => codeHash)].map(toHex);
 }

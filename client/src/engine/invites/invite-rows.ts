@@ -25,9 +25,9 @@ export function inviteRows(
     [
       core.membership,
       core.record,
-      derived([status], ({ desks }) => desks.get(core.tag), sameValue),
+      derived([status], ({ desks: lobbies }) => lobbies.get(core.tag), sameValue),
     ],
-    (membership, { links }, desks = []) =>
+    (membership, { links }, lobbies = []) =>
       membership.invites
         .filter((invite) => !isGiven(invite))
         // Show a link as revoked once a removed member may have it. Its creator deletes it at the
@@ -43,7 +43,7 @@ export function inviteRows(
           isEnding: stamp.isEnded && !stamp.closed && isWithdrawing(core),
           asks:
             hasApprovalKey({ ...stamp, invite }) ||
-            desks.some((desk) => desk.invite === invite) ||
+            lobbies.some((lobbyKeys) => lobbyKeys.invite === invite) ||
             links.some((each) => each.invite === invite && each.asks === true),
           // Whoever uses a link for a lost member takes their place, so it is never offered as an invite.
           url: stamp.replaces ? undefined : links.find((each) => each.invite === invite)?.url,
@@ -62,8 +62,8 @@ export const askerRows = (
 ): Observable<readonly AskerRow[]> =>
   derived(
     [core.membership, status],
-    ({ members }, { desks }) =>
-      (desks.get(core.tag) ?? [])
+    ({ members }, { desks: lobbies }) =>
+      (lobbies.get(core.tag) ?? [])
         .flatMap(({ asking }) => asking)
         .map(({ asker, member, name, role, atMs }): AskerRow => {
           const before = members.get(member);

@@ -13,18 +13,24 @@ import { type AccessStatement } from "@skein/shared/protocol/access-certificate.
 import { verifyCertificateChain } from "@skein/shared/protocol/access.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import { inviteVersion } from "@skein/shared/protocol/relay-reports.ts";
-import { parseWhisper } from "@skein/shared/protocol/whisper-intake.ts";
-import { anteroomOf, type Desk, deskKey, encodeDesk, newDesk } from "@skein/shared/space/asking.ts";
+import { parseEphemeral } from "@skein/shared/protocol/ephemeral-intake.ts";
+import {
+  lobbyOf,
+  type LobbyKeys,
+  lobbySetting,
+  encodeLobbyKeys,
+  newLobbyKeys,
+} from "@skein/shared/space/asking.ts";
 import { encodeSetting } from "@skein/shared/space/setting.ts";
 import {
   type AskingAt,
   type BundleRefusal,
   type InviteKeys,
   type InvitePreview as BundlePreview,
-  openKeys,
-  openPreview,
-  sealKeys,
-  sealPreview,
+  decryptKeys,
+  decryptPreview,
+  encryptKeys,
+  encryptPreview,
 } from "@skein/shared/space/invite-bundle.ts";
 import {
   formatInviteLink,
@@ -108,8 +114,11 @@ export async function createInvite(
   const { expiresMs, asks = false } = options;
   // An owner approves each requester, so there is no use limit.
   const uses = asks ? undefined : options.uses;
-  const sealed = await sealInvite(core, role, expiresMs, { asks, replaces: options.replaces });
-  const { token, inviteSeed: seed, codeHash, publicKey, preview, keys, desk } = sealed;
+  const encrypted = await encryptInvite(core, role, expiresMs, {
+    asks,
+    replaces: options.replaces,
+  });
+  const { token, inviteSeed: seed, codeHash, publicKey, preview, keys, lobbyKeys } = encrypted;
   const underKeys = core.record.get().certificates.length;
   // Upload first: the link is useless without the relay, and a failure then leaves nothing in the
   // log.
@@ -133,13 +142,13 @@ export async function createInvite(
       certificatesToBring(device, core.record.get()),
     );
   }
-  if (desk !== undefined) {
-    const brought = await bringAnteroom(device, answer.relay, desk, core);
+  if (lobbyKeys !== undefined) {
+    const brought = await bringLobby(device, answer.relay, lobbyKeys, core);
     if (brought.kind === "refused") {
       await link.ask(uninviteRequest, tag, { codeHash });
       return { kind: "failed", detail: brought.detail };
     }
-    await publishJoinRequestKeys(core, id, desk);
+    await publishJoinRequestKeys(core, id, lobbyKeys);
   }
   const mark = [...readmissionMark(core.membership.get(), core.me), ...naming(options.replaces)];
   await core.appendMembership({ kind: "invite", publicKey, role, expiresMs, uses, codeHash }, mark);
@@ -149,7 +158,7 @@ export async function createInvite(
     invite: id,
     url,
     underKeys,
-    spaceName: sealed.spaceName,
+    spaceName: encrypted.spaceName,
     version: inviteVersion(preview),
     ...(asks ? { asks } : { seed }),
   };
@@ -158,28 +167,28 @@ export async function createInvite(
 }
 
 /**
- * Publishes the keys that decrypt a link's join requests (`Desk`), so that other owners' devices
+ * Publishes the keys that decrypt a link's join requests (`LobbyKeys`), so that other owners' devices
  * receive them too.
  */
-export const publishJoinRequestKeys = (core: SpaceCore, invite: InviteId, desk: Desk) =>
+export const publishJoinRequestKeys = (core: SpaceCore, invite: InviteId, lobbyKeys: LobbyKeys) =>
   core.append(core.documents.settings, () => [
-    encodeSetting({ key: deskKey(invite), value: encodeDesk(desk) }),
+    encodeSetting({ key: lobbySetting(invite), value: encodeLobbyKeys(lobbyKeys) }),
   ]);
 
 /**
- * Registers a link's anteroom (where join requests wait), which requesters cannot do on a private
+ * Registers a link's lobby (where join requests wait), which requesters cannot do on a private
  * relay. `parent` is the space that they ask to join.
  */
-export async function bringAnteroom(
+export async function bringLobby(
   device: Device,
   relay: RelayOrigin,
-  { secret }: Desk,
+  { secret }: LobbyKeys,
   parent?: SpaceCore,
 ) {
-  const anteroom = await anteroomOf(device.suite, secret);
+  const lobby = await lobbyOf(device.suite, secret);
   return parent === undefined
-    ? showToken(device, relay, (await rememberedToken(device, relay)) ?? "", anteroom.certificate)
-    : bringWithin(device, relay, anteroom, parent.tag, parent.record.get());
+    ? showToken(device, relay, (await rememberedToken(device, relay)) ?? "", lobby.certificate)
+    : bringWithin(device, relay, lobby, parent.tag, parent.record.get());
 }
 
 /** A relay stores no invite forever. One without an expiry must be recreated after a year. */
@@ -200,7 +209,11 @@ export async function inviteByHand(core: SpaceCore, link: LeaderLink): Promise<H
   if (offer.kind !== "code") return offer;
   const { env } = core.device;
   const expiresMs = env.clock.now() + byHandLifeMs;
-  const { token, codeHash, publicKey, preview, keys } = await sealInvite(core, "editor", expiresMs);
+  const { token, codeHash, publicKey, preview, keys } = await encryptInvite(
+    core,
+    "editor",
+    expiresMs,
+  );
   const uses = 1;
   await core.appendMembership(
     { kind: "invite", publicKey, role: "editor", expiresMs, uses, codeHash },
@@ -214,7 +227,7 @@ export async function inviteByHand(core: SpaceCore, link: LeaderLink): Promise<H
   return { kind: "code", code };
 }
 
-export interface SealInviteOptions {
+export interface EncryptInviteOptions {
   /** The existing token, when an invite is uploaded again. */
   readonly token?: InviteToken;
   readonly inviteSeed?: Uint8Array | undefined;
@@ -227,11 +240,11 @@ export interface SealInviteOptions {
 }
 
 /** Encrypts an invite's preview and the space's keys with the invite's secret. */
-export async function sealInvite(
+export async function encryptInvite(
   core: SpaceCore,
   role: Role,
   expiresMs: number | undefined,
-  made: SealInviteOptions = {},
+  made: EncryptInviteOptions = {},
 ) {
   const { suite, env } = core.device;
   const record = core.record.get();
@@ -242,21 +255,22 @@ export async function sealInvite(
   );
   const token = made.token ?? newInviteToken(env.random);
   const inviteSeed = made.inviteSeed ?? env.random.bytes(seedBytes);
-  const desk = made.asks === true ? newDesk(env.random) : undefined;
-  const agreement = desk && (await suite.agreementPairFromSeed(desk.agreementSeed));
+  const lobbyKeys = made.asks === true ? newLobbyKeys(env.random) : undefined;
+  const agreement = lobbyKeys && (await suite.agreementPairFromSeed(lobbyKeys.agreementSeed));
   const { publicKey } = await suite.signingPairFromSeed(inviteSeed);
   const name = currentName(core);
-  const preview = await sealPreview(suite, env.random, token, {
+  const preview = await encryptPreview(suite, env.random, token, {
     spaceName: hostsGuests(core) ? name + noteMark : name,
     inviterName: core.identity().name,
     returningName: made.replaces && core.nameOf(made.replaces),
     role,
     expiresMs,
-    ...(desk && agreement && { asking: { secret: desk.secret, desk: agreement.publicKey } }),
+    ...(lobbyKeys &&
+      agreement && { asking: { secret: lobbyKeys.secret, requestKey: agreement.publicKey } }),
   });
   const keys =
-    desk === undefined
-      ? await sealKeys(suite, env.random, token, {
+    lobbyKeys === undefined
+      ? await encryptKeys(suite, env.random, token, {
           seeds: seedsForRole(seeds, role),
           ...keysToHand({ certificates, contentKeys }),
           inviteSeed,
@@ -265,8 +279,8 @@ export async function sealInvite(
       : new Uint8Array();
   const codeHash = inviteCodeHash(suite, token.code);
   // Nobody joins with this key, so it can show members that the link needs approval (link-endings.ts).
-  if (desk !== undefined) publicKey.set(codeHash);
-  return { token, inviteSeed, codeHash, publicKey, preview, keys, desk, spaceName: name };
+  if (lobbyKeys !== undefined) publicKey.set(codeHash);
+  return { token, inviteSeed, codeHash, publicKey, preview, keys, lobbyKeys, spaceName: name };
 }
 
 // Redeeming invites
@@ -299,14 +313,14 @@ export async function findInvite(
   let relay = link.origin === undefined ? device.relay : relayOrigin(link.origin);
   if (relay === undefined) return refusal("damaged", "its address cannot be read");
   const codeHash = inviteCodeHash(device.suite, link.code);
-  let sealed = await request(device, relay, codeHash, "GET");
-  if (!(sealed instanceof Uint8Array) && sealed.reason === "other host unreachable") {
+  let encrypted = await request(device, relay, codeHash, "GET");
+  if (!(encrypted instanceof Uint8Array) && encrypted.reason === "other host unreachable") {
     // The link may date from before the space moved here.
     const here = await request(device, device.relay, codeHash, "GET");
-    if (here instanceof Uint8Array) [sealed, relay] = [here, device.relay];
+    if (here instanceof Uint8Array) [encrypted, relay] = [here, device.relay];
   }
-  if (!(sealed instanceof Uint8Array)) return sealed;
-  const opened = await openPreview(device.suite, link, sealed);
+  if (!(encrypted instanceof Uint8Array)) return encrypted;
+  const opened = await decryptPreview(device.suite, link, encrypted);
   if (typeof opened === "string") return refusalOfBundle(opened);
   const mine = spaceOfCode(cores, codeHash, opened);
   if (typeof mine === "object") return mine;
@@ -321,8 +335,8 @@ async function readManualInvite(
   // The preview decrypts even if the text is truncated, so check the connection offer at its end.
   const code = decodeHandCode(offer);
   if (typeof code === "string") return refusal(code, "");
-  if (isMalformed(parseWhisper(code.whisper))) return refusal("damaged", "its end is missing");
-  const opened = await openPreview(device.suite, token, preview);
+  if (isMalformed(parseEphemeral(code.ephemeral))) return refusal("damaged", "its end is missing");
+  const opened = await decryptPreview(device.suite, token, preview);
   if (typeof opened === "string") return refusalOfBundle(opened);
   // No relay enforces this invite's expiry.
   if ((opened.expiresMs ?? Number.POSITIVE_INFINITY) < device.env.clock.now()) {
@@ -380,9 +394,9 @@ async function redeemInvite(
 ): Promise<Entrance | InviteRefusal> {
   const { suite } = device;
   const codeHash = inviteCodeHash(suite, link.code);
-  const sealed = carried ?? (await request(device, relay, codeHash, "POST"));
-  if (!(sealed instanceof Uint8Array)) return sealed;
-  const keys = await openKeys(suite, link, sealed);
+  const encrypted = carried ?? (await request(device, relay, codeHash, "POST"));
+  if (!(encrypted instanceof Uint8Array)) return encrypted;
+  const keys = await decryptKeys(suite, link, encrypted);
   if (typeof keys === "string") return refusalOfBundle(keys);
   // No relay served a manual invite, so the members may not use this page's relay.
   const isElsewhere = carried !== undefined && !keys.addresses.includes(relay);

@@ -1,8 +1,8 @@
 /**
  * Receives and answers join requests, in the leader tab of an owner's device (docs/protocol.md
- * section 10.4). Each link that needs approval has an anteroom, a small separate space where
+ * section 10.4). Each link that needs approval has a lobby, a small separate space where
  * requests and answers are posted. Pending requests are derived from the space's log and the
- * anteroom, so another tab or owner can take over.
+ * lobby, so another tab or owner can take over.
  */
 import { type Malformed, isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { type Role, seedBytes, seedsForRole } from "@skein/shared/crypto/access-keys.ts";
@@ -10,27 +10,27 @@ import type { AgreementPair } from "@skein/shared/crypto/suite.ts";
 import type { ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import {
   answerTopic,
-  anteroomOf,
-  decodeDesk,
-  type Desk,
-  inviteOfDesk,
-  openAnswer,
-  type OpenedRequest,
-  openRequest,
+  lobbyOf,
+  decodeLobbyKeys,
+  type LobbyKeys,
+  inviteOfLobbySetting,
+  decryptAnswer,
+  type DecryptedRequest,
+  decryptRequest,
   requestTopic,
-  sealAnswer,
+  encryptAnswer,
 } from "@skein/shared/space/asking.ts";
 import type { InviteId } from "@skein/shared/space/membership-operation.ts";
 import { type Invite, managesOwners } from "@skein/shared/space/membership.ts";
 import { understandSetting } from "@skein/shared/space/setting.ts";
-import { Anteroom } from "../../transport/anteroom.ts";
+import { Lobby } from "../../transport/lobby.ts";
 import type { RelayTransport } from "../../transport/relay-transport.ts";
 import type { Device } from "../core/device.ts";
 import { addressesToHand, keysToHand } from "../core/key-record.ts";
 import { codeOfGiven } from "@skein/shared/space/link-endings.ts";
 import type { Observable } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
-import type { AskerFact, DeskFact } from "../core/status.ts";
+import type { AskerFact, JoinRequestFact } from "../core/status.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
 import { readmissionMark } from "@skein/shared/space/readmitted-invites.ts";
 
@@ -45,13 +45,13 @@ export interface JoinRequestInboxOptions {
   readonly onChanged: () => void;
 }
 
-interface OpenAnteroom {
+interface OpenLobby {
   readonly core: SpaceCore;
   readonly invite: Invite;
-  readonly desk: Desk;
+  readonly lobbyKeys: LobbyKeys;
   readonly agreement: AgreementPair;
-  readonly room: Anteroom;
-  requests: readonly { readonly fact: AskerFact; readonly request: OpenedRequest }[];
+  readonly room: Lobby;
+  requests: readonly { readonly fact: AskerFact; readonly request: DecryptedRequest }[];
 }
 
 const lookEveryMs = 50;
@@ -63,7 +63,7 @@ const requestsMax = 200;
 
 export class JoinRequestInbox {
   readonly #options: JoinRequestInboxOptions;
-  readonly #desks = new Map<InviteId, OpenAnteroom>();
+  readonly #lobbies = new Map<InviteId, OpenLobby>();
   readonly #followed = new Map<SpaceCore, () => void>();
   readonly #refresh: CoalescedTask;
   readonly #unsubscribe: () => void;
@@ -81,8 +81,8 @@ export class JoinRequestInbox {
   }
 
   /** The space's links that need approval, each with its pending requests. */
-  facts(space: SpaceTag): readonly DeskFact[] {
-    return [...this.#desks.values()]
+  facts(space: SpaceTag): readonly JoinRequestFact[] {
+    return [...this.#lobbies.values()]
       .filter(({ core }) => core.tag === space)
       .map(({ invite, requests }) => ({
         invite: invite.invite,
@@ -96,19 +96,19 @@ export class JoinRequestInbox {
    */
   async answer(space: SpaceTag, asker: ReplicaId, letsIn: boolean): Promise<boolean> {
     const { device, transport } = this.#options;
-    for (const { core, room, requests, invite } of this.#desks.values()) {
+    for (const { core, room, requests, invite } of this.#lobbies.values()) {
       const asked = requests.find(({ fact }) => fact.asker === asker);
       if (core.tag !== space || asked === undefined) continue;
       if (transport.session(room.access.tag) === undefined) return false;
       const answer = letsIn
         ? ({ kind: "let in", keys: await keysFor(core, invite.role) } as const)
         : ({ kind: "declined" } as const);
-      const place = { anteroom: room.access.tag, asker };
+      const place = { lobby: room.access.tag, asker };
       const { answerSecret } = asked.request;
       const { suite, env } = device;
       await room.put(
         answerTopic(asker),
-        await sealAnswer(suite, env.random, place, answerSecret, answer),
+        await encryptAnswer(suite, env.random, place, answerSecret, answer),
       );
       this.#refresh.request();
       return true;
@@ -120,7 +120,7 @@ export class JoinRequestInbox {
     this.#closed = true;
     this.#unsubscribe();
     for (const cleanup of this.#followed.values()) cleanup();
-    for (const { room } of this.#desks.values()) room.close();
+    for (const { room } of this.#lobbies.values()) room.close();
   }
 
   #follow(): void {
@@ -151,70 +151,73 @@ export class JoinRequestInbox {
     const { troubles } = this.#options.device;
     try {
       await this.#open();
-      for (const desk of this.#desks.values()) desk.requests = await this.#requestsAt(desk);
+      for (const lobbyKeys of this.#lobbies.values())
+        lobbyKeys.requests = await this.#requestsAt(lobbyKeys);
       this.#options.onChanged();
-      troubles.storage("front desk", undefined);
+      troubles.storage("join requests", undefined);
     } catch (error) {
-      troubles.storage("front desk", error);
+      troubles.storage("join requests", error);
     }
   }
 
-  /** Opens the anterooms of valid links, and closes all others. */
+  /** Opens the lobbies of valid links, and closes all others. */
   async #open(): Promise<void> {
     const { device, transport } = this.#options;
     const valid = new Set<InviteId>();
     for (const core of this.#followed.keys()) {
-      for (const [invite, desk] of await desksOf(core)) {
+      for (const [invite, lobbyKeys] of await lobbyKeysOf(core)) {
         if (this.#closed) return;
         const { invite: id } = invite;
         valid.add(id);
-        const held = this.#desks.get(id);
-        if (held !== undefined && sameDesk(held.desk, desk)) {
+        const held = this.#lobbies.get(id);
+        if (held !== undefined && sameLobbyKeys(held.lobbyKeys, lobbyKeys)) {
           transport.move?.(held.room.access.tag, core.record.get().relays);
           continue;
         }
-        if (held !== undefined) this.#closeAnteroom(held);
+        if (held !== undefined) this.#closeLobby(held);
         const { suite, env, onBug } = device;
-        const room = await Anteroom.open({
+        const room = await Lobby.open({
           env,
           suite,
           onBug,
           onChanged: () => this.#refresh.request(),
-          space: await anteroomOf(suite, desk.secret),
+          space: await lobbyOf(suite, lobbyKeys.secret),
           pair: await suite.newSigningPair(),
         });
-        const agreement = await suite.agreementPairFromSeed(desk.agreementSeed);
-        this.#desks.set(id, { core, invite, desk, agreement, room, requests: [] });
+        const agreement = await suite.agreementPairFromSeed(lobbyKeys.agreementSeed);
+        this.#lobbies.set(id, { core, invite, lobbyKeys, agreement, room, requests: [] });
         transport.add(room.access, core.record.get().relays);
       }
     }
-    for (const [id, desk] of this.#desks) if (!valid.has(id)) this.#closeAnteroom(desk);
+    for (const [id, lobbyKeys] of this.#lobbies) if (!valid.has(id)) this.#closeLobby(lobbyKeys);
   }
 
-  #closeAnteroom({ invite, room }: OpenAnteroom): void {
-    this.#desks.delete(invite.invite);
+  #closeLobby({ invite, room }: OpenLobby): void {
+    this.#lobbies.delete(invite.invite);
     this.#options.transport.remove(room.access.tag);
     room.close();
   }
 
-  async #requestsAt(desk: OpenAnteroom): Promise<OpenAnteroom["requests"]> {
+  async #requestsAt(lobbyKeys: OpenLobby): Promise<OpenLobby["requests"]> {
     const { suite, env } = this.#options.device;
-    const { core, room, agreement, invite } = desk;
-    const found: OpenAnteroom["requests"][number][] = [];
+    const { core, room, agreement, invite } = lobbyKeys;
+    const found: OpenLobby["requests"][number][] = [];
     const oldestMs = env.clock.now() - requestLifeMs;
     const left = [...(await room.read(requestTopic))].sort((a, b) => a.number - b.number);
     for (const { from: asker, number: atMs, plain } of left) {
       if (found.length >= requestsMax) break;
       if (atMs < oldestMs) continue;
-      const place = { anteroom: room.access.tag, asker };
-      const known = desk.requests.find(({ fact }) => fact.asker === asker && fact.atMs === atMs);
-      const request = known?.request ?? (await openRequest(suite, agreement, place, plain));
+      const place = { lobby: room.access.tag, asker };
+      const known = lobbyKeys.requests.find(
+        ({ fact }) => fact.asker === asker && fact.atMs === atMs,
+      );
+      const request = known?.request ?? (await decryptRequest(suite, agreement, place, plain));
       if (request === undefined) continue;
       const { memberId: member } = request.introduction;
       const isHere = core.membership.get().members.get(member)?.hasLeft === false;
       const answers = isHere ? [] : await room.read(answerTopic(asker));
       const answered = await Promise.all(
-        answers.map((each) => openAnswer(suite, place, request.answerSecret, each.plain)),
+        answers.map((each) => decryptAnswer(suite, place, request.answerSecret, each.plain)),
       );
       if (isHere || answered.some((answer) => answer !== undefined)) continue;
       const fact = { asker, member, atMs, name: request.name, role: invite.role };
@@ -243,10 +246,10 @@ async function keysFor(core: SpaceCore, role: Role) {
 }
 
 /**
- * The valid links that this device may answer for, each with the latest request keys (`Desk`) that
+ * The valid links that this device may answer for, each with the latest request keys (`LobbyKeys`) that
  * its creator published.
  */
-async function desksOf(core: SpaceCore): Promise<readonly (readonly [Invite, Desk])[]> {
+async function lobbyKeysOf(core: SpaceCore): Promise<readonly (readonly [Invite, LobbyKeys])[]> {
   const { device, tag, documents } = core;
   const { seeds, removed, left } = core.record.get();
   const { invites, memberByReplica } = core.membership.get();
@@ -259,19 +262,22 @@ async function desksOf(core: SpaceCore): Promise<readonly (readonly [Invite, Des
       expiresMs > now - requestLifeMs,
   );
   if (!isOwner || valid.length === 0) return [];
-  const desks = new Map<Invite, Desk | Malformed>();
+  const lobbies = new Map<Invite, LobbyKeys | Malformed>();
   const said = await device.models.operations(tag, documents.settings);
   for (const operation of said.toSorted((a, b) => a.lamport - b.lamport)) {
     const setting = understandSetting(operation);
     if (setting.kind !== "known") continue;
-    const id = inviteOfDesk(setting.op.key);
+    const id = inviteOfLobbySetting(setting.op.key);
     const author = memberByReplica.get(operation.id.replica);
     const invite = valid.find((each) => each.invite === id && each.by === author);
-    if (invite !== undefined) desks.set(invite, decodeDesk(setting.op.value ?? new Uint8Array()));
+    if (invite !== undefined)
+      lobbies.set(invite, decodeLobbyKeys(setting.op.value ?? new Uint8Array()));
   }
-  return [...desks].flatMap(([invite, desk]) => (isMalformed(desk) ? [] : [[invite, desk]]));
+  return [...lobbies].flatMap(([invite, lobbyKeys]) =>
+    isMalformed(lobbyKeys) ? [] : [[invite, lobbyKeys]],
+  );
 }
 
-const sameDesk = (a: Desk, b: Desk): boolean =>
+const sameLobbyKeys = (a: LobbyKeys, b: LobbyKeys): boolean =>
   a.secret.every((byte, at) => byte === b.secret[at]) &&
   a.agreementSeed.every((byte, at) => byte === b.agreementSeed[at]);

@@ -10,7 +10,7 @@ import type { KeysAside } from "../core/keys-aside.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { currentName } from "../core/space-kind.ts";
 import type { OwnLink } from "../core/space-records.ts";
-import { bringAnteroom, expiryAtRelay, sealInvite, publishJoinRequestKeys } from "./invites.ts";
+import { bringLobby, expiryAtRelay, encryptInvite, publishJoinRequestKeys } from "./invites.ts";
 import { type Ask, offerOf, updateLink } from "./renewed-invites.ts";
 
 /**
@@ -53,18 +53,18 @@ export async function renewInvites(
     if (!mayInvite(seeds.role, role)) continue;
     if ((expiresMs ?? Number.POSITIVE_INFINITY) <= env.clock.now()) continue;
     if (!knowsWhy()) return false;
-    // A link that needs approval gets a new anteroom (where join requests wait), so that former
+    // A link that needs approval gets a new lobby (where join requests wait), so that former
     // members cannot read new requests.
     const made = { token, inviteSeed, asks, replaces, without: keptFromLinks(aside()) };
-    const { codeHash, preview, keys, desk, spaceName } = await sealInvite(
+    const { codeHash, preview, keys, lobbyKeys, spaceName } = await encryptInvite(
       core,
       role,
       expiresMs,
       made,
     );
     const relay = token.origin === undefined ? undefined : relayOrigin(token.origin);
-    if (desk !== undefined && relay !== undefined) {
-      if ((await bringAnteroom(core.device, relay, desk, core)).kind === "refused") break;
+    if (lobbyKeys !== undefined && relay !== undefined) {
+      if ((await bringLobby(core.device, relay, lobbyKeys, core)).kind === "refused") break;
     }
     const answer = await request({
       type: "invite",
@@ -78,7 +78,7 @@ export async function renewInvites(
       if (answer.detail === inviteRevoked) await recordEnd();
       continue;
     }
-    if (desk !== undefined) await publishJoinRequestKeys(core, offered.invite, desk);
+    if (lobbyKeys !== undefined) await publishJoinRequestKeys(core, offered.invite, lobbyKeys);
     await updateLink(core, invite, { underKeys, spaceName, version: inviteVersion(preview) });
   }
   return true;

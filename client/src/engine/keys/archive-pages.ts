@@ -2,7 +2,7 @@
 import { concatBytes, equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { epochIdOf } from "@skein/shared/crypto/keyring.ts";
-import { openRegister } from "@skein/shared/crypto/sealed-register.ts";
+import { decryptRegister } from "@skein/shared/crypto/encrypted-register.ts";
 import { type RegisterTopic, topicName } from "@skein/shared/device/register-topics.ts";
 import type { EpochId } from "@skein/shared/id/id.ts";
 import type { StoredRegister } from "@skein/shared/log/store.ts";
@@ -90,7 +90,7 @@ export class ArchivePages {
     const { keyring } = this.#options.core;
     const known = this.#opened.get(register);
     if (known !== undefined) return known;
-    const plain = await openRegister(keyring, register.bytes);
+    const plain = await decryptRegister(keyring, register.bytes);
     const page = typeof plain === "string" ? [] : decodeKeyPage(plain);
     const all = (isMalformed(page) ? [] : page).map(
       (key) => [epochIdOf(keyring.suite, key), key] as const,
@@ -101,7 +101,7 @@ export class ArchivePages {
   }
 
   async #publish(): Promise<void> {
-    const { core, replica, desk, registers } = this.#options;
+    const { core, replica, registerStore, registers } = this.#options;
     const { suite } = core.device;
     const { certificates, contentKeys, seeds, links, ahead, removed } = core.record.get();
     if (
@@ -128,7 +128,7 @@ export class ArchivePages {
     for (const [page, value] of keyPages(keys).entries()) {
       await registers.readBack({ kind: "keys", page }, replica);
       if (this.#isOver()) return;
-      desk.setKeyPage(page, value);
+      registerStore.setKeyPage(page, value);
     }
     this.#published = joined;
     this.#onDue();

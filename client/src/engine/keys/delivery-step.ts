@@ -2,7 +2,7 @@
 import type { OwnerSeeds } from "@skein/shared/crypto/access-keys.ts";
 import { rotationCertificatesMax } from "@skein/shared/protocol/rotation.ts";
 import type { Epochs } from "@skein/shared/space/epochs.ts";
-import { openGrants } from "@skein/shared/space/rotation.ts";
+import { decryptGrants } from "@skein/shared/space/rotation.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { hashOf } from "../core/key-record.ts";
 import type { SpaceRecord } from "../core/space-records.ts";
@@ -30,7 +30,7 @@ export async function nextDeliveryStep(
   for (let count = delivered + rotationCertificatesMax; count > delivered; count--) {
     const epoch = epochs.get(hashOf(suite, certificates[count - 1]));
     const grant =
-      epoch && (await openGrants(suite, core.tag, own, epoch.certificate, epoch.grants));
+      epoch && (await decryptGrants(suite, core.tag, own, epoch.certificate, epoch.grants));
     if (typeof grant === "object" && grant.seeds.role === "owner")
       return { certificates: certificates.slice(0, count), seeds: grant.seeds };
   }

@@ -1,7 +1,12 @@
 /** Passes the owner keys on when no current owner has them. Loaded on demand. */
 import type { Answer, RelayRequest } from "@skein/shared/device/link.ts";
 import { staying } from "@skein/shared/space/epochs.ts";
-import { contentKeyOf, newKeys, sealGrants, sealRotation } from "@skein/shared/space/rotation.ts";
+import {
+  contentKeyOf,
+  newKeys,
+  encryptGrants,
+  encryptRotation,
+} from "@skein/shared/space/rotation.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { recentlyGone } from "./recently-gone.ts";
 
@@ -21,12 +26,12 @@ export async function handBack(
   if (seeds.role !== "owner" || certificate === undefined || before === undefined) return;
   const keys = await newKeys(suite, env.random, { certificate, admin: seeds.admin }, true);
   const handed = {
-    grants: await sealGrants(suite, tag, keys, staying(membership.get())),
+    grants: await encryptGrants(suite, tag, keys, staying(membership.get())),
     gone: recentlyGone(membership.get()),
     older: [],
   };
   const by = { certificates: keys.certificates, admin: keys.seeds.admin };
-  for (const order of await sealRotation(suite, env.random, tag, before, by, handed)) {
-    if ((await request({ type: "truncate", order })).kind === "refused") return;
+  for (const command of await encryptRotation(suite, env.random, tag, before, by, handed)) {
+    if ((await request({ type: "command", command })).kind === "refused") return;
   }
 }

@@ -20,7 +20,12 @@ import {
   membershipKinds,
 } from "@skein/shared/space/membership-operation.ts";
 import type { Invite, Member, Membership } from "@skein/shared/space/membership.ts";
-import { contentKeyOf, newKeys, type Recipient, sealGrants } from "@skein/shared/space/rotation.ts";
+import {
+  contentKeyOf,
+  newKeys,
+  type Recipient,
+  encryptGrants,
+} from "@skein/shared/space/rotation.ts";
 import { asksForSight } from "@skein/shared/space/writing-key.ts";
 import { isKnownToRevoked } from "@skein/shared/space/closing.ts";
 import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
@@ -200,13 +205,13 @@ const exposedMax = 64;
 async function epochsFor(
   { device, tag }: SpaceCore,
   certificates: readonly Uint8Array[],
-  keys: Parameters<typeof sealGrants>[2],
+  keys: Parameters<typeof encryptGrants>[2],
   recipients: readonly Recipient[],
   denials: readonly Denial[] = [],
 ): Promise<readonly RawOperation[]> {
   const grants = [
     ...denials.map(denialGrant),
-    ...(await sealGrants(device.suite, tag, keys, recipients)),
+    ...(await encryptGrants(device.suite, tag, keys, recipients)),
   ];
   const certificate = certificates.at(-1) ?? new Uint8Array();
   const epochs = certificates.slice(0, -1).map((each) => encodeEpoch(each, []));

@@ -5,7 +5,7 @@
  */
 import { rotationCertificatesMax } from "@skein/shared/protocol/rotation.ts";
 import type { Epochs } from "@skein/shared/space/epochs.ts";
-import { contentKeyOf, sealGrants, sealRotation } from "@skein/shared/space/rotation.ts";
+import { contentKeyOf, encryptGrants, encryptRotation } from "@skein/shared/space/rotation.ts";
 import { hashOf, knownCertificate, withDelivered } from "../core/key-record.ts";
 import { type LeaderKeysOptions, turnMs, soonMs, never, skipCertificates } from "./key-options.ts";
 import { recoveryRecipients } from "./recovery-grants.ts";
@@ -144,11 +144,11 @@ export class KeyDelivery {
     const contentKey = contentKeyOf(suite, epoch.certificate, contentKeys);
     const members = recoveryRecipients(core.membership.get(), epoch);
     const forRecovery = contentKey
-      ? await sealGrants(recoverySuite, core.tag, { seeds, contentKey }, members)
+      ? await encryptGrants(recoverySuite, core.tag, { seeds, contentKey }, members)
       : [];
     const handed = { grants: [...epoch.grants, ...forRecovery], gone, older: [] };
-    for (const order of await sealRotation(suite, env.random, core.tag, before, by, handed)) {
-      if ((await request({ type: "truncate", order })).kind !== "refused") continue;
+    for (const command of await encryptRotation(suite, env.random, core.tag, before, by, handed)) {
+      if ((await request({ type: "command", command })).kind !== "refused") continue;
       // Retry soon: the relay may reconnect before its absence is reported, and entries are held
       // back only briefly.
       if (this.#options.hasRelay?.() !== true) this.#deliverAtMs = this.#now + soonMs;

@@ -21,9 +21,9 @@ import { type Epoch, type Epochs, untoldEpochs } from "@skein/shared/space/epoch
 import {
   contentKeyFinder,
   contentKeyOf,
-  openGrants,
-  openOlder,
-  openRotation,
+  decryptGrants,
+  decryptOlder,
+  decryptRotation,
   type OwnKeys,
 } from "@skein/shared/space/rotation.ts";
 import { joinedKeys, writingKey } from "@skein/shared/space/writing-key.ts";
@@ -104,7 +104,7 @@ export class KeyIntake {
 
   async #open({ certificate, grants }: Epoch): Promise<EpochGrant | undefined> {
     const { device, tag } = this.#core;
-    const opened = await openGrants(device.suite, tag, this.#own, certificate, grants);
+    const opened = await decryptGrants(device.suite, tag, this.#own, certificate, grants);
     return typeof opened === "string" ? undefined : opened;
   }
 
@@ -202,7 +202,7 @@ export class KeyIntake {
     const isFromLog = count > 0 && !this.awaitsRelay;
     const hasLater = record.ahead !== undefined && count < known.length;
     if (from === undefined || before === undefined || (isFromLog && !hasLater)) return;
-    const handed = await openRotation(suite, before, rotation);
+    const handed = await decryptRotation(suite, before, rotation);
     if (handed === undefined || handed.grants.length + handed.gone.length === 0) return;
     const judged = await checkCertificates(suite, core.tag, certificates, from);
     if (judged.kind === "refused") return;
@@ -226,17 +226,17 @@ export class KeyIntake {
       if (record.removed !== undefined) return;
       const loaded = await import("@skein/shared/space/skip-command.ts").catch(() => undefined);
       const owns = [own, (await recoveryKeys(core, own.firstKey)) ?? []].flat();
-      const opened = await loaded?.openSkip(suite, core.tag, owns, last, handed);
+      const opened = await loaded?.decryptSkip(suite, core.tag, owns, last, handed);
       return opened && adopt(opened, opened.skipped);
     }
-    let grant = await openGrants(suite, core.tag, own, last, handed.grants);
+    let grant = await decryptGrants(suite, core.tag, own, last, handed.grants);
     const denials = denialsAmong(handed.grants);
     const isRevoked = denials.some(
       ({ device, reason }) => device === own.device && reason !== "outdated",
     );
     const recovery =
       grant === "none" && !isRevoked ? await recoveryKeys(core, own.firstKey) : undefined;
-    if (recovery) grant = await openGrants(suite, core.tag, recovery, last, handed.grants);
+    if (recovery) grant = await decryptGrants(suite, core.tag, recovery, last, handed.grants);
     if (typeof grant === "string") {
       if (isFromLog || (!isRevoked && !handed.gone.includes(core.me))) return;
       // Do not accept being removed yet: the author of these keys may not have seen this device's
@@ -257,6 +257,6 @@ export class KeyIntake {
       );
       return;
     }
-    await adopt(grant, await openOlder(suite, core.tag, own, handed.older));
+    await adopt(grant, await decryptOlder(suite, core.tag, own, handed.older));
   }
 }

@@ -1,7 +1,7 @@
 /** Answers key requests (key-requests.ts). An owner's device loads this with the first request. */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import type { Answer, RelayRequest } from "@skein/shared/device/link.ts";
-import type { Plea } from "@skein/shared/gossip/whisper-content.ts";
+import type { KeyRequest } from "@skein/shared/gossip/ephemeral-content.ts";
 import type { Role } from "@skein/shared/crypto/access-keys.ts";
 import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import { parseAccessCertificate } from "@skein/shared/protocol/access-certificate.ts";
@@ -20,11 +20,11 @@ import { type Invite, mayGiveRole, type Membership } from "@skein/shared/space/m
 import {
   contentKeyFinder,
   type Recipient,
-  sealGrants,
-  sealOlder,
-  sealRotation,
+  encryptGrants,
+  encryptOlder,
+  encryptRotation,
 } from "@skein/shared/space/rotation.ts";
-import { decodeUnheardWord } from "@skein/shared/space/read-unheard-word.ts";
+import { decodeUnheardRuling } from "@skein/shared/space/read-unheard-ruling.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { isRevokedDevice } from "@skein/shared/space/membership-revocation.ts";
 import { isKnownToRevoked } from "@skein/shared/space/closing.ts";
@@ -56,15 +56,15 @@ export async function answerKeyRequest(
   { core, parent, request }: KeyRequestContext,
   epochs: Epochs,
   from: ReplicaId,
-  plea: Plea,
+  keyRequest: KeyRequest,
 ): Promise<boolean> {
   const { suite, env } = core.device;
   const { contentKeys, seeds, ahead } = core.record.get();
   if (seeds.role !== "owner" || ahead !== undefined) return false;
   const known = await wholeChain(core);
   const keyOf = contentKeyFinder(suite, contentKeys);
-  const shortcut = plea.operations.find(({ kind }) => kind === shortcutKind);
-  const held = shortcut ? [shortcut.payload] : plea.certificates;
+  const shortcut = keyRequest.operations.find(({ kind }) => kind === shortcutKind);
+  const held = shortcut ? [shortcut.payload] : keyRequest.certificates;
   // Find the last shared certificate whose content key this device has. It may lack some.
   const at = known.findLastIndex(
     ({ hash, bytes }) => held.some((one) => equalBytes(one, hash)) && keyOf(bytes),
@@ -73,7 +73,7 @@ export async function answerKeyRequest(
   const [before, contentKey] = [common && keyOf(common.bytes), newest && keyOf(newest.bytes)];
   if (before === undefined || contentKey === undefined || common === newest) return false;
 
-  const claims = await claimsOf(core, from, plea);
+  const claims = await claimsOf(core, from, keyRequest);
   const introduced = claims.find((claim) => claim.kind === "introduced")?.introduction;
   if (introduced === undefined) return false;
   const { memberId, deviceId } = introduced;
@@ -85,7 +85,7 @@ export async function answerKeyRequest(
     return false;
   const isOutside = parent?.membership.get().members.get(memberId)?.removedBy !== undefined;
   const role =
-    (isOutside ? undefined : await readmitByRulings(core, from, plea, memberId)) ??
+    (isOutside ? undefined : await readmitByRulings(core, from, keyRequest, memberId)) ??
     (await roleOf(core, from, memberId, claims));
   const agreement = introduced.device.agreement;
   const recipients: Recipient[] = role ? [{ device: introduced.deviceId, agreement, role }] : [];
@@ -98,18 +98,18 @@ export async function answerKeyRequest(
     .flatMap(({ n, certificate }) => (n <= heldTo ? [] : (keyOf(certificate) ?? [])))
     .slice(-olderKeysMax);
   const handed = {
-    grants: await sealGrants(suite, core.tag, { seeds, contentKey }, recipients),
+    grants: await encryptGrants(suite, core.tag, { seeds, contentKey }, recipients),
     gone: isGone ? [memberId] : [],
-    older: recipients[0] ? await sealOlder(suite, core.tag, recipients[0], older) : [],
+    older: recipients[0] ? await encryptOlder(suite, core.tag, recipients[0], older) : [],
   };
   const pages = replyPages(known.slice(at + 1).map(({ bytes }) => bytes));
   for (const page of pages) {
     const by = { certificates: page, admin: seeds.admin };
     const content = page === pages.at(-1) ? handed : { grants: [], gone: [], older: [] };
-    const records = await sealRotation(suite, env.random, core.tag, before, by, content);
+    const records = await encryptRotation(suite, env.random, core.tag, before, by, content);
     for (const rotation of records) {
-      const order = shortcut ? await addressTo(core, from, rotation, seeds.admin) : rotation;
-      await request({ type: "truncate", order });
+      const command = shortcut ? await addressTo(core, from, rotation, seeds.admin) : rotation;
+      await request({ type: "command", command });
     }
   }
   return true;
@@ -148,10 +148,10 @@ function replyPages(chain: readonly Uint8Array[]): readonly (readonly Uint8Array
 async function readmitByRulings(
   core: SpaceCore,
   from: ReplicaId,
-  { operations }: Plea,
+  { operations }: KeyRequest,
   member: MemberId,
 ): Promise<Role | undefined> {
-  const rulings = operations.flatMap((operation) => decodeUnheardWord(operation) ?? []);
+  const rulings = operations.flatMap((operation) => decodeUnheardRuling(operation) ?? []);
   const membership = core.membership.get();
   const isOut = membership.members.get(member)?.hasLeft === true;
   const mayLetIn = mayGiveRole(membership, core.me, member) && outranksRemovers(membership, member);
@@ -184,7 +184,7 @@ function outranksRemovers({ events, owners, members }: Membership, member: Membe
 async function claimsOf(
   { device, tag, record }: SpaceCore,
   replica: ReplicaId,
-  { operations }: Plea,
+  { operations }: KeyRequest,
 ): Promise<readonly MembershipClaim[]> {
   const [first = new Uint8Array()] = record.get().certificates;
   const founding = parseAccessCertificate(first);

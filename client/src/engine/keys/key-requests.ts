@@ -9,13 +9,13 @@
  * request. If the log's rules would make it a member, an owner's device readmits it in the log.
  * Everything else follows once its own log syncs.
  */
-import { encodeWhisperContent } from "@skein/shared/gossip/whisper-content.ts";
+import { encodeEphemeralContent } from "@skein/shared/gossip/ephemeral-content.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
 import { epochIdOf } from "@skein/shared/crypto/keyring.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import { membershipKinds } from "@skein/shared/space/membership-operation.ts";
 import { contentKeyFinder } from "@skein/shared/space/rotation.ts";
-import { encodeUnheardWord } from "@skein/shared/space/unheard-word.ts";
+import { encodeUnheardRuling } from "@skein/shared/space/unheard-ruling.ts";
 import { firstAndNewest, knownCertificate, shownKeys } from "../core/key-record.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
@@ -58,9 +58,9 @@ async function encryptRequest(
   const { suite } = core.device;
   const operations = [...(await core.admission()), ...more];
   const [firstKey = new Uint8Array()] = core.record.get().contentKeys;
-  const plea = encodeWhisperContent({ kind: "plea", certificates, operations });
+  const keyRequest = encodeEphemeralContent({ kind: "keyRequest", certificates, operations });
   // Use the first key, since a locked-out device cannot know which others the recipients have.
-  return core.sealWhisper(plea, undefined, epochIdOf(suite, firstKey));
+  return core.encryptEphemeral(keyRequest, undefined, epochIdOf(suite, firstKey));
 }
 
 /**
@@ -83,7 +83,7 @@ export async function unsentRulings(core: SpaceCore): Promise<readonly RawOperat
     const operations = inOrder.slice(0, end < 0 ? undefined : end);
     const [first] = operations;
     if (first === undefined || first.kind === membershipKinds.seen) continue;
-    const ruling = encodeUnheardWord({ seq, lamport: first.lamport, operations });
+    const ruling = encodeUnheardRuling({ seq, lamport: first.lamport, operations });
     bytes += ruling.payload.length;
     if (bytes > unsentBytesMax) break;
     rulings.push(ruling);

@@ -2,8 +2,8 @@
 import { beforeEach, expect, it } from "vitest";
 import { concatBytes } from "@skein/shared/bytes/bytes.ts";
 import { epochIdOf } from "@skein/shared/crypto/keyring.ts";
-import { openWithKey, sealToKey } from "@skein/shared/crypto/sealing-to-key.ts";
-import type { KeyContent } from "@skein/shared/gossip/whisper-content.ts";
+import { decryptWithKey, encryptToKey } from "@skein/shared/crypto/encrypt-to-key.ts";
+import type { KeyContent } from "@skein/shared/gossip/ephemeral-content.ts";
 import {
   bytesOfId,
   type DeviceId,
@@ -20,7 +20,7 @@ import {
   membershipKinds,
 } from "@skein/shared/space/membership-operation.ts";
 import { newSpace, type NewSpace } from "@skein/shared/space/new-space.ts";
-import { newKeys, openGrants, sealGrants } from "@skein/shared/space/rotation.ts";
+import { newKeys, decryptGrants, encryptGrants } from "@skein/shared/space/rotation.ts";
 import { allJoinedKeys } from "@skein/shared/space/writing-key.ts";
 import { HandedKeys } from "../core/handed-keys.ts";
 import { LackingKeys } from "./lacking-keys.ts";
@@ -92,9 +92,9 @@ async function givenOfAside(
     membership: { get: () => ({ members, owners, memberByReplica: new Map([[ben, bens]]) }) },
   } as unknown as SpaceCore;
   const said: KeyContent[] = [];
-  const whisper = (_to: ReplicaId | undefined, content: KeyContent) => said.push(content);
+  const ephemeral = (_to: ReplicaId | undefined, content: KeyContent) => said.push(content);
   const lacking = new LackingKeys({
-    ...{ core, whisper },
+    ...{ core, ephemeral },
     ...{ locked: () => new Map(), isLevel: () => isLevel, othersHere: () => 1 },
   });
   const logs = [before, aside].map(({ contentKey }) => {
@@ -104,7 +104,7 @@ async function givenOfAside(
   const [given] = said;
   if (given?.kind !== "keys") throw new Error("nothing given");
   const aad = bytesOfId(space.tag);
-  const keys = await openWithKey(suite, asking, given.ephemeral, given.sealed, aad);
+  const keys = await decryptWithKey(suite, asking, given.ephemeral, given.encrypted, aad);
   return { keys, before: before.contentKey, aside: aside.contentKey };
 }
 
@@ -142,7 +142,7 @@ it("a device stops waiting for missing decryption keys after a minute, even if a
   const core = { device: { suite, env }, record } as unknown as SpaceCore;
   const locked = () => new Map([[dan, epochIdOf(suite, Uint8Array.of(nowMs / 1_000))]]);
   const lacking = new LackingKeys({
-    ...{ core, locked, whisper: () => {} },
+    ...{ core, locked, sendEphemeral: () => {} },
     ...{ isLevel: () => true, othersHere: () => 1 },
   });
   for (; nowMs < 60_000; nowMs += 1_000) {
@@ -161,7 +161,7 @@ it("timing out on one missing decryption key does not stop a device from waiting
   } as unknown as SpaceCore;
   const locked = new Map([[dan, epochIdOf(suite, Uint8Array.of(1))]]);
   const lacking = new LackingKeys({
-    ...{ core, locked: () => locked, whisper: () => {} },
+    ...{ core, locked: () => locked, sendEphemeral: () => {} },
     ...{ isLevel: () => true, othersHere: () => 1 },
   });
   for (; nowMs < 100_000; nowMs += 1_000) await lacking.tick(undefined);
@@ -188,14 +188,14 @@ it("a device that cannot decrypt 150 logs requests the keys of all of them, at m
   const logs = Array.from({ length: 150 }, (_, at) => String(at).padStart(32, "0") as ReplicaId);
   const locked = new Map(logs.map((log, at) => [log, epochIdOf(suite, Uint8Array.of(at))]));
   const asked = new Set<ReplicaId>();
-  const whisper = (_to: ReplicaId | undefined, content: KeyContent) => {
+  const ephemeral = (_to: ReplicaId | undefined, content: KeyContent) => {
     if (content.kind !== "lack") throw new Error("no question");
     expect(content.logs.length).toBeLessThanOrEqual(64);
     // Only authors answer the first request.
     if (content.attempt > 1) for (const { replica } of content.logs) asked.add(replica);
   };
   const lacking = new LackingKeys({
-    ...{ core, locked: () => locked, whisper },
+    ...{ core, locked: () => locked, ephemeral },
     ...{ isLevel: () => true, othersHere: () => 1 },
   });
   for (; nowMs < 60_000; nowMs += 1_000) await lacking.tick(undefined);
@@ -211,12 +211,12 @@ it("a device that receives a missing decryption key stores it, but keeps encrypt
     changeRecord: (change: (before: SpaceRecord) => SpaceRecord) => (record = change(record)),
   } as unknown as SpaceCore;
   const lacking = new LackingKeys({
-    ...{ core, locked: () => new Map([[dan, epochIdOf(suite, own)]]), whisper: () => {} },
+    ...{ core, locked: () => new Map([[dan, epochIdOf(suite, own)]]), sendEphemeral: () => {} },
     ...{ isLevel: () => true, othersHere: () => 1 },
   });
-  const sealed = await sealToKey(suite, agreement.publicKey, own, bytesOfId(space.tag));
-  if (sealed === undefined) throw new Error("not sealed");
-  await lacking.take({ kind: "keys", ...sealed });
+  const encrypted = await encryptToKey(suite, agreement.publicKey, own, bytesOfId(space.tag));
+  if (encrypted === undefined) throw new Error("not encrypted");
+  await lacking.take({ kind: "keys", ...encrypted });
   expect(record.contentKeys).toContainEqual(own);
   expect(record.contentKeys.at(-1)).toEqual(space.contentKey);
 });
@@ -225,27 +225,27 @@ it("a device finds the real key sent to it among 5,000 bogus keys from another m
   const own = { device, agreement: await suite.newAgreementPair(), firstKey: space.contentKey };
   const recipients = [{ device, agreement: own.agreement.publicKey, role: "editor" } as const];
   const keys = await changed();
-  const grants = await sealGrants(suite, space.tag, keys, recipients);
+  const grants = await encryptGrants(suite, space.tag, keys, recipients);
   const [grant] = grants;
   if (grant === undefined) throw new Error("nothing handed out");
-  const entry = (replica: ReplicaId, seq: number, sealed: Uint8Array<ArrayBuffer>) => ({
+  const entry = (replica: ReplicaId, seq: number, encrypted: Uint8Array<ArrayBuffer>) => ({
     ...{ replica, seq },
     plain: {
       ...{ deps: [], lamport: seq, document },
       operations: [
         {
           kind: membershipKinds.epoch,
-          payload: encodeEpoch(newest(keys), [{ ...grant, sealed }]),
+          payload: encodeEpoch(newest(keys), [{ ...grant, encrypted }]),
         },
       ],
     },
   });
   const handed = new HandedKeys();
-  const junk = new Uint8Array(grant.sealed.length);
+  const junk = new Uint8Array(grant.encrypted.length);
   const invented = Array.from({ length: 5_000 }, (_, at) => entry(dan, at + 1, junk));
-  handed.hear([...invented, entry(ana, 1, grant.sealed)], document, device);
+  handed.hear([...invented, entry(ana, 1, grant.encrypted)], document, device);
   const opened = handed.open((each) =>
-    openGrants(suite, space.tag, own, each.certificate, each.grants),
+    decryptGrants(suite, space.tag, own, each.certificate, each.grants),
   );
   expect(await opened).toEqual([keys.contentKey]);
 });
@@ -276,7 +276,7 @@ it("a device derives a missing decryption key from keys that it already holds, w
   const lacking = new LackingKeys({
     core,
     locked: () => new Map([[dan, epochIdOf(suite, combined)]]),
-    whisper: () => expect.unreachable(),
+    sendEphemeral: () => expect.unreachable(),
     isLevel: () => true,
     othersHere: () => 1,
   });

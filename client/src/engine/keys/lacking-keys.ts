@@ -10,11 +10,11 @@
  */
 import { concatBytes, equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { contentKeyBytes, epochIdOf } from "@skein/shared/crypto/keyring.ts";
-import { openWithKey, sealToKey } from "@skein/shared/crypto/sealing-to-key.ts";
-import type { KeyContent, LackOfKeys } from "@skein/shared/gossip/whisper-content.ts";
+import { decryptWithKey, encryptToKey } from "@skein/shared/crypto/encrypt-to-key.ts";
+import type { KeyContent, LackOfKeys } from "@skein/shared/gossip/ephemeral-content.ts";
 import { bytesOfId, type EpochId, type MemberId, type ReplicaId } from "@skein/shared/id/id.ts";
 import type { Epoch, Epochs } from "@skein/shared/space/epochs.ts";
-import { contentKeyOf, openGrants } from "@skein/shared/space/rotation.ts";
+import { contentKeyOf, decryptGrants } from "@skein/shared/space/rotation.ts";
 import {
   allJoinedKeys,
   isVouchedFor,
@@ -39,7 +39,7 @@ export interface LackingKeysOptions {
   /** The number of other devices online. */
   readonly othersHere: () => number;
   /** Sends an ephemeral message, encrypted with the space's first key. */
-  readonly whisper: (to: ReplicaId | undefined, content: KeyContent) => void;
+  readonly sendEphemeral: (to: ReplicaId | undefined, content: KeyContent) => void;
 }
 
 /** The key usually arrives through the log within this time. */
@@ -118,7 +118,7 @@ export class LackingKeys {
     const logs = [...locked]
       .slice(from, from + logsMax)
       .map(([replica, epoch]) => ({ replica, epoch }));
-    this.#options.whisper(undefined, { kind: "lack", attempt: this.#attempts, logs });
+    this.#options.sendEphemeral(undefined, { kind: "lack", attempt: this.#attempts, logs });
   }
 
   /**
@@ -133,7 +133,7 @@ export class LackingKeys {
     epochs: Epochs,
     signed: readonly Epoch[],
   ): Promise<void> {
-    const { core, othersHere, whisper } = this.#options;
+    const { core, othersHere, sendEphemeral } = this.#options;
     const { suite, env } = core.device;
     const { certificates } = core.record.get();
     const newest = epochs.get(hashOf(suite, certificates.at(-1)));
@@ -152,19 +152,24 @@ export class LackingKeys {
     const given = known.filter((key) => asked.has(epochIdOf(suite, key)));
     if (given.length === 0) return;
     const { agreement } = requester.deviceKeys;
-    const sealed = await sealToKey(suite, agreement, concatBytes(...given), bytesOfId(core.tag));
-    if (sealed !== undefined) whisper(from, { kind: "keys", ...sealed });
+    const encrypted = await encryptToKey(
+      suite,
+      agreement,
+      concatBytes(...given),
+      bytesOfId(core.tag),
+    );
+    if (encrypted !== undefined) sendEphemeral(from, { kind: "keys", ...encrypted });
   }
 
   /**
    * Accepts requested keys from any sender. The epoch id is derived from the key, which
    * authenticates it.
    */
-  async take({ ephemeral, sealed }: Extract<KeyContent, { kind: "keys" }>): Promise<void> {
+  async take({ ephemeral, encrypted }: Extract<KeyContent, { kind: "keys" }>): Promise<void> {
     const { core } = this.#options;
     const { suite } = core.device;
     const { agreement } = core.identity().device;
-    const plain = await openWithKey(suite, agreement, ephemeral, sealed, bytesOfId(core.tag));
+    const plain = await decryptWithKey(suite, agreement, ephemeral, encrypted, bytesOfId(core.tag));
     if (plain === undefined || plain.length % contentKeyBytes !== 0) return;
     const count = plain.length / contentKeyBytes;
     const keyAt = (_: unknown, at: number) =>
@@ -179,7 +184,7 @@ export class LackingKeys {
     const [firstKey = new Uint8Array()] = record.get().contentKeys;
     const own = { device: deviceId, agreement: keys.agreement, firstKey };
     return handed.open(({ certificate, grants }) =>
-      openGrants(device.suite, tag, own, certificate, grants),
+      decryptGrants(device.suite, tag, own, certificate, grants),
     );
   }
 

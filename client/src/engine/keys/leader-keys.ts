@@ -9,7 +9,7 @@
  */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
-import type { KeyContent, Plea } from "@skein/shared/gossip/whisper-content.ts";
+import type { KeyContent, KeyRequest } from "@skein/shared/gossip/ephemeral-content.ts";
 import type { DeviceId, ReplicaId } from "@skein/shared/id/id.ts";
 import { closingBy } from "@skein/shared/space/membership-closing.ts";
 import { type Epochs, holdingOf } from "@skein/shared/space/epochs.ts";
@@ -165,9 +165,9 @@ export class LeaderKeys {
   }
 
   /** The key request to broadcast while the relay accepts none of this device's keys. */
-  get plea(): Uint8Array | undefined {
+  get keyRequest(): Uint8Array | undefined {
     // The ordinary request comes first, because only its reply can confirm a removal.
-    return this.#reentry.plea ?? this.#shortcut.request;
+    return this.#reentry.keyRequest ?? this.#shortcut.request;
   }
 
   /**
@@ -178,8 +178,8 @@ export class LeaderKeys {
     const wasAtRelay = this.#isAtRelay;
     this.#isAtRelay = network.kind === "connected";
     if (this.#isAtRelay && !wasAtRelay) {
-      this.#reentry.pleas = 0;
-      this.#reentry.plea = undefined;
+      this.#reentry.keyRequests = 0;
+      this.#reentry.keyRequest = undefined;
       this.#shortcut.onConnected();
       this.#delivery.retryNow();
       this.#look.request();
@@ -189,11 +189,11 @@ export class LeaderKeys {
 
   /** The user asked to retry, and may have been readmitted. */
   tryAgain(): void {
-    this.#reentry.pleas = 0;
+    this.#reentry.keyRequests = 0;
   }
 
   /** Handles another device's key request, if this device is able to. */
-  answer(from: ReplicaId, plea: Plea): void {
+  answer(from: ReplicaId, keyRequest: KeyRequest): void {
     if (this.#options.core.record.get().seeds.role !== "owner") return;
     const answered = async (): Promise<void> => {
       // Load first, since the checks below must be current. An unanswered device asks again.
@@ -202,7 +202,7 @@ export class LeaderKeys {
       const epochs = await this.#epochs;
       if (epochs === undefined || !this.#isAtRelay || !this.#hasReadAll) return;
       if (this.#isExplained(epochs) || this.#areKeysOrphaned) {
-        await loaded.answerKeyRequest(this.#options, epochs, from, plea);
+        await loaded.answerKeyRequest(this.#options, epochs, from, keyRequest);
       }
     };
     answered().catch((error: unknown) => this.#failed(error));

@@ -1,6 +1,6 @@
 /**
  * Regains access after a relay (the sync server) refuses this device's keys. It presents newer keys
- * if it has any, and otherwise prepares a key request (`plea`, counted by `pleas`) for an owner's
+ * if it has any, and otherwise prepares a key request (`keyRequest`, counted by `keyRequests`) for an owner's
  * device. `seen` maps the connection state to the one to display, which hides a refusal at first.
  * Calling `onChanged` makes the caller pass the current state through `seen` again.
  */
@@ -34,7 +34,7 @@ export class RelayReentry {
   /** Since when relays have been refusing this device. */
   #outSinceMs = never;
   #isRefusalHidden = false;
-  pleas = 0;
+  keyRequests = 0;
   #reenterAtMs = never;
   /** When a removed member's device used up its few requests. */
   #pausedAtMs = never;
@@ -43,7 +43,7 @@ export class RelayReentry {
   #isOutdated = false;
   /** The keys that the relay called outdated before the last key request. */
   #outdated = "";
-  plea: Uint8Array | undefined;
+  keyRequest: Uint8Array | undefined;
 
   constructor(options: LeaderKeysOptions, intake: Pick<KeyIntake, "awaitsRelay">) {
     this.#options = options;
@@ -59,9 +59,9 @@ export class RelayReentry {
       this.#refused = this.shown;
       this.#reenterAtMs =
         this.#now +
-        (this.pleas === 0
+        (this.keyRequests === 0
           ? 0
-          : backoffMs({ first: firstKeyRequestMs, max: keyRequestMsMax }, this.pleas));
+          : backoffMs({ first: firstKeyRequestMs, max: keyRequestMsMax }, this.keyRequests));
       this.#options.onDue();
     }
     if (!this.#isPaused) this.#pausedAtMs = never;
@@ -80,8 +80,8 @@ export class RelayReentry {
   }
 
   restart(): void {
-    this.pleas = 0;
-    this.plea = undefined;
+    this.keyRequests = 0;
+    this.keyRequest = undefined;
     this.#reenterAtMs = never;
   }
 
@@ -100,7 +100,7 @@ export class RelayReentry {
     }
     if (this.#now >= this.#resumeAtMs) {
       this.#pausedAtMs = never;
-      this.pleas = 0;
+      this.keyRequests = 0;
       this.#options.onChanged();
     }
     if (isDue) await this.#reenter(taking);
@@ -127,7 +127,7 @@ export class RelayReentry {
   /** Whether a device that was removed from a workspace has used up its requests. */
   get #isPaused(): boolean {
     const { core } = this.#options;
-    const isSpent = this.#isLockedOut && this.pleas >= removedKeyRequestsMax;
+    const isSpent = this.#isLockedOut && this.keyRequests >= removedKeyRequestsMax;
     return isSpent && !this.#mayRequestKeys && kindOf(core) === "workspace";
   }
 
@@ -137,12 +137,12 @@ export class RelayReentry {
     if (isDeletedLocally(record)) return false;
     if (record.removed === undefined) return true;
     // The owners cannot know of a revocation that a member made while removed.
-    return this.pleas < removedKeyRequestsMax && this.#options.isDeviceRevoked?.() !== true;
+    return this.keyRequests < removedKeyRequestsMax && this.#options.isDeviceRevoked?.() !== true;
   }
 
   async #reenter(taking: Promise<void>): Promise<void> {
     const { core, onAccess } = this.#options;
-    const { pleas } = this;
+    const { keyRequests } = this;
     await taking;
     if (!this.#isLockedOut || !this.#mayRequestKeys) return;
     if (this.shown !== this.#refused) {
@@ -166,16 +166,16 @@ export class RelayReentry {
     const mayDerive =
       isCertain && kindOf(core) === "personal" && certificates.length - entered < stepsMax;
     if (mayDerive && (await (await import("../devices/derived-keys.ts")).deriveNextKeys(core))) {
-      this.pleas = 0;
+      this.keyRequests = 0;
       return;
     }
     // Attempts that overlap make one request, or a removed device would use up all of its requests
     // before an owner could reply. The relay's next refusal schedules the next attempt.
-    if (this.pleas > pleas) return;
+    if (this.keyRequests > keyRequests) return;
     this.#reenterAtMs = never;
     this.#outdated = this.#isOutdated ? this.shown : "";
-    this.pleas++;
-    this.plea = await encryptKeyRequest(core);
+    this.keyRequests++;
+    this.keyRequest = await encryptKeyRequest(core);
     if (this.#isLockedOut) onAccess();
   }
 

@@ -25,7 +25,7 @@ import { OwnRevocations } from "../devices/own-revocations.ts";
 interface DeliveryOptions {
   readonly core: SpaceCore;
   readonly parent: SpaceCore | undefined;
-  readonly desk: OwnRegisterStore;
+  readonly registerStore: OwnRegisterStore;
   readonly replica: Replica;
   /** Whether `core` has taken in all that the replica has applied. */
   readonly isCurrent: () => boolean;
@@ -158,15 +158,15 @@ export class RevocationDelivery {
   }
 
   #publishAsReader(revocations: readonly MembershipOperation[]): void {
-    const { desk, onDue } = this.#options;
-    const { introduction } = desk;
+    const { registerStore, onDue } = this.#options;
+    const { introduction } = registerStore;
     if (introduction === undefined) return;
     const { operations } = introduction;
     const added = revocations
       .map(encodeMembershipOperation)
       .filter(({ payload }) => !operations.some((each) => equalBytes(each.payload, payload)));
     if (added.length === 0) return;
-    desk.introduce({ ...introduction, operations: [...operations, ...added] });
+    registerStore.introduce({ ...introduction, operations: [...operations, ...added] });
     onDue();
   }
 }

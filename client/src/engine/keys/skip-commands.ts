@@ -6,8 +6,8 @@ import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import { encodeEpoch } from "@skein/shared/space/epoch-operation.ts";
 import { type Epochs, holdingOf } from "@skein/shared/space/epochs.ts";
-import { contentKeyFinder, sealGrants, sealRotation } from "@skein/shared/space/rotation.ts";
-import { sealSkip } from "@skein/shared/space/skip-command.ts";
+import { contentKeyFinder, encryptGrants, encryptRotation } from "@skein/shared/space/rotation.ts";
+import { encryptSkip } from "@skein/shared/space/skip-command.ts";
 import { keysAside } from "../core/keys-aside.ts";
 import { wholeChain } from "../core/whole-chain.ts";
 import { type LeaderKeysOptions, skipCertificates } from "./key-options.ts";
@@ -55,7 +55,7 @@ export async function leaveSkipCommands(
   const members = recoveryRecipients(membership, epoch).filter(
     ({ device }) => !withRevoked.has(device),
   );
-  const forRecovery = await sealGrants(recoverySuite, core.tag, { seeds, contentKey }, members);
+  const forRecovery = await encryptGrants(recoverySuite, core.tag, { seeds, contentKey }, members);
   const grants = [...epoch.grants, ...forRecovery];
 
   for (const span of due) {
@@ -69,10 +69,10 @@ export async function leaveSkipCommands(
       ({ hash, bytes }) => (epochs.get(toHex(hash)) && keyOf(bytes)) ?? [],
     );
     if (skipped.length < between.length) continue;
-    const handed = await sealSkip(suite, env.random, core.tag, { contentKey, grants, skipped });
+    const handed = await encryptSkip(suite, env.random, core.tag, { contentKey, grants, skipped });
     const by = { certificates: links.map(({ bytes }) => bytes), admin: seeds.admin };
-    for (const order of await sealRotation(suite, env.random, core.tag, before, by, handed)) {
-      if ((await request({ type: "truncate", order })).kind === "refused") return;
+    for (const command of await encryptRotation(suite, env.random, core.tag, before, by, handed)) {
+      if ((await request({ type: "command", command })).kind === "refused") return;
     }
   }
 }

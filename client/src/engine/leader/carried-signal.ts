@@ -3,7 +3,7 @@
  */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import type { ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
-import { parseWhisper } from "@skein/shared/protocol/whisper-intake.ts";
+import { parseEphemeral } from "@skein/shared/protocol/ephemeral-intake.ts";
 import { decodeHandCode } from "@skein/shared/sync/hand-code.ts";
 import type { LeaderTab } from "./leader-tab.ts";
 
@@ -15,11 +15,11 @@ export function deliverCarriedSignal(
 ): void {
   const code = decodeHandCode(bytes);
   if (typeof code === "string") return;
-  const whisper = parseWhisper(code.whisper);
-  if (isMalformed(whisper)) return;
+  const ephemeral = parseEphemeral(code.ephemeral);
+  if (isMalformed(ephemeral)) return;
   // Load the conversation if it is not loaded. It misses this signal, but the sender repeats it.
-  engine.held.idle?.wake(whisper.space);
-  const conversation = spaces.get(whisper.space);
+  engine.held.idle?.wake(ephemeral.space);
+  const conversation = spaces.get(ephemeral.space);
   if (conversation?.core.record.get().within === outer)
     conversation.services.carried.hear(from, code);
 }

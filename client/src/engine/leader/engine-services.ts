@@ -31,7 +31,11 @@ import { ReceiptRowWriter } from "../receipts/receipt-row-writer.ts";
 import { holdLastReceipts } from "../receipts/last-receipts.ts";
 import { LeaderMarks } from "./leader-marks.ts";
 import { LeaderReceipts } from "../receipts/leader-receipts.ts";
-import { sealKeyWhisper, shouldAnswerKeyRequest, presentOwners } from "../spaces/key-whispers.ts";
+import {
+  encryptKeyEphemeral,
+  shouldAnswerKeyRequest,
+  presentOwners,
+} from "../spaces/key-ephemerals.ts";
 import { LeaderBroadcast } from "../spaces/leader-broadcast.ts";
 import { EngineSnapshots, type SnapshotContent } from "./engine-snapshots.ts";
 import { LogDamage } from "../spaces/log-damage.ts";
@@ -66,7 +70,7 @@ export class EngineServices extends LeaderServices {
   readonly replica: Replica;
   readonly effects: Effects;
   readonly registers: OwnRegisters;
-  readonly desk: OwnRegisterStore;
+  readonly registerStore: OwnRegisterStore;
   readonly noticeName: RegisterName;
   readonly broadcast: LeaderBroadcast;
   readonly passingOn: MessageForwarder;
@@ -89,7 +93,7 @@ export class EngineServices extends LeaderServices {
     super();
     const { leader, host } = space;
     const { core, base, registers, noticeName } = start;
-    const { desk } = registers;
+    const { registerStore } = registers;
     const { device, tag } = core;
     const { env, onBug } = device;
     this.leader = leader;
@@ -97,7 +101,7 @@ export class EngineServices extends LeaderServices {
     this.core = core;
     this.broadcast = new LeaderBroadcast(core);
     this.noticeName = noticeName;
-    this.desk = desk;
+    this.registerStore = registerStore;
     this.registers = registers;
     this.effects = new Effects(onBug);
     this.passingOn = new MessageForwarder(env, core.replica);
@@ -112,7 +116,7 @@ export class EngineServices extends LeaderServices {
     this.damage = new LogDamage(core, this.replica, () => host.onChanged());
     this.comingIn = new DeviceIntroduction({
       core,
-      desk,
+      registerStore,
       replica: this.replica,
       effects: this.effects,
       isMet: () => this.progress.isMet,
@@ -131,7 +135,7 @@ export class EngineServices extends LeaderServices {
       self: core.replica,
       sessions: () => this.replica.exchange.sessions,
       present: () => this.devices.present(),
-      whisper: (to, content) => this.presence.tell(to, content),
+      sendEphemeral: (to, content) => this.presence.tell(to, content),
       onChanged: () => host.onChanged(),
     });
     this.keys = this.#newKeys(space, host);
@@ -188,7 +192,7 @@ export class EngineServices extends LeaderServices {
         leaderEpoch: this.leader.epoch,
         keyring,
         gate,
-        registers: this.desk,
+        registers: this.registerStore,
         shelf: withFileChunks(
           readOnlySnapshotBlobs(shelf),
           new FileReads(device.kv, tag),
@@ -248,8 +252,8 @@ export class EngineServices extends LeaderServices {
       },
       onCarried: (from, code) => deliverCarriedSignal(leader, core.tag, from, code),
       onCall: (from, code) => this.features.forEach((each) => each.onCall?.(from, code)),
-      onPlea: (from, plea) => {
-        if (shouldAnswerKeyRequest(core, this.devices)) this.keys.answer(from, plea);
+      onKeyRequest: (from, keyRequest) => {
+        if (shouldAnswerKeyRequest(core, this.devices)) this.keys.answer(from, keyRequest);
       },
       onKeys: (from, content) => this.keys.hear(from, content),
       onConnections: (from, content) => this.connections.hear(from, content),
@@ -267,14 +271,14 @@ export class EngineServices extends LeaderServices {
   }
 
   #newKeys(space: LedSpace, host: EngineHost): LeaderKeys {
-    const { core, desk, leader } = this;
+    const { core, registerStore, leader } = this;
     const parent = leader.cores.get().find(({ tag }) => tag === core.record.get().within);
     return new LeaderKeys({
       core,
       parent,
       revocations: new RevocationDelivery({
         core,
-        desk,
+        registerStore,
         parent,
         replica: this.replica,
         isCurrent: () => this.broadcast.pending === 0,
@@ -295,9 +299,9 @@ export class EngineServices extends LeaderServices {
       locked: () => (this.replica.exchange.sessions.size > 0 ? this.replica.unknownEpochs : noLogs),
       othersHere: () => this.devices.present().length,
       hasRelay: () => this.progress.hasRelay,
-      whisper: (to, content) =>
-        this.effects.start(sealKeyWhisper(core, to, content), (sealed) =>
-          this.presence.forward(sealed),
+      sendEphemeral: (to, content) =>
+        this.effects.start(encryptKeyEphemeral(core, to, content), (encrypted) =>
+          this.presence.forward(encrypted),
         ),
       request: (request) => host.request(request),
       onDue: () => host.onDue(),
@@ -353,7 +357,7 @@ export class EngineServices extends LeaderServices {
       { close: addWorkSource(device, () => leaderWork(this)) },
       { close: holdLastReceipts(this) },
       { close: () => (core.ownLog.leading = undefined) },
-      { close: core.onWritten.on(({ head, run }) => this.replica.ownAppended(head, run)) },
+      { close: core.onWritten.on(({ head, batch }) => this.replica.ownAppended(head, batch)) },
       { close: device.platform.page.onHide(() => this.replica.beforeLeaving()) },
       { close: core.membership.subscribe(() => this.firstDevices.look()) },
     );

@@ -16,7 +16,7 @@ import type {
 import { type MemberOf, offersOf } from "@skein/shared/device/snapshot/offers.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import type { RegisterName, ReplicaId } from "@skein/shared/id/id.ts";
-import type { TruncationRow, TruncationStatement } from "@skein/shared/log/truncation.ts";
+import type { PruneRow, PruneStatement } from "@skein/shared/log/prune-command.ts";
 import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { lacksOldKeys } from "../core/key-record.ts";
@@ -33,7 +33,7 @@ import type { EngineServices } from "./engine-services.ts";
 const finishPollMs = 10;
 const appliedWithinMs = 1_000;
 
-type Pruning = Pick<TruncationStatement, "number" | "rows">;
+type Pruning = Pick<PruneStatement, "number" | "rows">;
 type ContentHooks =
   | "engines"
   | "canReplay"
@@ -97,7 +97,7 @@ export class EngineSnapshots {
   constructor(content: SnapshotContent, services: EngineServices, isPartial: boolean) {
     this.#services = services;
     this.#content = content;
-    const { core, leader, desk, shelf, noticeName, replica } = services;
+    const { core, leader, registerStore, shelf, noticeName, replica } = services;
     const onChanged = (): void => leader.changed();
     const { device, keyring, gate, board } = core;
     const { env, store, models, onBug } = device;
@@ -117,11 +117,11 @@ export class EngineSnapshots {
       models,
       shelf,
       board,
-      desk,
+      registerStore,
       noticeName,
       replica,
       isPartial,
-      sealer: core.sealer,
+      encryptor: core.encryptor,
       ownStoredTo: core.sent.get().storedTo,
       policy,
       compression: () => import("../spaces/object-compression.ts"),
@@ -138,7 +138,7 @@ export class EngineSnapshots {
           device.tabs.post({ kind: "rebased", space: core.tag, rebased });
           applyRebase(core, rebased);
         },
-        order: (number, snapshot, rows) => this.#orderPruning(number, snapshot, rows),
+        command: (number, snapshot, rows) => this.#sendPruneCommand(number, snapshot, rows),
         deleteBlobs: async (ids) => {
           const loaded = await import("../relays/delete-blobs.ts").catch(() => undefined);
           return (await loaded?.deleteBlobs(core, ids)) === true;
@@ -254,20 +254,21 @@ export class EngineSnapshots {
 
   /** Resolves once the due jobs are done, and their notice is stored and on its way. */
   async #finish(): Promise<void> {
-    const { core, desk, replica } = this.#services;
+    const { core, registerStore, replica } = this.#services;
     if (kindOf(core) !== "workspace" || (await this.#documentShare()) === "none") return;
     await core.untilApplied(core.head.get(), appliedWithinMs);
     const isAnnounced = (): boolean =>
-      core.board.notices.get(core.replica)?.published?.entries === desk.notice.published?.entries;
+      core.board.notices.get(core.replica)?.published?.entries ===
+      registerStore.notice.published?.entries;
     const isDone = (): boolean =>
       replica.exchange.sessions.size === 0 || (!this.keeper.hurry() && isAnnounced());
     await core.device.scheduler.poll(finishPollMs, isDone, upkeepMsMax);
   }
 
-  async #orderPruning(
+  async #sendPruneCommand(
     number: number,
     snapshot: Uint8Array,
-    rows: readonly TruncationRow[],
+    rows: readonly PruneRow[],
   ): Promise<boolean> {
     const { core, host, replica } = this.#services;
     const { suite } = core.device;
@@ -280,13 +281,13 @@ export class EngineSnapshots {
     // A closed session no longer knows what its relay holds.
     if (limited === undefined || relays.some(({ isClosed }) => isClosed)) return false;
     if (limited.rows.length === 0) return true;
-    const loaded = await import("../spaces/pruning-orders.ts").catch(() => undefined);
+    const loaded = await import("../spaces/prune-commands.ts").catch(() => undefined);
     if (loaded === undefined) return false;
     const statement = { suite: suite.id, space: core.tag, snapshot, ...limited };
-    for (const order of await loaded.signPruning(suite, seeds.admin, statement, relays)) {
+    for (const command of await loaded.signPruning(suite, seeds.admin, statement, relays)) {
       // The rows suit only the relay that they were limited for.
       if (relays.some(({ isClosed }) => isClosed)) return false;
-      if ((await host.request({ type: "truncate", order })).kind !== "done") return false;
+      if ((await host.request({ type: "command", command })).kind !== "done") return false;
     }
     return true;
   }

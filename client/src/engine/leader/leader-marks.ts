@@ -52,11 +52,11 @@ export class LeaderMarks {
 
   async read(document: DocumentId, vector: VersionVector): Promise<void> {
     await this.#queue;
-    const { desk, registers, replica } = this.#services;
+    const { registerStore, registers, replica } = this.#services;
     if (this.#applied?.shares !== true) return this.#keep(document, vector);
     const topic = { kind: "read", document } as const;
     await registers.readBack(topic, replica);
-    desk.markRead(topic, vector);
+    registerStore.markRead(topic, vector);
     this.#changed();
   }
 
@@ -86,7 +86,7 @@ export class LeaderMarks {
   #applySetting(sharing: Sharing): Promise<void> {
     this.#applied = sharing;
     // Stop sending immediately, since the withdrawal waits for the disk.
-    if (!sharing.shares) this.#services.desk.holdReads();
+    if (!sharing.shares) this.#services.registerStore.holdReads();
     const task = this.#queue.then(() =>
       sharing.shares ? this.#publishMarks(sharing) : this.#withdrawMarks(sharing),
     );
@@ -96,7 +96,7 @@ export class LeaderMarks {
   }
 
   async #withdrawMarks(sharing: Sharing): Promise<void> {
-    const { desk, registers, replica } = this.#services;
+    const { registerStore, registers, replica } = this.#services;
     const topics = (await this.#documents()).map(
       (document) => ({ kind: "read", document }) as const,
     );
@@ -106,10 +106,10 @@ export class LeaderMarks {
     }
     for (const topic of topics) {
       if (this.#closed) return;
-      const mark = desk.readMark(topic);
+      const mark = registerStore.readMark(topic);
       if (mark.size > 0) await this.#keep(topic.document, mark);
     }
-    desk.setSharing(sharing);
+    registerStore.setSharing(sharing);
     this.#changed();
   }
 
@@ -119,9 +119,9 @@ export class LeaderMarks {
    */
   async #publishMarks(sharing: Sharing): Promise<void> {
     if (sharing !== this.#applied) return;
-    const { core, desk, registers, replica } = this.#services;
+    const { core, registerStore, registers, replica } = this.#services;
     const { privacy } = core.device;
-    desk.setSharing(sharing);
+    registerStore.setSharing(sharing);
     const documents = sharing.since === 0 ? [] : await this.#documents();
     await privacy.know(core.tag, documents);
     for (const document of documents) {
@@ -129,7 +129,7 @@ export class LeaderMarks {
       if (this.#closed) return;
       if (mark.size === 0) continue;
       await registers.readBack(topic, replica);
-      desk.markRead(topic, mark);
+      registerStore.markRead(topic, mark);
     }
     this.#changed();
   }

@@ -32,7 +32,7 @@ export function isIdle(space: EngineServices): boolean {
     forks.every(({ healed }) => healed) &&
     space.snapshots.facts.phase === "settled" &&
     space.snapshots.facts.coming === 0 &&
-    Math.min(space.desk.wakeAtMs(), space.keys.wakeAtMs()) === Infinity
+    Math.min(space.registerStore.wakeAtMs(), space.keys.wakeAtMs()) === Infinity
   );
 }
 

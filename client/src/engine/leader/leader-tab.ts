@@ -57,7 +57,7 @@ export class LeaderTab {
   readonly services: LeaderTabService[] = [];
   readonly handlers = new Map<string, Handler<never, unknown>>();
   /** Set by a feature. */
-  readonly frontDesk: JoinRequestInbox | undefined;
+  readonly joinRequestInbox: JoinRequestInbox | undefined;
   readonly ownSpaces: { readonly isEntering: boolean } | undefined;
   isClosed = false;
 

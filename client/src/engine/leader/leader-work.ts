@@ -6,7 +6,7 @@ import type { SpaceCore } from "../core/space-core.ts";
 import type { EngineServices } from "./engine-services.ts";
 
 /** Data that cannot be sent, for lack of a connection or of write keys, is not pending. */
-export function leaderWork({ core, replica, desk, effects }: EngineServices): WorkReport {
+export function leaderWork({ core, replica, registerStore, effects }: EngineServices): WorkReport {
   const sessions = [...replica.exchange.sessions];
   const hasRelay = sessions.some(({ withRelay }) => withRelay);
   const [head, { storedTo }] = [core.head.get(), core.sent.get()];
@@ -16,7 +16,7 @@ export function leaderWork({ core, replica, desk, effects }: EngineServices): Wo
     pending: namesWhere({
       "applying entries": !replica.isAtRest,
       "handling sync events": effects.pending > 0,
-      "writing registers": desk.isWriting,
+      "writing registers": registerStore.isWriting,
       "exchanging entries": behind.some(({ withRelay }) => withRelay),
       "exchanging entries with a peer": behind.some(({ withRelay }) => !withRelay),
       "awaiting acknowledgement": hasRelay && storedTo < sendableTo,

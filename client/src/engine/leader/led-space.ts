@@ -22,7 +22,7 @@ import { combineContent, noticeNameOf } from "./engine-snapshots.ts";
 import { hasAllOf, isIdle, statusOf } from "./leader-status.ts";
 import { OwnRegisters } from "../spaces/own-registers.ts";
 import { peerSpaceOf } from "./peer-space.ts";
-import { replayParked } from "../spaces/replay-parked.ts";
+import { replayDeferred } from "../spaces/replay-deferred.ts";
 import { spaceAccess } from "../spaces/space-access.ts";
 import { BurstPace } from "./burst-pace.ts";
 import { type EngineStart, EngineServices } from "./engine-services.ts";
@@ -58,7 +58,7 @@ export class LedSpace implements ReplicaHost, Sleeper {
     const { parts } = leader;
     for (const part of parts) if (part.prepare) await part.prepare(core);
     await core.ready;
-    await replayParked(core, leader.epoch, leader.onDeposed);
+    await replayDeferred(core, leader.epoch, leader.onDeposed);
     const base = await readReplicaBase(core.device.store, core.tag, core.replica);
     core.ownLog.goesOnIn(base.ownLog);
     const registers = new OwnRegisters(core);
@@ -150,7 +150,7 @@ export class LedSpace implements ReplicaHost, Sleeper {
   }
 
   setName(name: string): void {
-    this.services.desk.setProfile(name);
+    this.services.registerStore.setProfile(name);
     this.replica.tick();
     this.host.onChanged();
   }
@@ -221,11 +221,11 @@ export class LedSpace implements ReplicaHost, Sleeper {
     effects.start(registers.received(register, this.replica), () => this.host.onDue());
   }
 
-  onWhisper(session: Session, publicKey: Uint8Array, whisper: Uint8Array): void {
+  onEphemeral(session: Session, publicKey: Uint8Array, ephemeral: Uint8Array): void {
     const { exchange } = this.replica;
-    if (this.services.passingOn.take(exchange.sessions, session, publicKey, whisper)) return;
-    this.#copies?.onWhisper(publicKey, whisper);
-    this.services.presence.hear(session, publicKey, whisper);
+    if (this.services.passingOn.take(exchange.sessions, session, publicKey, ephemeral)) return;
+    this.#copies?.onEphemeral(publicKey, ephemeral);
+    this.services.presence.hear(session, publicKey, ephemeral);
   }
 
   beforeLending(): Promise<void> | undefined {

@@ -3,7 +3,7 @@
  * and a way to signal them.
  */
 import type { SpaceAccess } from "@skein/shared/device/link.ts";
-import { encodeWhisperContent } from "@skein/shared/gossip/whisper-content.ts";
+import { encodeEphemeralContent } from "@skein/shared/gossip/ephemeral-content.ts";
 import type { PeerSpace } from "../../transport/peer-mesh.ts";
 import { kindOf } from "../core/space-kind.ts";
 import type { EngineServices } from "./engine-services.ts";
@@ -32,10 +32,10 @@ export function peerSpaceOf(
         (replica) => devices.isWelcome(replica) && kindOf(core) !== "guest copy",
       ),
     hasRelay: () => progress.hasRelay,
-    whisper: (to, signal) => {
+    sendEphemeral: (to, signal) => {
       if (carried.send(to, signal)) return;
-      const plain = encodeWhisperContent({ kind: "signal", signal });
-      effects.start(core.sealWhisper(plain, to), (sealed) => presence.forward(sealed));
+      const plain = encodeEphemeralContent({ kind: "signal", signal });
+      effects.start(core.encryptEphemeral(plain, to), (encrypted) => presence.forward(encrypted));
     },
     onOpen,
   };

@@ -59,7 +59,7 @@ export class StatusPublisher {
   }
 
   #compute(): LeaderStatus {
-    const { spaces: led, tokens, relays, frontDesk, ownSpaces } = this.#sources;
+    const { spaces: led, tokens, relays, joinRequestInbox, ownSpaces } = this.#sources;
     const { transport, peers } = this.#sources.network;
     const spaces = new Map<SpaceTag, SpaceStatus>();
     for (const [tag, space] of led.all) {
@@ -79,11 +79,13 @@ export class StatusPublisher {
         ...(hasUserLeft(space.core, this.#sources.engine.held.personal.get()) && { hasLeft: true }),
       });
     }
-    const desks = new Map([...led.all.keys()].map((tag) => [tag, frontDesk?.facts(tag) ?? []]));
+    const lobbies = new Map(
+      [...led.all.keys()].map((tag) => [tag, joinRequestInbox?.facts(tag) ?? []]),
+    );
     return {
       network: this.#network(spaces),
       spaces,
-      desks,
+      desks: lobbies,
       ...(ownSpaces?.isEntering && { isEntering: true }),
     };
   }

@@ -73,13 +73,13 @@ export class DeviceIntroduction implements Sleeper {
 
   /** Whether the introduction is written or no longer needed. */
   get #isIntroduced(): boolean {
-    const { core, desk } = this.#options;
+    const { core, registerStore } = this.#options;
     const { left, removed, admission } = core.record.get();
     if (left === "gone" || left === "away") return true;
     if ("isAgain" in admission) return false;
     if (removed !== undefined) return true;
     if (core.mayWrite) return core.isIntroduced || ("isDone" in admission && admission.isDone);
-    const introduction = desk.introduction;
+    const introduction = registerStore.introduction;
     if (introduction === undefined) return false;
     return left === "leaving"
       ? hasLeftBy(core, introduction)
@@ -106,7 +106,7 @@ export class DeviceIntroduction implements Sleeper {
    * (shared/space/membership.ts, rule 10).
    */
   async #introduceAsReader(): Promise<void> {
-    const { core, desk, replica, onChanged } = this.#options;
+    const { core, registerStore, replica, onChanged } = this.#options;
     const leaves = core.record.get().left === "leaving";
     const operations = [
       ...(await core.admission()),
@@ -118,9 +118,9 @@ export class DeviceIntroduction implements Sleeper {
       .slice(0, dependenciesMax)
       .map(({ replica: log, seq }) => ({ replica: prefixOf(log), seq }));
     const latest = Math.max(lamport, core.membership.get().spokenAt, this.#earlierDeparture);
-    desk.introduce({
+    registerStore.introduce({
       // Keep the earlier dependencies: a join that depends on its link's revocation is void.
-      deps: required ?? desk.introduction?.deps ?? deps,
+      deps: required ?? registerStore.introduction?.deps ?? deps,
       // A departure must sort after every role change, and a return after the departure.
       lamport: leaves || core.hasLeft ? latest + 1 : lamport,
       document: core.documents.membership,

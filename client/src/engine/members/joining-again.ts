@@ -3,7 +3,7 @@
  * (invites/rejoin.ts). Runs in the leader tab.
  */
 import { Writer } from "@skein/shared/bytes/writer.ts";
-import { sealEntry } from "@skein/shared/crypto/seal.ts";
+import { encryptEntry } from "@skein/shared/crypto/entry-cipher.ts";
 import { introductionPayload, makeReplicaCertificate } from "@skein/shared/crypto/identity.ts";
 import type { SigningPair } from "@skein/shared/crypto/suite.ts";
 import { prefixOf } from "@skein/shared/id/id.ts";
@@ -96,8 +96,8 @@ async function joinInNewLog(
       .map((each) => ({ replica: prefixOf(each.replica), seq: each.seq }));
   const lamport = Math.max(applied.lamport, core.membership.get().spokenAt) + 1;
   const nonce = env.random.bytes(16);
-  const { entry, hash, signature } = await sealEntry(
-    { ...core.sealer, replica, publicKey, secret },
+  const { entry, hash, signature } = await encryptEntry(
+    { ...core.encryptor, replica, publicKey, secret },
     {
       seq: 1,
       previous: zeroHash,

@@ -53,10 +53,10 @@ export class RetirementDelivery implements LeaderFeature {
   }
 
   connected(): void {
-    const order = this.#urgent;
-    if (order === undefined || this.#sessions().length === 0) return;
+    const command = this.#urgent;
+    if (command === undefined || this.#sessions().length === 0) return;
     this.#urgent = undefined;
-    void this.#options.request({ type: "truncate", order });
+    void this.#options.request({ type: "command", command });
   }
 
   onListed(session: Session, listed: Listed): void {
@@ -95,11 +95,11 @@ export class RetirementDelivery implements LeaderFeature {
     if (!replica.isAtRest || !sessions.every((each) => this.#hasAllOf(each)))
       return this.#task.request();
     const states = sessions.flatMap((each) => this.#relays.get(each) ?? []);
-    const order = await this.#sign(seeds.admin);
-    if (this.#isClosed || states.every(({ sent }) => sent && equalBytes(sent, order))) return;
-    const answer = await request({ type: "truncate", order });
+    const command = await this.#sign(seeds.admin);
+    if (this.#isClosed || states.every(({ sent }) => sent && equalBytes(sent, command))) return;
+    const answer = await request({ type: "command", command });
     if (answer.kind === "refused" && answer.code === codes.unavailable) return this.#task.request();
-    for (const state of states) state.sent = order;
+    for (const state of states) state.sent = command;
   }
 
   async #sign(adminSeed: Uint8Array): Promise<Uint8Array> {

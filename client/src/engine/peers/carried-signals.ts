@@ -13,7 +13,7 @@ import { Effects } from "@skein/shared/sync/effects.ts";
 import type { HandCode } from "@skein/shared/sync/hand-code.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import type { Sleeper } from "../../transport/alarm.ts";
-import { openCode, sealCode } from "./hand-codes.ts";
+import { decryptCode, encryptCode } from "./hand-codes.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
 /**
@@ -66,7 +66,7 @@ export class CarriedSignals implements Sleeper {
   }
 
   hear(carrier: ReplicaId, code: HandCode): void {
-    this.#effects.start(openCode(this.#options.core, code), (opened) => {
+    this.#effects.start(decryptCode(this.#options.core, code), (opened) => {
       if (typeof opened === "string" || !this.#speaksFor(carrier, opened.from)) return;
       this.#replicaByCarrier.set(carrier, opened.from);
       this.#options.onSignal(opened.from, opened.signal);
@@ -111,7 +111,7 @@ export class CarriedSignals implements Sleeper {
 
   #carry(carrier: ReplicaId, to: ReplicaId | undefined, signal: Signal): void {
     const { core, outer } = this.#options;
-    this.#effects.start(sealCode(core, to, signal), (code) => outer()?.carry(carrier, code));
+    this.#effects.start(encryptCode(core, to, signal), (code) => outer()?.carry(carrier, code));
   }
 
   #routes(): readonly (readonly [carrier: ReplicaId, replica: ReplicaId])[] {

@@ -1,4 +1,4 @@
-import type { ConnectionsContent } from "@skein/shared/gossip/whisper-content.ts";
+import type { ConnectionsContent } from "@skein/shared/gossip/ephemeral-content.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { beforeEach, expect, it } from "vitest";
 import { ConnectionWatch, devicesToAsk } from "./connection-watch.ts";
@@ -22,7 +22,7 @@ beforeEach(() => {
       { withRelay: false, proven: new Set([ben]), passed: 2 },
     ],
     present: () => present,
-    whisper: (to, content) => said.push({ to, content }),
+    sendEphemeral: (to, content) => said.push({ to, content }),
     onChanged: () => {},
   });
 });

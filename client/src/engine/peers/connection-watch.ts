@@ -6,7 +6,7 @@
 import { RecentMap } from "@skein/shared/bytes/recent-map.ts";
 import type { Clock } from "@skein/shared/env.ts";
 import type { Connections } from "@skein/shared/gossip/connections.ts";
-import type { ConnectionsContent } from "@skein/shared/gossip/whisper-content.ts";
+import type { ConnectionsContent } from "@skein/shared/gossip/ephemeral-content.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import type { DeviceConnections } from "../api/sync.ts";
@@ -31,7 +31,7 @@ export interface ConnectionWatchOptions {
   readonly sessions: () => Iterable<Pick<Session, "withRelay" | "proven" | "passed">>;
   /** The other devices that are online. */
   readonly present: () => readonly ReplicaId[];
-  readonly whisper: (to: ReplicaId, content: ConnectionsContent) => void;
+  readonly sendEphemeral: (to: ReplicaId, content: ConnectionsContent) => void;
   readonly onChanged: () => void;
 }
 
@@ -55,7 +55,7 @@ export class ConnectionWatch {
 
   /** Called periodically while a tab displays the connections. */
   watch(): void {
-    const { clock, self, present, whisper, onChanged } = this.#options;
+    const { clock, self, present, sendEphemeral, onChanged } = this.#options;
     const now = clock.now();
     this.#watchedAtMs = now;
     if (now < this.#askedAtMs + asksEveryMs) return;
@@ -65,7 +65,7 @@ export class ConnectionWatch {
     for (const replica of this.#replies.keys()) {
       if (!this.#asked.includes(replica)) this.#replies.delete(replica);
     }
-    for (const replica of this.#asked) whisper(replica, { kind: "inquiry" });
+    for (const replica of this.#asked) sendEphemeral(replica, { kind: "inquiry" });
     onChanged();
   }
 
@@ -76,7 +76,7 @@ export class ConnectionWatch {
       const answeredAtMs = this.#answered.get(from) ?? Number.NEGATIVE_INFINITY;
       if (now < answeredAtMs + answersEveryMs) return;
       this.#answered.set(from, now);
-      this.#options.whisper(from, { kind: "connections", connections: this.#own() });
+      this.#options.sendEphemeral(from, { kind: "connections", connections: this.#own() });
     } else if (this.#asked.includes(from)) {
       this.#replies.set(from, { connections: content.connections, atMs: now });
       this.#options.onChanged();

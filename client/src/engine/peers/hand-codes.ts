@@ -5,13 +5,13 @@
  */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import {
-  decodeWhisperContent,
-  encodeWhisperContent,
-} from "@skein/shared/gossip/whisper-content.ts";
+  decodeEphemeralContent,
+  encodeEphemeralContent,
+} from "@skein/shared/gossip/ephemeral-content.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { isRefusal } from "@skein/shared/log/refusal.ts";
 import type { Signal } from "@skein/shared/protocol/signal.ts";
-import { verifyWhisper } from "@skein/shared/protocol/whisper-intake.ts";
+import { verifyEphemeral } from "@skein/shared/protocol/ephemeral-intake.ts";
 import { parseHandInvite } from "@skein/shared/space/hand-invite.ts";
 import {
   decodeHandCode,
@@ -20,7 +20,7 @@ import {
   type HandCode,
   parseHandCode,
 } from "@skein/shared/sync/hand-code.ts";
-import { openWhisper } from "@skein/shared/sync/sealed-whisper.ts";
+import { decryptEphemeral } from "@skein/shared/sync/encrypted-ephemeral.ts";
 import type { PeerMesh } from "../../transport/peer-mesh.ts";
 import type { HandAnswer, HandRefusal } from "../api/sync.ts";
 import type { SpaceCore } from "../core/space-core.ts";
@@ -39,7 +39,7 @@ export async function takeCode(
   if (mesh === undefined) return refused("switched off");
   const invite = parseHandInvite(text);
   const code = typeof invite === "object" ? decodeHandCode(invite.offer) : parseHandCode(text);
-  const opened = typeof code === "string" ? code : await openCode(core, code);
+  const opened = typeof code === "string" ? code : await decryptCode(core, code);
   if (typeof opened === "string") return refused(opened);
   const { from, signal } = opened;
   if (signal.kind === "offer") {
@@ -56,29 +56,37 @@ const codeOf = async (
   core: SpaceCore,
   to: ReplicaId | undefined,
   signal: Signal,
-): Promise<string> => formatHandCode(await sealCode(core, to, signal));
+): Promise<string> => formatHandCode(await encryptCode(core, to, signal));
 
-export async function sealCode(
+export async function encryptCode(
   core: SpaceCore,
   to: ReplicaId | undefined,
   signal: Signal,
 ): Promise<Uint8Array> {
-  const whisper = await core.sealWhisper(encodeWhisperContent({ kind: "signal", signal }), to);
-  return encodeHandCode({ publicKey: core.sealer.publicKey, whisper });
+  const ephemeral = await core.encryptEphemeral(
+    encodeEphemeralContent({ kind: "signal", signal }),
+    to,
+  );
+  return encodeHandCode({ publicKey: core.encryptor.publicKey, ephemeral });
 }
 
-export async function openCode(
+export async function decryptCode(
   core: SpaceCore,
   code: HandCode,
 ): Promise<{ readonly from: ReplicaId; readonly signal: Signal } | HandRefusal> {
-  const whisper = await verifyWhisper(core.device.suite, core.tag, code.publicKey, code.whisper);
-  if (isRefusal(whisper)) return whisper.fault === "foreign" ? "other space" : "damaged";
-  const { from, to } = whisper;
+  const ephemeral = await verifyEphemeral(
+    core.device.suite,
+    core.tag,
+    code.publicKey,
+    code.ephemeral,
+  );
+  if (isRefusal(ephemeral)) return ephemeral.fault === "foreign" ? "other space" : "damaged";
+  const { from, to } = ephemeral;
   if (from === core.replica) return "own code";
   if (to !== undefined && to !== core.replica) return "for another device";
   // Membership is proven later, over the connection, because nobody knows a joiner yet.
-  const plain = await openWhisper(core.keyring, whisper);
-  const content = typeof plain === "string" ? undefined : decodeWhisperContent(plain);
+  const plain = await decryptEphemeral(core.keyring, ephemeral);
+  const content = typeof plain === "string" ? undefined : decodeEphemeralContent(plain);
   if (content === undefined || isMalformed(content) || content.kind !== "signal") return "damaged";
   return { from, signal: content.signal };
 }

@@ -1,26 +1,26 @@
 /**
  * Presence in the leader tab. It publishes the state of this device's tabs as signed presence
- * updates (rumours), receives other devices' ephemeral messages (whispers), and forwards cursors in
+ * updates (presence updates), receives other devices' ephemeral messages (ephemeral messages), and forwards cursors in
  * both directions. `Gossiper` (shared/presence) decides what to send to whom, and which devices
  * have stopped responding. This class signs, verifies and routes its messages.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import {
-  type Rumour,
-  type RumourContent,
-  signRumour,
-  verifyRumour,
-} from "@skein/shared/gossip/rumour.ts";
+  type PresenceUpdate,
+  type PresenceUpdateContent,
+  signPresenceUpdate,
+  verifyPresenceUpdate,
+} from "@skein/shared/gossip/presence-update.ts";
 import {
   type ConnectionsContent,
-  decodeWhisperContent,
-  encodeWhisperContent,
+  decodeEphemeralContent,
+  encodeEphemeralContent,
   type KeyContent,
-  type Plea,
+  type KeyRequest,
   type ShownContent,
-  type WhisperContent,
-} from "@skein/shared/gossip/whisper-content.ts";
+  type EphemeralContent,
+} from "@skein/shared/gossip/ephemeral-content.ts";
 import type { Addressee } from "@skein/shared/device/receipt-messages.ts";
 import type { ReceiptPart } from "@skein/shared/gossip/receipt-part.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
@@ -29,11 +29,11 @@ import { Gossiper, type Outgoing } from "@skein/shared/presence/gossiper.ts";
 import type { OwnPresence } from "@skein/shared/presence/voice.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import type { Signal } from "@skein/shared/protocol/signal.ts";
-import { verifyWhisper, WhisperWindow } from "@skein/shared/protocol/whisper-intake.ts";
+import { verifyEphemeral, EphemeralWindow } from "@skein/shared/protocol/ephemeral-intake.ts";
 import type { Replica } from "@skein/shared/replica.ts";
 import { Effects } from "@skein/shared/sync/effects.ts";
 import type { MessageForwarder } from "@skein/shared/sync/message-forwarder.ts";
-import { openWhisper } from "@skein/shared/sync/sealed-whisper.ts";
+import { decryptEphemeral } from "@skein/shared/sync/encrypted-ephemeral.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import { forgottenAfterMs } from "../core/attention-reporter.ts";
@@ -67,7 +67,7 @@ export interface LeaderPresenceOptions {
   /** A member's device sent a signal of a voice or video call. */
   readonly onCall: (from: ReplicaId, code: Uint8Array) => void;
   /** A device requests the space's newest keys. It may be unknown here. */
-  readonly onPlea: (from: ReplicaId, plea: Plea) => void;
+  readonly onKeyRequest: (from: ReplicaId, keyRequest: KeyRequest) => void;
   readonly onKeys: (from: ReplicaId, content: KeyContent) => void;
   /** A member's device requests this one's connections, or reports its own. */
   readonly onConnections: (from: ReplicaId, content: ConnectionsContent) => void;
@@ -78,7 +78,7 @@ export interface LeaderPresenceOptions {
 /** An outgoing ephemeral message, from the gossiper or another service. */
 interface OutgoingMessage {
   readonly to: Outgoing["to"];
-  readonly content: Parameters<typeof encodeWhisperContent>[0];
+  readonly content: Parameters<typeof encodeEphemeralContent>[0];
 }
 
 interface ReceivedMessage {
@@ -90,7 +90,7 @@ interface ReceivedMessage {
 interface DecryptedMessage {
   readonly from: ReplicaId;
   readonly nonce: Uint8Array;
-  readonly content: WhisperContent;
+  readonly content: EphemeralContent;
   readonly isForAll: boolean;
 }
 
@@ -103,7 +103,7 @@ export class LeaderPresence {
   readonly #options: LeaderPresenceOptions;
   readonly #effects: Effects;
   readonly #gossiper: Gossiper;
-  readonly #window = new WhisperWindow();
+  readonly #window = new EphemeralWindow();
   readonly #tabs = new Map<string, TabAttention>();
   /** The last message from each device whose log has not identified it yet. */
   readonly #unknownSenders = new Map<ReplicaId, ReceivedMessage>();
@@ -161,8 +161,10 @@ export class LeaderPresence {
   here(): readonly Addressee[] {
     const { presence } = this.#gossiper;
     return [...presence.here()].flatMap((replica) => {
-      const rumour = presence.rumourOf(replica);
-      return rumour === undefined ? [] : [{ replica, incarnation: rumour.incarnation }];
+      const presenceUpdate = presence.presenceUpdateOf(replica);
+      return presenceUpdate === undefined
+        ? []
+        : [{ replica, incarnation: presenceUpdate.incarnation }];
     });
   }
 
@@ -185,7 +187,7 @@ export class LeaderPresence {
     this.#unanswered.delete(source);
     // Messages from another process that runs with this device's key are ignored, so their
     // signatures need no check.
-    if (equalBytes(publicKey, this.#options.core.sealer.publicKey)) return;
+    if (equalBytes(publicKey, this.#options.core.encryptor.publicKey)) return;
     // Copy the bytes, because the transport owns the frame's buffer.
     const received = { source, publicKey: publicKey.slice(), bytes: bytes.slice() };
     this.#effects.start(this.#open(received), (message) => {
@@ -223,21 +225,24 @@ export class LeaderPresence {
           return this.#options.onShown(from, content);
         case "receipts":
           return this.#options.onReceipts(from, content.parts);
-        case "plea":
-          return this.#options.onPlea(from, content);
+        case "keyRequest":
+          return this.#options.onKeyRequest(from, content);
         case "lack":
         case "keys":
           return this.#options.onKeys(from, content);
         case "unknown":
           return;
         default:
-          this.#effects.start(this.#verifiedUpdates(from, publicKey, content), (rumours) => {
-            const now = this.#now();
-            if (this.#gossiper.hear(from, content, rumours, isForAll, now)) {
-              this.#options.onChanged();
-            }
-            this.#update();
-          });
+          this.#effects.start(
+            this.#verifiedUpdates(from, publicKey, content),
+            (presenceUpdates) => {
+              const now = this.#now();
+              if (this.#gossiper.hear(from, content, presenceUpdates, isForAll, now)) {
+                this.#options.onChanged();
+              }
+              this.#update();
+            },
+          );
       }
     });
   }
@@ -252,17 +257,17 @@ export class LeaderPresence {
    */
   carry(to: ReplicaId, code: Uint8Array): void {
     const { core } = this.#options;
-    const sealing = core.sealWhisper(encodeWhisperContent({ kind: "carried", code }), to);
-    this.#effects.start(sealing, (sealed) => {
+    const encrypting = core.encryptEphemeral(encodeEphemeralContent({ kind: "carried", code }), to);
+    this.#effects.start(encrypting, (encrypted) => {
       const direct = this.#sessions().find(({ withRelay, proven }) => !withRelay && proven.has(to));
-      direct?.sendWhisper(core.sealer.publicKey, sealed);
+      direct?.sendEphemeral(core.encryptor.publicKey, encrypted);
     });
   }
 
   /** Sends a message that another tab of this device has encrypted. */
-  forward(sealed: Uint8Array): void {
-    const { publicKey } = this.#options.core.sealer;
-    for (const session of this.#sessions()) session.sendWhisper(publicKey, sealed);
+  forward(encrypted: Uint8Array): void {
+    const { publicKey } = this.#options.core.encryptor;
+    for (const session of this.#sessions()) session.sendEphemeral(publicKey, encrypted);
   }
 
   wakeAtMs(): number {
@@ -289,7 +294,7 @@ export class LeaderPresence {
   /**
    * Announces that this device goes offline, unless another tab remains to lead. The page may close
    * before a promise settles, so the message was encrypted in advance. If another update has used
-   * the same version since, "left" wins (gossip/rumour.ts).
+   * the same version since, "left" wins (gossip/presence-update.ts).
    */
   leave(self: string): void {
     const isAlone = [...this.#tabs.keys()].every((tab) => tab === self);
@@ -346,36 +351,42 @@ export class LeaderPresence {
     return { status, where: hasPlaceholder ? core.documents.settings : undefined, typing: false };
   }
 
-  #publishPresence(content: RumourContent): void {
-    const { device, tag, sealer } = this.#options.core;
-    this.#effects.start(signRumour(device.suite, sealer.secret, tag, content), (rumour) => {
-      this.#gossiper.said(rumour);
-      this.#send(this.#gossiper.take());
-      this.#effects.start(this.#sealFarewell(content), (farewell) => {
-        this.#farewell = farewell;
-      });
-    });
+  #publishPresence(content: PresenceUpdateContent): void {
+    const { device, tag, encryptor } = this.#options.core;
+    this.#effects.start(
+      signPresenceUpdate(device.suite, encryptor.secret, tag, content),
+      (presenceUpdate) => {
+        this.#gossiper.said(presenceUpdate);
+        this.#send(this.#gossiper.take());
+        this.#effects.start(this.#encryptFarewell(content), (farewell) => {
+          this.#farewell = farewell;
+        });
+      },
+    );
   }
 
   /** Prepares the "left" update that follows `said`, in case that is the last one. */
-  async #sealFarewell(said: RumourContent): Promise<Uint8Array> {
+  async #encryptFarewell(said: PresenceUpdateContent): Promise<Uint8Array> {
     const { core } = this.#options;
     const { suite } = core.device;
     const version = said.version + 1;
     const left = { ...said, version, status: "left", where: undefined, typing: false } as const;
-    const rumour = await signRumour(suite, core.sealer.secret, core.tag, left);
-    const plain = encodeWhisperContent({ kind: "presence", rumours: [rumour] });
-    return core.sealWhisper(plain, undefined);
+    const presenceUpdate = await signPresenceUpdate(suite, core.encryptor.secret, core.tag, left);
+    const plain = encodeEphemeralContent({ kind: "presence", presenceUpdates: [presenceUpdate] });
+    return core.encryptEphemeral(plain, undefined);
   }
 
   #send(all: readonly OutgoingMessage[]): void {
     const { core } = this.#options;
     for (const { to, content } of all) {
-      this.#effects.start(core.sealWhisper(encodeWhisperContent(content), to), (sealed) => {
-        for (const session of this.#routesTo(to, content.kind !== "gossip")) {
-          session.sendWhisper(core.sealer.publicKey, sealed);
-        }
-      });
+      this.#effects.start(
+        core.encryptEphemeral(encodeEphemeralContent(content), to),
+        (encrypted) => {
+          for (const session of this.#routesTo(to, content.kind !== "gossip")) {
+            session.sendEphemeral(core.encryptor.publicKey, encrypted);
+          }
+        },
+      );
     }
   }
 
@@ -407,39 +418,39 @@ export class LeaderPresence {
   async #open(received: ReceivedMessage): Promise<DecryptedMessage | IgnoredBecause | undefined> {
     const { core } = this.#options;
     const { publicKey, bytes } = received;
-    const whisper = await verifyWhisper(core.device.suite, core.tag, publicKey, bytes);
+    const ephemeral = await verifyEphemeral(core.device.suite, core.tag, publicKey, bytes);
     // The forwarder cannot inspect the message, so it is not penalized.
-    if (isRefusal(whisper)) return whisper.fault;
-    if (isRevokedLog(core.membership.get(), whisper.from)) return "of no member";
-    if (core.memberOf(whisper.from) === undefined) {
-      const said = await this.#read(whisper);
+    if (isRefusal(ephemeral)) return ephemeral.fault;
+    if (isRevokedLog(core.membership.get(), ephemeral.from)) return "of no member";
+    if (core.memberOf(ephemeral.from) === undefined) {
+      const said = await this.#read(ephemeral);
       // A key that was asked for may be the one that decrypts its sender's introduction.
       const isAllowed =
         typeof said === "object" &&
-        (said.content.kind === "plea" || (said.content.kind === "keys" && !said.isForAll));
-      if (isAllowed && this.#window.accept(whisper)) return said;
+        (said.content.kind === "keyRequest" || (said.content.kind === "keys" && !said.isForAll));
+      if (isAllowed && this.#window.accept(ephemeral)) return said;
       const strangers = this.#unknownSenders;
-      strangers.delete(whisper.from);
-      strangers.set(whisper.from, received);
+      strangers.delete(ephemeral.from);
+      strangers.set(ephemeral.from, received);
       // Some senders never become members, so evict the oldest.
       const [oldest] = strangers.keys();
       if (strangers.size > unknownSendersMax && oldest !== undefined) strangers.delete(oldest);
       return "of no member";
     }
-    return this.#window.accept(whisper) ? this.#read(whisper) : "heard before";
+    return this.#window.accept(ephemeral) ? this.#read(ephemeral) : "heard before";
   }
 
   async #read(
-    whisper: Parameters<typeof openWhisper>[1],
+    ephemeral: Parameters<typeof decryptEphemeral>[1],
   ): Promise<DecryptedMessage | IgnoredBecause> {
     const { core } = this.#options;
-    const plain = await openWhisper(core.keyring, whisper);
+    const plain = await decryptEphemeral(core.keyring, ephemeral);
     if (plain === "unknown epoch") return "under an unknown key";
     if (plain === "void") return "not to be opened";
-    const content = decodeWhisperContent(plain);
+    const content = decodeEphemeralContent(plain);
     if (isMalformed(content)) return content.fault;
-    const isForAll = whisper.to === undefined;
-    return { from: whisper.from, nonce: whisper.nonce, content, isForAll };
+    const isForAll = ephemeral.to === undefined;
+    return { from: ephemeral.from, nonce: ephemeral.nonce, content, isForAll };
   }
 
   /**
@@ -450,23 +461,23 @@ export class LeaderPresence {
     from: ReplicaId,
     fromKey: Uint8Array,
     content: Outgoing["content"],
-  ): Promise<readonly Rumour[]> {
+  ): Promise<readonly PresenceUpdate[]> {
     const { core, replica } = this.#options;
     const { suite } = core.device;
-    const genuine: Rumour[] = [];
-    for (const rumour of this.#gossiper.toCheck(from, content)) {
-      if (core.memberOf(rumour.replica) === undefined) continue;
+    const genuine: PresenceUpdate[] = [];
+    for (const presenceUpdate of this.#gossiper.toCheck(from, content)) {
+      if (core.memberOf(presenceUpdate.replica) === undefined) continue;
       const key =
-        rumour.replica === from
+        presenceUpdate.replica === from
           ? fromKey
-          : (replica().exchange.holdings.head(rumour.replica)?.publicKey ??
-            core.board.introductions.get(rumour.replica)?.publicKey);
+          : (replica().exchange.holdings.head(presenceUpdate.replica)?.publicKey ??
+            core.board.introductions.get(presenceUpdate.replica)?.publicKey);
       if (key === undefined) continue;
-      if (!(await verifyRumour(suite, key, core.tag, rumour))) {
-        this.#ignore("with a forged rumour");
+      if (!(await verifyPresenceUpdate(suite, key, core.tag, presenceUpdate))) {
+        this.#ignore("with a forged presence update");
         break;
       }
-      genuine.push(rumour);
+      genuine.push(presenceUpdate);
     }
     return genuine;
   }

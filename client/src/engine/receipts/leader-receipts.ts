@@ -32,11 +32,11 @@ export class LeaderReceipts {
   #missedAfterMs = missedAfterMs;
   #missedAtMs = Number.POSITIVE_INFINITY;
 
-  constructor({ core, desk }: LedReplica, presence: LeaderPresence) {
+  constructor({ core, registerStore }: LedReplica, presence: LeaderPresence) {
     this.#core = core;
-    this.#registers = desk;
+    this.#registers = registerStore;
     this.#presence = presence;
-    this.#post = new ReceiptSender(core.device.env, desk);
+    this.#post = new ReceiptSender(core.device.env, registerStore);
     this.#headBefore = core.head.get();
     this.#cleanups = [
       core.head.subscribe(() => {
@@ -45,7 +45,7 @@ export class LeaderReceipts {
       }),
       // Ephemeral receipts are not stored, so request them again for a new tab.
       core.device.tabs.on("here", () => {
-        if (desk.isInLargeSpace) this.#askOwn();
+        if (registerStore.isInLargeSpace) this.#askOwn();
       }),
     ];
   }

@@ -33,7 +33,7 @@ export class ReceiptRouting implements LeaderService {
     const { core } = space;
     const review = (): void => {
       if (!usesInboxes(core)) return;
-      const atMs = this.#nowMs + (space.desk.isInLargeSpace ? largeSpaceReviewMs : 0);
+      const atMs = this.#nowMs + (space.registerStore.isInLargeSpace ? largeSpaceReviewMs : 0);
       this.#reviewAtMs = Math.min(this.#reviewAtMs, atMs);
       onDue();
     };
@@ -41,7 +41,7 @@ export class ReceiptRouting implements LeaderService {
     // Delay the first receipts until their routes are known. A large space would not broadcast them
     // before this time anyway.
     const untilMs = this.#nowMs + registerPace.renewMs;
-    space.desk.awaitRoutes(() => this.#nowMs < untilMs && this.#looksLarge());
+    space.registerStore.awaitRoutes(() => this.#nowMs < untilMs && this.#looksLarge());
     this.#reviewDevices();
     this.tick();
   }
@@ -53,17 +53,17 @@ export class ReceiptRouting implements LeaderService {
   }
 
   tick(): void {
-    const { core, desk, replica } = this.#space;
+    const { core, registerStore, replica } = this.#space;
     const isUsed = usesInboxes(core);
-    if (!isUsed && desk.routes === undefined) return;
+    if (!isUsed && registerStore.routes === undefined) return;
     if (this.#reviewAtMs <= this.#nowMs) this.#reviewDevices();
     if (this.#switchAtMs() <= this.#nowMs) {
       advertiseInbox(
-        desk,
+        registerStore,
         [...replica.exchange.sessions].some(({ withRelay }) => withRelay),
       );
     }
-    const isAddressing = isUsed && !lacksInbox(desk.features) && !this.#isReturning();
+    const isAddressing = isUsed && !lacksInbox(registerStore.features) && !this.#isReturning();
     const withoutInbox = this.#withoutInbox;
     const { size } = core.membership.get().memberByReplica;
     const isReadmitted = this.#readmission !== undefined;
@@ -92,9 +92,9 @@ export class ReceiptRouting implements LeaderService {
 
   /** Every member offers keys to a readmitted one, until a broadcast clock shows them back. */
   #isReturning(): boolean {
-    const { core, desk } = this.#space;
+    const { core, registerStore } = this.#space;
     if (this.#readmission === undefined) return false;
-    const clock = [...desk.vectors()].find(({ document }) => document === undefined);
+    const clock = [...registerStore.vectors()].find(({ document }) => document === undefined);
     return clock === undefined || !confirmsAdmission(core, clock.given, this.#readmission);
   }
 
@@ -109,11 +109,12 @@ export class ReceiptRouting implements LeaderService {
 
   /** When to announce that this device has lost or regained its inbox. Being offline changes nothing. */
   #switchAtMs(): number {
-    const { desk, replica } = this.#space;
+    const { registerStore, replica } = this.#space;
     const sessions = [...replica.exchange.sessions];
     const hasOnlyPeers = sessions.length > 0 && !sessions.some(({ withRelay }) => withRelay);
     this.#relayLostAtMs = hasOnlyPeers ? (this.#relayLostAtMs ?? this.#nowMs + graceMs) : undefined;
-    const isAnnounced = sessions.some(({ withRelay }) => withRelay) !== lacksInbox(desk.features);
+    const isAnnounced =
+      sessions.some(({ withRelay }) => withRelay) !== lacksInbox(registerStore.features);
     return sessions.length === 0 || isAnnounced ? Infinity : (this.#relayLostAtMs ?? this.#nowMs);
   }
 

@@ -8,7 +8,7 @@ import {
   isStorageUsage,
   type ReclaimRequest,
 } from "@skein/shared/protocol/relay-storage.ts";
-import { blobsOverHttp, Passes } from "../../transport/blobs-over-http.ts";
+import { blobsOverHttp, AccessTokens } from "../../transport/blobs-over-http.ts";
 import type { RelayUsage } from "../api/relay.ts";
 import { shownKeys } from "../core/key-record.ts";
 import type { SpaceCore } from "../core/space-core.ts";
@@ -47,7 +47,7 @@ export async function relayStorage({ device, tag, record }: SpaceCore): Promise<
     accessKey: secret,
   } as const;
   const options = { env, suite, origin, access };
-  const passes = new Passes(options);
+  const accessTokens = new AccessTokens(options);
   const ask = blobsOverHttp({
     ...options,
     fetch: (address, init) => platform.fetch(address, init),
@@ -57,14 +57,14 @@ export async function relayStorage({ device, tag, record }: SpaceCore): Promise<
     const once = async (): Promise<Response> =>
       platform.fetch(`${origin}/blobs/${tag}/${path}`, {
         ...init,
-        headers: { authorization: await passes.current() },
+        headers: { authorization: await accessTokens.current() },
         credentials: "omit",
         referrerPolicy: "no-referrer",
         signal: device.scheduler.timeoutSignal(timeoutMs),
       });
     try {
       const response = await once();
-      return response.status === 401 && passes.correct(response) ? await once() : response;
+      return response.status === 401 && accessTokens.correct(response) ? await once() : response;
     } catch {
       return undefined;
     }

@@ -1,6 +1,6 @@
 /** Renews the relay's leases on the snapshots that a new device may need, whoever published them. */
 import { dominates, type VersionVector } from "@skein/shared/clock/version-vector.ts";
-import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
+import type { ObjectRef } from "@skein/shared/crypto/encrypted-object.ts";
 import type { RegisterName } from "@skein/shared/id/id.ts";
 import type { StoredRegister } from "@skein/shared/log/store.ts";
 import { namesOf, RegisterValues } from "@skein/shared/device/register-topics.ts";

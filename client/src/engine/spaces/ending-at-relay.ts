@@ -3,11 +3,7 @@
  * before it leaves.
  */
 import type { Answer, RelayRequest } from "@skein/shared/device/link.ts";
-import {
-  encodeTruncation,
-  truncationLabel,
-  truncationStatement,
-} from "@skein/shared/log/truncation.ts";
+import { encodePruneCommand, pruneLabel, pruneStatement } from "@skein/shared/log/prune-command.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 
@@ -38,7 +34,7 @@ export async function deleteSpaceAtRelay(
   const number = heads.reduce((sum, { to }) => sum + to, 1);
   const { secret } = await suite.signingPairFromSeed(seeds.admin);
   const statement = { suite: suite.id, space: tag, number, snapshot: new Uint8Array(32), rows };
-  const signature = await suite.sign(secret, truncationLabel, truncationStatement(statement));
-  const order = encodeTruncation({ ...statement, signature });
-  return (await request({ type: "truncate", order })).kind === "done";
+  const signature = await suite.sign(secret, pruneLabel, pruneStatement(statement));
+  const command = encodePruneCommand({ ...statement, signature });
+  return (await request({ type: "command", command })).kind === "done";
 }

@@ -19,7 +19,7 @@ import { contentKeyFinder } from "@skein/shared/space/rotation.ts";
 import type { Membership } from "@skein/shared/space/membership.ts";
 
 export class OwnRegisters {
-  readonly desk: OwnRegisterStore;
+  readonly registerStore: OwnRegisterStore;
   readonly #core: SpaceCore;
   /** The topics of the registers that were written or read back, by their opaque names. */
   readonly #topics = new Map<RegisterName, RegisterTopic>();
@@ -29,11 +29,11 @@ export class OwnRegisters {
     | undefined;
 
   constructor(core: SpaceCore) {
-    const { device, sealer } = core;
+    const { device, encryptor } = core;
     this.#core = core;
-    this.desk = new OwnRegisterStore(
+    this.registerStore = new OwnRegisterStore(
       device.env,
-      sealer,
+      encryptor,
       device.platform.registers,
       () => this.#formerLogs(),
       (key) => !this.#keysOfCertificates().has(key),
@@ -66,11 +66,11 @@ export class OwnRegisters {
     for (const topic of deviceTopics) await readBack(topic);
     const addressed = own.filter(isAddressed);
     const cached = await core.receiptCache?.(addressed.length);
-    await this.desk.readBackAddressed(addressed, readBack, cached);
-    this.desk.setProfile(core.identity().name);
+    await this.registerStore.readBackAddressed(addressed, readBack, cached);
+    this.registerStore.setProfile(core.identity().name);
     // A conversation relies on the features register in its parent space.
     if (core.record.get().within === undefined || hostsGuests(core))
-      advertiseFeatures(this.desk, core.device.platform.traits);
+      advertiseFeatures(this.registerStore, core.device.platform.traits);
   }
 
   /** Call before the first write to a topic. */
@@ -86,20 +86,20 @@ export class OwnRegisters {
     if (this.#topics.has(name)) return;
     this.#topics.set(name, topic);
     const held = find(name);
-    if (held !== undefined) await this.desk.readBack(topic, held);
+    if (held !== undefined) await this.registerStore.readBack(topic, held);
   }
 
   /** A relay or peer may return a register that this device wrote and has since lost. */
   async received(register: StoredRegister, replica?: Replica): Promise<void> {
     if (register.replica !== this.#core.replica) return;
     if (isAddressed(register)) {
-      return this.desk.readBackAddressed(
+      return this.registerStore.readBackAddressed(
         [register],
         replica && ((topic) => this.readBack(topic, replica)),
       );
     }
     const topic = this.#topics.get(register.name);
-    if (topic !== undefined) await this.desk.readBack(topic, register);
+    if (topic !== undefined) await this.registerStore.readBack(topic, register);
   }
 
   /** Stops offering a register to relays and peers. */

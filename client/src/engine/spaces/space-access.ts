@@ -1,5 +1,5 @@
 /**
- * Builds the credentials with which this device connects to a space at a relay or a peer. `plea` is
+ * Builds the credentials with which this device connects to a space at a relay or a peer. `keyRequest` is
  * a request for the current keys, from a device that lacks them.
  */
 import type { SpaceAccess } from "@skein/shared/device/link.ts";
@@ -10,10 +10,10 @@ import type { SpaceCore } from "../core/space-core.ts";
 export async function spaceAccess(
   core: SpaceCore,
   exchange: SpaceAccess["exchange"],
-  keys: { readonly plea: Uint8Array | undefined },
+  keys: { readonly keyRequest: Uint8Array | undefined },
   isPeer: boolean,
 ): Promise<SpaceAccess> {
-  const { device, tag, sealer, replica } = core;
+  const { device, tag, encryptor, replica } = core;
   const record = core.record.get();
   const { seeds, certificates } = isPeer ? record : shownKeys(record);
   const onlyReads = seeds.role === "reader" || (!isPeer && roleAtRelay(record) === "reader");
@@ -26,10 +26,10 @@ export async function spaceAccess(
     certificates,
     accessKey: secret,
     replica,
-    replicaPublicKey: sealer.publicKey,
-    replicaKey: sealer.secret,
+    replicaPublicKey: encryptor.publicKey,
+    replicaKey: encryptor.secret,
     exchange,
-    ...(keys.plea && { plea: keys.plea }),
+    ...(keys.keyRequest && { keyRequest: keys.keyRequest }),
     isUnasked: record.admission.kind === "named",
   };
 }

@@ -40,9 +40,9 @@ export async function diagnose(engine: Engine): Promise<string> {
 
 async function spaceLines(core: SpaceCore, status: SpaceStatus | undefined): Promise<string[]> {
   const { device, tag, replica } = core;
-  const [heads, parked, tails] = await Promise.all([
+  const [heads, deferred, tails] = await Promise.all([
     device.store.heads(tag),
-    device.models.parked(tag),
+    device.models.deferred(tag),
     device.models.tails(tag),
   ]);
   const entries = heads.reduce((sum, { from, to }) => sum + to - from + 1, 0);
@@ -51,7 +51,7 @@ async function spaceLines(core: SpaceCore, status: SpaceStatus | undefined): Pro
   return [
     "",
     `space ${short(tag)} (${core.record.get().kind}), device ${replica.slice(0, 8)}`,
-    `  ${heads.length} logs, ${entries} entries, ${applied} applied, ${parked.length} parked operations`,
+    `  ${heads.length} logs, ${entries} entries, ${applied} applied, ${deferred.length} deferred operations`,
     `  own log: ${core.head.get()} committed, ${core.pending} pending, ${storedTo} stored elsewhere ` +
       `(${sentTo} once)`,
     `  members: ${core.membership.get().members.size}`,
@@ -66,7 +66,7 @@ async function spaceLines(core: SpaceCore, status: SpaceStatus | undefined): Pro
       ? []
       : [
           ...peerLines(status.peers),
-          `  whispers ignored: ${ignoredSummary(status.ignored)}`,
+          `  ephemeral messages ignored: ${ignoredSummary(status.ignored)}`,
           ...snapshotLines(status.snapshots),
         ]),
   ];

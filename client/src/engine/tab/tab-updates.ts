@@ -30,7 +30,7 @@ export function followTabs({ device, held, link, networkSettings }: Engine): (()
       if (open !== undefined) noteCopiedPosts(open, moves);
     }),
     tabs.on("file moved", ({ space, file, way }) => core(space)?.unsentFiles.fileMoved(file, way)),
-    tabs.on("hollow", ({ space, entry }) => core(space)?.onHollow.emit(entry)),
+    tabs.on("hollow", ({ space, entry }) => core(space)?.onErased.emit(entry)),
     tabs.on("filled", ({ space, document }) => core(space)?.onFilled.emit(document)),
     tabs.on("missed", ({ space }) => core(space)?.onMissed.emit()),
     tabs.on("past", ({ space, note }) => core(space)?.onPast.emit(note)),

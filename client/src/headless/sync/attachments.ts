@@ -2,8 +2,8 @@
 import { createHash } from "node:crypto";
 import { openAsBlob } from "node:fs";
 import { type AttachedFile, fileBytesMax, fileNameOf } from "@skein/shared/chat/file.ts";
-import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
-import { objectChunkBytes } from "@skein/shared/crypto/sealed-object.ts";
+import { nameOfObject } from "@skein/shared/crypto/encrypted-object.ts";
+import { objectChunkBytes } from "@skein/shared/crypto/encrypted-object.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Content } from "../../model/content/content.ts";
 import { splitName } from "../../model/export/file-names.ts";

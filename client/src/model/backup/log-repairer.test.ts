@@ -12,7 +12,7 @@ it("repairs a damaged log entry even when earlier damaged entries cannot be repa
   const space = spaceTag(new Uint8Array(16).fill(1));
   const log = new TestLog(replicaId(new Uint8Array(16).fill(2)));
   const store = new MemoryLogStore();
-  for (let seq = 1; seq <= 6; seq++) await store.append(space, [log.run(1)]);
+  for (let seq = 1; seq <= 6; seq++) await store.append(space, [log.batch(1)]);
   const spoilt = new Set([2, 3, 5]);
   const read = store.read.bind(store);
   store.read = async (tag, replica, seq) => {

@@ -1,5 +1,5 @@
 /** Creates an image's thumbnail on the sending device. Others download only this automatically. */
-import { objectChunkBytes } from "@skein/shared/crypto/sealed-object.ts";
+import { objectChunkBytes } from "@skein/shared/crypto/encrypted-object.ts";
 import { type Drawable, drawScaled, encode, isCanvasReadable, isOpaque } from "./canvas.ts";
 import { readPictureKind } from "./picture-format.ts";
 import { drawSvg } from "./svg.ts";

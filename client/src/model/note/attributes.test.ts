@@ -1,7 +1,7 @@
 import { getSchema } from "@tiptap/core";
 import { expect, it } from "vitest";
 import { noteKit } from "./note-kit.ts";
-import { makeSchemaTolerant } from "../../features/notes/editor/tolerant-schema.ts";
+import { makeSchemaTolerant } from "../../views/notes/editor/tolerant-schema.ts";
 
 it("document attributes cannot set the page's styles or a link's target window", () => {
   const schema = getSchema(noteKit);

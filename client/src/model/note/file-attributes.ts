@@ -1,5 +1,5 @@
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
-import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
+import { nameOfObject } from "@skein/shared/crypto/encrypted-object.ts";
 import type { FileAttributes } from "./note-file.ts";
 
 /** Builds the attributes of the node by which a note's text refers to an attached file. */

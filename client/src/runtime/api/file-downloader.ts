@@ -1,5 +1,5 @@
 /** Downloads missing attachments one at a time, for a caller that is about to read them. */
-import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
+import type { ObjectRef } from "@skein/shared/crypto/encrypted-object.ts";
 import type { SpaceFiles } from "../files/api.ts";
 
 const lookEveryMs = 50;

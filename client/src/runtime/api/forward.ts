@@ -1,7 +1,7 @@
 /** Posts a copy of a message in another channel. */
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
-import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
+import type { ObjectRef } from "@skein/shared/crypto/encrypted-object.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { forwardedText } from "../../model/chat/forwarded.ts";
 import { textWithResults } from "../../model/chat/poll-results.ts";

@@ -1,8 +1,8 @@
 /** Backup, export and import, as views and the SDK see them. */
 import type { ChatSource } from "../../model/chat/imported.ts";
 import type { SavedFile, SavedMessage } from "../../model/export/space-file.ts";
-import type { Cost } from "../../engine/api/sealed-file.ts";
-import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
+import type { Cost } from "../../engine/api/encrypted-file.ts";
+import type { ObjectRef } from "@skein/shared/crypto/encrypted-object.ts";
 import type { SpaceFiles } from "../files/api.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { HiddenComments } from "../../model/import/hidden-comments.ts";

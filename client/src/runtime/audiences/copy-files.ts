@@ -6,7 +6,7 @@ import {
   nameOfObject,
   type Blob as Piece,
   type ObjectRef,
-} from "@skein/shared/crypto/sealed-object.ts";
+} from "@skein/shared/crypto/encrypted-object.ts";
 import { objectsOf } from "@skein/shared/chat/file.ts";
 import { filesBefore } from "@skein/shared/read-models/file-rows.ts";
 import { DeviceFileStore, chunksPerPart } from "@skein/shared/device/file-store.ts";
@@ -25,9 +25,9 @@ import { untilReadable } from "./records.ts";
 const downloadTimeoutMs = 3_000;
 
 export const fileNamesIn = (content: Content): string[] =>
-  content.flatMap((piece) => {
-    if (!(piece instanceof Element)) return [];
-    return piece.name === "file" ? [String(piece.attributes["file"])] : fileNamesIn(piece.children);
+  content.flatMap((chunk) => {
+    if (!(chunk instanceof Element)) return [];
+    return chunk.name === "file" ? [String(chunk.attributes["file"])] : fileNamesIn(chunk.children);
   });
 
 /**
@@ -100,7 +100,7 @@ async function copyNamed(
       continue;
     }
     for (const object of objectsOf(file)) {
-      if (await bring(source, object)) await copyPieces(from.space.core, core, object);
+      if (await bring(source, object)) await copyChunks(from.space.core, core, object);
     }
     if ((await target.say([file])).length > 0) problems.set(name, "unavailable");
     else await new NoteFiles(core, to.note).attach([file]);
@@ -109,16 +109,16 @@ async function copyNamed(
   return problems;
 }
 
-async function copyPieces(from: SpaceCore, to: SpaceCore, object: ObjectRef): Promise<void> {
+async function copyChunks(from: SpaceCore, to: SpaceCore, object: ObjectRef): Promise<void> {
   const { kv, env } = to.device;
   const [source, target] = [new DeviceFileStore(kv, from.tag), new DeviceFileStore(kv, to.tag)];
   if ((await target.lacking(object.chunks)).length === 0) return;
-  const pieces: Piece[] = [];
+  const chunks: Piece[] = [];
   for (const id of object.chunks) {
-    const bytes = await source.piece(id);
+    const bytes = await source.chunk(id);
     if (bytes === undefined) return;
-    pieces.push({ id, bytes: bytes.slice() });
-    if (pieces.length === chunksPerPart) await target.putPart(pieces.splice(0), env.clock.now());
+    chunks.push({ id, bytes: bytes.slice() });
+    if (chunks.length === chunksPerPart) await target.putPart(chunks.splice(0), env.clock.now());
   }
-  await target.keepChosen(object, pieces, env.clock.now());
+  await target.keepChosen(object, chunks, env.clock.now());
 }

@@ -7,7 +7,7 @@
 import { Writer } from "@skein/shared/bytes/writer.ts";
 import { amendmentOf } from "@skein/shared/chat/amendment.ts";
 import { postKind, postOf } from "@skein/shared/chat/post.ts";
-import { type OpenedEntry, readyOf } from "@skein/shared/device/delivery.ts";
+import { type DecryptedEntry, readyOf } from "@skein/shared/device/delivery.ts";
 import { updateKind } from "@skein/shared/device/placement.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import { bytesOfId, type DocumentId } from "@skein/shared/id/id.ts";
@@ -88,9 +88,9 @@ export async function showUnsentMessages(core: SpaceCore): Promise<void> {
     core.tellFilled(channel);
 }
 
-async function lateEntries(core: SpaceCore): Promise<OpenedEntry[]> {
+async function lateEntries(core: SpaceCore): Promise<DecryptedEntry[]> {
   const head = core.head.get();
-  const entries: OpenedEntry[] = [];
+  const entries: DecryptedEntry[] = [];
   for (let seq = (core.membership.get().reach.get(core.log) ?? head) + 1; seq <= head;) {
     const opened = await openOwn(core, seq);
     // Untranslated: an error for programs.
@@ -101,20 +101,20 @@ async function lateEntries(core: SpaceCore): Promise<OpenedEntry[]> {
   return entries;
 }
 
-const isMessage = ({ plain }: OpenedEntry): boolean =>
+const isMessage = ({ plain }: DecryptedEntry): boolean =>
   plain?.operations.some((each) => each.kind === postKind || amendmentOf(each)?.kind === "edit") ===
   true;
 
-const hasContent = ({ documents }: SpaceCore, { plain }: OpenedEntry): boolean =>
+const hasContent = ({ documents }: SpaceCore, { plain }: DecryptedEntry): boolean =>
   plain !== undefined &&
   plain.document !== documents.membership &&
   plain.operations.some(({ kind }) => kind !== clockKind);
 
-const edits = ({ plain }: OpenedEntry, note: DocumentId): boolean =>
+const edits = ({ plain }: DecryptedEntry, note: DocumentId): boolean =>
   plain?.document === note && plain.operations.some(({ kind }) => kind === updateKind);
 
 /** Omits disappearing messages, since the warning could outlast them. */
-function textOfMessages(entries: readonly OpenedEntry[]): string | undefined {
+function textOfMessages(entries: readonly DecryptedEntry[]): string | undefined {
   const texts = entries
     .filter((entry) => !disappears(entry))
     .flatMap(({ plain }) => plain?.operations ?? [])

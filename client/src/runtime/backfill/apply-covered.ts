@@ -25,7 +25,7 @@ const batchEntries = 256;
 export interface ApplyOptions {
   readonly core: SpaceCore;
   /** Whether this device may tell the relay to erase entries of the log. */
-  readonly mayOrder: (log: ReplicaId) => boolean;
+  readonly mayCommand: (log: ReplicaId) => boolean;
   readonly onApplied: (entries: readonly ReadyEntry[]) => void;
 }
 
@@ -49,7 +49,7 @@ export async function applyCovered(
 
 async function applyBatch(
   tx: Writing,
-  { core, mayOrder: mayOrderErasure }: ApplyOptions,
+  { core, mayCommand: mayCommandErasure }: ApplyOptions,
   batch: readonly CoveredEntry[],
 ): Promise<ReadyEntry[]> {
   const { device, tag } = core;
@@ -60,7 +60,7 @@ async function applyBatch(
     if (plain === undefined || (await coveredIn(tx, tag, entry)) !== undefined) continue;
     if (declaredExpiryMs(plain) <= nowMs) {
       // It may have been sent late, and then others have a day to read it.
-      if (mayOrderErasure(replica))
+      if (mayCommandErasure(replica))
         putRelayErasure(tx, tag, { replica, seq, hash, dueMs: nowMs + dayMs });
       continue;
     }

@@ -1,7 +1,7 @@
 /** Runs the backfill after a snapshot, and keeps relays from pruning what it needs. */
 import type { LedSpace } from "../../engine/leader/led-space.ts";
 import type { SnapshotContent } from "../../engine/leader/engine-snapshots.ts";
-import { mayOrderDrops } from "../chat/body-drops.ts";
+import { mayCommandDrops } from "../chat/body-drops.ts";
 import { LeaderBackfill } from "./leader-backfill.ts";
 
 declare module "../../engine/leader/led-space.ts" {
@@ -30,7 +30,7 @@ export function inSpace(space: LedSpace): Partial<LedSpace> {
   const { core, services } = space;
   const backfill = new LeaderBackfill(space, {
     core,
-    mayOrder: (log) => mayOrderDrops(core, log),
+    mayCommand: (log) => mayCommandDrops(core, log),
     onApplied(entries) {
       space.announce(entries);
       // Make open channels reload, to pick up amendments that were stored before these messages.

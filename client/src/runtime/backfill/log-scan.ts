@@ -5,12 +5,12 @@
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import type { CoveredEntry } from "@skein/shared/read-models/covered-rows.ts";
-import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
+import type { DecryptedEntry } from "@skein/shared/device/delivery.ts";
 import { disappears } from "@skein/shared/read-models/expiring.ts";
-import { openEntries, type Opening } from "@skein/shared/device/opening.ts";
+import { decryptEntries, type Decryption } from "@skein/shared/device/decryption.ts";
 import { ifBranch, ownFirst } from "@skein/shared/log/branch.ts";
 import { chainHashes, zeroHash } from "@skein/shared/log/chain.ts";
-import { lastSeq, type Run, runEntriesMax } from "@skein/shared/log/entry.ts";
+import { lastSeq, type Batch, batchEntriesMax } from "@skein/shared/log/entry.ts";
 import type { LogHead } from "@skein/shared/log/store.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
@@ -32,14 +32,14 @@ interface Progress extends ScanResult {
 export class LogScan {
   readonly #core: SpaceCore;
   readonly head: LogHead;
-  readonly #isWanted: (entry: OpenedEntry) => boolean;
+  readonly #isWanted: (entry: DecryptedEntry) => boolean;
   #progress: Progress | undefined;
 
   /** @param isWanted selects the entries to return. The default is disappearing ones. */
   constructor(
     core: SpaceCore,
     head: LogHead,
-    isWanted: (entry: OpenedEntry) => boolean = disappears,
+    isWanted: (entry: DecryptedEntry) => boolean = disappears,
   ) {
     this.#isWanted = isWanted;
     this.#core = core;
@@ -62,42 +62,42 @@ export class LogScan {
     }
     const progress = this.#progress;
     while (progress.next <= base) {
-      const last = Math.min(base, progress.next + runEntriesMax - 1);
-      const run = await fetchEntries(device.scheduler, relay, replica, progress.next, last);
-      if (run === undefined) return undefined;
-      await this.#read({ ...run, ...ifBranch(branch) }, progress);
+      const last = Math.min(base, progress.next + batchEntriesMax - 1);
+      const batch = await fetchEntries(device.scheduler, relay, replica, progress.next, last);
+      if (batch === undefined) return undefined;
+      await this.#read({ ...batch, ...ifBranch(branch) }, progress);
     }
     this.#progress = undefined;
     const [expected] = await device.store.hashes(tag, replica, base, base);
     return expected !== undefined && equalBytes(expected, progress.previous) ? progress : undefined;
   }
 
-  async #read(run: Run, progress: Progress): Promise<void> {
+  async #read(batch: Batch, progress: Progress): Promise<void> {
     const { device, tag, keyring } = this.#core;
-    const hashes = chainHashes(device.suite, tag, run, progress.previous);
+    const hashes = chainHashes(device.suite, tag, batch, progress.previous);
     const hashBefore = (seq: number): Uint8Array =>
-      hashes[seq - run.first - 1] ?? progress.previous;
-    const opening: Opening = {
+      hashes[seq - batch.first - 1] ?? progress.previous;
+    const decryption: Decryption = {
       keyring,
       sessionNonce: (log, seq) => device.store.sessionNonce(tag, log, seq),
     };
-    for (let at = 0; at < run.entries.length;) {
-      const first = run.first + at;
-      const rest = { first, entries: run.entries.slice(at), hashes: hashes.slice(at) };
-      const { opened, unknownEpoch } = await openEntries(
-        opening,
-        { ...run, ...rest, previous: hashBefore(first) },
+    for (let at = 0; at < batch.entries.length;) {
+      const first = batch.first + at;
+      const rest = { first, entries: batch.entries.slice(at), hashes: hashes.slice(at) };
+      const { decrypted, unknownEpoch } = await decryptEntries(
+        decryption,
+        { ...batch, ...rest, previous: hashBefore(first) },
         new Map(),
       );
-      for (const entry of opened.filter(this.#isWanted)) {
+      for (const entry of decrypted.filter(this.#isWanted)) {
         progress.entries.push({ ...entry, previous: hashBefore(entry.seq) });
       }
       if (unknownEpoch === undefined) break;
       progress.lacksKeys = true;
-      at += opened.length;
-      while (run.entries[at]?.epoch === unknownEpoch) at++;
+      at += decrypted.length;
+      while (batch.entries[at]?.epoch === unknownEpoch) at++;
     }
-    progress.next = lastSeq(run) + 1;
+    progress.next = lastSeq(batch) + 1;
     progress.previous = hashBefore(progress.next);
   }
 }

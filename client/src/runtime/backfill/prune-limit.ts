@@ -1,5 +1,5 @@
 /**
- * Limits an owner's order to the relay to prune the logs that a snapshot covers. Each log is kept
+ * Limits an owner's command to the relay to prune the logs that a snapshot covers. Each log is kept
  * from its first unexpired disappearing entry on, because snapshots omit those.
  */
 import { readCovered } from "@skein/shared/read-models/covered-rows.ts";
@@ -7,23 +7,19 @@ import { dueEntries } from "@skein/shared/read-models/expiry-queue.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { ownFirst } from "@skein/shared/log/branch.ts";
-import {
-  baseOfRow,
-  type TruncationRow,
-  type TruncationStatement,
-} from "@skein/shared/log/truncation.ts";
+import { baseOfRow, type PruneRow, type PruneStatement } from "@skein/shared/log/prune-command.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { hasBase, logsToRescan, stateIn } from "./backfill-state.ts";
 
-type Order = Pick<TruncationStatement, "number" | "rows">;
+type Command = Pick<PruneStatement, "number" | "rows">;
 
 /** Undefined while the device cannot tell which entries are unexpired. */
 export async function limitPruning(
   core: SpaceCore,
   relays: readonly Pick<Session, "holdsFrom" | "holdsTo">[],
-  order: Order,
-): Promise<Order | undefined> {
+  command: Command,
+): Promise<Command | undefined> {
   const { tag, device } = core;
   const { kv, store, suite } = device;
   const applied = await store.applied(tag);
@@ -37,14 +33,14 @@ export async function limitPruning(
   const isScanned = (log: ReplicaId): boolean =>
     state?.isComplete === true && !relays.some((relay) => logsToRescan(state, relay).includes(log));
 
-  const rows: TruncationRow[] = [];
+  const rows: PruneRow[] = [];
   let [isSeeding, isUnsure] = [false, false];
-  for (const row of order.rows) {
+  for (const row of command.rows) {
     const { replica, branch } = baseOfRow(suite, row);
     const head = heads.get(replica);
     if (head === undefined || (applied.vector.get(replica) ?? 0) < row.seq) return undefined;
     const seq = Math.min(row.seq, (firsts.get(replica) ?? Infinity) - 1);
-    // A new or restored relay accepts the rest of this log only after an order says where it begins.
+    // A new or restored relay accepts the rest of this log only after a command says where it begins.
     if (relays.some((relay) => relay.holdsTo(replica) < head.from - 1)) {
       isSeeding = true;
       rows.push(
@@ -62,16 +58,16 @@ export async function limitPruning(
   }
   // A snapshot or a fork may have replaced the rows while they were read.
   if ((await store.applied(tag)).version !== applied.version) return undefined;
-  if (isSeeding) return { number: order.number, rows };
+  if (isSeeding) return { number: command.number, rows };
   // Counting only the pruned entries lets a later order for the same snapshot prune the rest.
   return isUnsure ? undefined : { number: rows.reduce((sum, { seq }) => sum + seq, 0), rows };
 }
 
 async function rowAt(
   { device, tag }: SpaceCore,
-  row: TruncationRow,
+  row: PruneRow,
   seq: number,
-): Promise<TruncationRow | undefined> {
+): Promise<PruneRow | undefined> {
   if (seq === row.seq) return row;
   const { replica } = baseOfRow(device.suite, row);
   const next = await readCovered(device.kv, tag, { replica, seq: seq + 1 });

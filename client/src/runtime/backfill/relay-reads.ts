@@ -1,7 +1,7 @@
 /** Reads from a relay's copy of a log without storing anything, one request per session at a time. Results are unverified. */
 import { ownCopy } from "@skein/shared/device/copy.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
-import { type Entry, lastSeq, type Run } from "@skein/shared/log/entry.ts";
+import { type Entry, lastSeq, type Batch } from "@skein/shared/log/entry.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import type { Scheduler } from "../../platform/scheduler.ts";
 
@@ -41,21 +41,21 @@ export function fetchHash(
   });
 }
 
-/** The entries from `first` that arrived, up to `last`. The run's signature may belong to a later entry. */
+/** The entries from `first` that arrived, up to `last`. The batch's signature may belong to a later entry. */
 export function fetchEntries(
   scheduler: Scheduler,
   session: Session,
   replica: ReplicaId,
   first: number,
   last: number,
-): Promise<Run | undefined> {
+): Promise<Batch | undefined> {
   // Requests for entries that the device has already passed (`lend`) run one per log. A second
   // would cancel a repair or a fork search.
   if (!session.mayLend(replica, last) || session.isLending(replica))
     return Promise.resolve(undefined);
   return new Promise((resolve) => {
     const entries: Entry[] = [];
-    let received: Run | undefined;
+    let received: Batch | undefined;
     const end = (): void => {
       cancel();
       session.reader = undefined;
@@ -64,13 +64,13 @@ export function fetchEntries(
     let cancel = scheduler.deadline(silenceMsMax, end);
     session.reader = {
       onClosed: end,
-      takes(run) {
-        if (run.replica !== replica || run.first !== first + entries.length) return false;
-        // The run is a view of the transport's buffer.
-        received = ownCopy(run, new WeakSet()) as Run;
+      takes(batch) {
+        if (batch.replica !== replica || batch.first !== first + entries.length) return false;
+        // The batch is a view of the transport's buffer.
+        received = ownCopy(batch, new WeakSet()) as Batch;
         entries.push(...received.entries);
         cancel();
-        if (lastSeq(run) >= last) end();
+        if (lastSeq(batch) >= last) end();
         else cancel = scheduler.deadline(silenceMsMax, end);
         return true;
       },

@@ -21,7 +21,7 @@ import { keysOf, openedBy } from "../../engine/devices/space-list.ts";
 import { newReplica, type SpaceRecord, spaceRecords } from "../../engine/core/space-records.ts";
 import { databaseVersion } from "../../storage/schema.ts";
 import { isIntactOrRepaired, type LogRepairer } from "../../model/backup/log-repairer.ts";
-import { CannotOpen, openSealedFile, SealingFile } from "../../engine/api/sealed-file.ts";
+import { CannotDecrypt, decryptFile, EncryptingFile } from "../../engine/api/encrypted-file.ts";
 import { readValue, writeValue } from "@skein/shared/device/value-bytes.ts";
 import type { Backup, BackupOptions } from "../api/transfer.ts";
 import { fileUsage } from "../files/storage-usage-api.ts";
@@ -39,10 +39,10 @@ const unbackedStores: readonly string[] = [
   stores.words,
 ];
 /** Content-addressed stores, which need not be read in the same transaction as the rest. */
-const largeStores: readonly string[] = [stores.pieces, stores.blobs];
+const largeStores: readonly string[] = [stores.chunks, stores.blobs];
 const spaceStores = deviceStores.filter((store) => !unbackedStores.includes(store));
 
-const pieceBytes = 1_048_576;
+const chunkBytes = 1_048_576;
 const rowsAtOnce = 500;
 
 interface SpaceHead {
@@ -103,7 +103,7 @@ export async function makeBackup(
   const records = await spaceRecords(kv).all();
   // Include spaces that are still being left or removed: they may hold the only copy of a change.
   const kept = records.filter(({ value }) => !isDeletedLocally(value));
-  const file = await SealingFile.begin(suite, env.random, passphrase, cost);
+  const file = await EncryptingFile.begin(suite, env.random, passphrase, cost);
   const head: Head = {
     database: databaseVersion,
     madeAtMs: env.clock.now(),
@@ -123,12 +123,12 @@ export async function makeBackup(
     if (value.kind !== "personal") onSpace(titleOf(value) ?? value.name);
     const isWhole = await isIntactOrRepaired(device.store, tag, repairer);
     if (!isWhole) damaged.push(named);
-    const pieces = await rowsOf(kv, tag);
+    const chunks = await rowsOf(kv, tag);
     // The restored device will send the unsent entries, so they count as sent. Errors are ignored,
     // so that a backup still succeeds when the disk is full.
     await markAllAsSent(kv, tag).catch(() => {});
-    for (const piece of pieces) {
-      await file.add(new Uint8Array(await piece.arrayBuffer()));
+    for (const chunk of chunks) {
+      await file.add(new Uint8Array(await chunk.arrayBuffer()));
     }
     for (const store of largeStores) {
       let from: Key | undefined = beginningWith(tag).from;
@@ -148,11 +148,11 @@ export async function makeBackup(
 function rowsOf(kv: Kv, tag: SpaceTag): Promise<readonly Blob[]> {
   const scope = spaceStores.filter((store) => !largeStores.includes(store));
   return kv.read(scope, async (tx) => {
-    const pieces: Blob[] = [];
-    let writer = new Writer(pieceBytes);
+    const chunks: Blob[] = [];
+    let writer = new Writer(chunkBytes);
     const flush = () => {
-      if (writer.length > 0) pieces.push(new Blob([writer.finish()]));
-      writer = new Writer(pieceBytes);
+      if (writer.length > 0) chunks.push(new Blob([writer.finish()]));
+      writer = new Writer(chunkBytes);
     };
     for (const store of scope) {
       // In `registers`, this key holds a summary of an unloaded conversation, for this device only.
@@ -163,13 +163,13 @@ function rowsOf(kv: Kv, tag: SpaceTag): Promise<readonly Blob[]> {
         const read: Page = await page(tx, store, tag, from, rowsAtOnce);
         for (const row of read.rows) {
           writeValue(writer, row);
-          if (writer.length >= pieceBytes) flush();
+          if (writer.length >= chunkBytes) flush();
         }
         from = read.next;
       }
     }
     flush();
-    return pieces;
+    return chunks;
   });
 }
 
@@ -209,7 +209,7 @@ function* valuesIn(bytes: Uint8Array): Generator {
 
 /**
  * Restores a backup on an unused device. The identity is written last, so an interrupted restore
- * can start over. Rejects with `CannotOpen`.
+ * can start over. Rejects with `CannotDecrypt`.
  */
 export async function restoreBackup(
   device: Device,
@@ -219,11 +219,11 @@ export async function restoreBackup(
   const { kv } = device;
   let head: Head | undefined;
   const names = new Map<unknown, string>();
-  for await (const piece of openSealedFile(device.suite, file, passphrase)) {
-    const values = [...valuesIn(piece)];
+  for await (const chunk of decryptFile(device.suite, file, passphrase)) {
+    const values = [...valuesIn(chunk)];
     if (head === undefined) {
       head = values.shift() as Head;
-      if (head.database > databaseVersion) throw new CannotOpen("newer version");
+      if (head.database > databaseVersion) throw new CannotDecrypt("newer version");
       for (const space of head.spaces)
         if (space.kind !== "personal") names.set(space.tag, titleOf(space) ?? space.name);
       await clear(kv);
@@ -239,7 +239,7 @@ export async function restoreBackup(
       for (const [store, rowKey, value] of rows) tx.put(store, rowKey, value);
     });
   }
-  if (head === undefined) throw new CannotOpen("damaged");
+  if (head === undefined) throw new CannotDecrypt("damaged");
   await storeRestoredIdentity(device, head);
 }
 
@@ -282,7 +282,7 @@ async function storeRestoredIdentity(device: Device, { name, seed, spaces }: Hea
     links = [],
   } of spaces) {
     const spaceKeys = decodeKeys(keys);
-    if (typeof spaceKeys === "string") throw new CannotOpen("newer version");
+    if (typeof spaceKeys === "string") throw new CannotDecrypt("newer version");
     const record: SpaceRecord = {
       kind,
       name: spaceName,

@@ -7,7 +7,7 @@ declare module "../../engine/engine.ts" {
     readonly backups: {
       /** Exports all of this device's data under a passphrase. Needs recovery words. */
       backUp(options: BackupOptions, secret?: string): Promise<Backup>;
-      /** Restores a backup on an unused device. A wrong file or passphrase throws `CannotOpen`. */
+      /** Restores a backup on an unused device. A wrong file or passphrase throws `CannotDecrypt`. */
       restore(file: Blob, options: BackupOptions): Promise<void>;
       /** After "storage evicted", stores this tab's keys again. Content syncs back on reopening. */
       restoreErased(): Promise<void>;

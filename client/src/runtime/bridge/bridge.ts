@@ -1,131 +1,239 @@
 /**
- * Keeps a published note and its public Yjs room equal in content. They are separate documents, and
- * Yjs updates never pass from one to the other, so every update in the note is authored by a
- * member.
+ * Syncs one published note with its public room on the relay. It runs in the leader tab of the
+ * publishing device, called the bridge. The y-websocket provider handles the network, and `RoomMerger`
+ * merges the content.
  *
- *      note ──────────┐                        ┌────────── content   ┐
- *                     ├── merge ── hold ───────┤                     ├ one Yjs document, the room
- *      (this member) ─┘     ▲                  └────────── common    ┘
- *                           └───────────────────────────────┘
+ *                 earlier bridge?  no
+ *   connecting ──────────────────────────────▶ carrying ◀─┐
+ *       ▲   │  yes: writes its mark, and waits            │
+ *       │   └──────────────▶ taking over ─────────────────┘
+ *       └── connection lost ── from all of these
  *
- * The base of the three-way merge (`common`) is stored in the room, and changes in the same
- * transaction as the content. So it always matches the room, even after a reload, a takeover by
- * another device, or data loss on the relay. `hold` reduces the merged content to what a note
- * supports.
+ *   carrying ── so much is missing from the room that the user must decide ──▶ asking
+ *   any state ── another device took over ──▶ left
+ *             ── the copy was emptied ──▶ emptied
+ *             ── permanently refused ──▶ refused
  *
- * Invariants:
- * 1. A change is never undone by a side that has not received it yet.
- * 2. A member's text remains until someone who has seen it deletes it.
- * 3. Nothing is deleted from the note because a note or an external editor does not support it.
+ * Only one bridge may write, or content would be duplicated. So each writes a random mark into the
+ * room, and stops as soon as it sees another's.
  */
+import type { WebsocketProvider } from "y-websocket";
 import type * as Y from "yjs";
-import type { Loss } from "../notes/api.ts";
-import { type Content, sizeOf } from "../../model/content/content.ts";
-import { isMassDeletion } from "../../model/content/mass-deletion.ts";
-import { LiveContent } from "../../model/content/live-content.ts";
-import { merge } from "../../model/content/merge.ts";
-import { NoteSchemaFilter } from "../../model/content/note-schema-filter.ts";
-import { hideCells, type RemovedColumns, restoreCells } from "../../model/lists/hidden-cells.ts";
-import { bridgesOf, commonOf, contentOf, lossKey } from "./room.ts";
-import { UnseenTextRescue } from "../../model/content/unseen-text-rescue.ts";
+import { toHex } from "@skein/shared/bytes/bytes.ts";
+import { newDocument } from "@skein/shared/crdt/engine/yjs-document.ts";
+import type { Env } from "@skein/shared/env.ts";
+import type { RemovedColumns } from "../../model/lists/hidden-cells.ts";
+import type { BridgeState, Loss, RoomAddress } from "../notes/api.ts";
+import { Cell, type Observable } from "../../platform/observable.ts";
+import { RoomMerger, bridgeOrigin } from "./room-merger.ts";
+import { bridgesOf, bridgeKey, connectRoom, noBridge } from "./room.ts";
+import { roomSocket } from "./room-socket.ts";
+import { Scheduler, type Timer } from "../../platform/scheduler.ts";
 
-/**
- * The most that a room may exceed its note by. It is more than one paste allows, and far below the
- * room limit.
- */
-const sizeMax = 4_000_000;
+/** The bridge's handle on the open note. */
+export interface BridgedNote {
+  readonly doc: Y.Doc;
+  readonly fragment: string;
+  /** True if a newer version of the app wrote content that this one does not support. */
+  readonly readOnly: Observable<boolean>;
+  /** True during IME composition, which remote changes would disrupt. */
+  isHeld(): boolean;
+  /** Resolves when the note's current content is also stored on a relay or peer. */
+  untilSafe(): Promise<void>;
+}
 
-/** The origin of the bridge's transactions, which no editor's undo history tracks. */
-export const bridgeOrigin = "skein/bridge";
+export interface BridgeOptions {
+  readonly note: BridgedNote;
+  readonly isLocked?: Observable<boolean>;
+  /** The columns that were removed from the note's list. Their values are not published. */
+  readonly removed?: Observable<RemovedColumns>;
+  readonly address: RoomAddress;
+  readonly env: Env;
+  readonly newSocket: (address: string) => WebSocket;
+  readonly onBug: (error: unknown) => void;
+  readonly scheduler?: Scheduler;
+}
+
+/** The minimum interval between merges, which batches keystrokes from both sides. */
+const mergeIntervalMs = 250;
+/** The time for the previous bridge to notice the takeover, and for its last writes to arrive. */
+const takeOverMs = 2_000;
+
+/** The relay's close code for a missing or wrong token. */
+const deniedCode = 4401;
 
 export class Bridge {
-  readonly #doc: Y.Doc;
-  readonly #note: LiveContent;
-  readonly #room: LiveContent;
-  readonly #common: LiveContent;
-  readonly #form = new NoteSchemaFilter();
-  readonly #unread: UnseenTextRescue;
-  readonly #isLocked: () => boolean;
-  readonly #removed: () => RemovedColumns;
+  readonly state = new Cell<BridgeState>({ kind: "connecting" });
+  readonly #options: BridgeOptions;
+  readonly #room = newDocument();
+  readonly #merger: RoomMerger;
+  readonly #provider: WebsocketProvider;
+  readonly #mark: string;
+  readonly #bridges: Y.Map<unknown>;
+  readonly #timer: Timer;
+  readonly #unsubscribers: readonly ((() => void) | undefined)[];
+  #due: { readonly atMs: number; readonly task: () => void } | undefined;
+  #nextMergeAtMs = 0;
+  #closed = false;
 
-  /**
-   * @param isLocked while true, the room's edits stay in the room.
-   * @param removed the columns whose values stay in the note.
-   */
-  constructor(
-    note: Y.XmlFragment,
-    room: Y.Doc,
-    isLocked: () => boolean = () => false,
-    removed: () => RemovedColumns = () => [],
-  ) {
-    this.#removed = removed;
-    this.#isLocked = isLocked;
-    this.#doc = room;
-    this.#note = new LiveContent(note);
-    this.#room = new LiveContent(contentOf(room));
-    this.#common = new LiveContent(commonOf(room));
-    this.#unread = new UnseenTextRescue(room);
+  constructor(options: BridgeOptions) {
+    const {
+      note,
+      isLocked,
+      removed,
+      address,
+      env,
+      newSocket,
+      scheduler = new Scheduler(),
+    } = options;
+    this.#options = options;
+    this.#timer = scheduler.timer();
+    this.#mark = toHex(env.random.bytes(8));
+    this.#bridges = bridgesOf(this.#room);
+    this.#merger = new RoomMerger(
+      note.doc.getXmlFragment(note.fragment),
+      this.#room,
+      () => isLocked?.get() === true,
+      () => removed?.get() ?? [],
+    );
+    this.#unsubscribers = [isLocked, removed].map((each) =>
+      each?.subscribe(() => this.#mergeSoon()),
+    );
+    this.#provider = connectRoom(address, this.#room, (to) =>
+      roomSocket(to, {
+        newSocket,
+        onUpdate: (update) => this.#merger.hear(update),
+        untilSafe: () => note.untilSafe(),
+        scheduler,
+      }),
+    );
+    // Shown in other editors' lists of participants.
+    this.#provider.awareness.setLocalStateField("user", { name: "Skein", color: "#00605c" });
+    this.#provider.on("sync", (synced) => (synced ? this.#onSynced() : this.#onDisconnected()));
+    this.#provider.on("closed", ({ code }) =>
+      this.#end({ kind: "refused", reason: code === deniedCode ? "token" : "relay" }),
+    );
+    this.#bridges.observe(() => this.#checkBridgeMark());
+    note.doc.on("afterTransaction", this.#onNote);
+    this.#room.on("afterTransaction", this.#onRoom);
   }
 
-  /** Call this before the update is applied to the room's document. */
-  hear(update: Uint8Array): void {
-    this.#unread.hear(update);
+  /** Follows the space's own connection, which learns first whether the relay is reachable. */
+  setOnline(online: boolean): void {
+    const { kind } = this.state.get();
+    const isOver = this.#closed || kind === "left" || kind === "emptied" || kind === "refused";
+    if (isOver || online === this.#provider.shouldConnect) return;
+    if (online) this.#provider.connect();
+    else this.#provider.disconnect();
   }
 
-  /**
-   * Merges the note and the room, and writes the result to both. The room's document must be in
-   * sync with the relay. It merges nothing if so much is missing from the room that the user must
-   * decide ("great loss"), or if the room grew so much that it would burden every member ("too
-   * large").
-   */
-  join(): "joined" | "great loss" | "too large" {
-    const common = this.#common.content;
-    if (sizeOf(this.#room.content) > sizeMax + sizeOf(this.#note.content)) return "too large";
-    const room = this.#unread.restored(common, this.#room.content);
-    const bridges = bridgesOf(this.#doc);
-    if (!bridges.has(lossKey) && !isMassDeletion(common, room)) {
-      this.#merge(common, room);
-      return "joined";
-    }
-    // The flag is stored in the room, so that it survives when another device takes over the
-    // syncing.
-    if (!bridges.has(lossKey)) bridges.set(lossKey, true);
-    return "great loss";
+  /** Runs the scheduled task if it is due, in case the browser has throttled this tab's timers. */
+  look(): void {
+    if (this.#due !== undefined && this.#options.env.clock.now() >= this.#due.atMs) this.#run();
   }
 
-  /**
-   * Resolves a "great loss": restores the missing content to the room, or deletes it from the note
-   * too.
-   */
+  /** Applies the user's decision about content that is missing from the room. */
   settle(loss: Loss): void {
-    const [common, room] = [this.#common.content, this.#room.content];
-    const intended = loss === "take out" ? room : unionOf(common, room);
-    this.#merge(common, intended);
-    bridgesOf(this.#doc).delete(lossKey);
+    if (this.state.get().kind !== "asking") return;
+    this.#merger.settle(loss);
+    this.#carry();
   }
 
   close(): void {
-    this.#unread.close();
-    for (const each of [this.#note, this.#room, this.#common]) each.close();
+    if (this.#closed) return;
+    this.#closed = true;
+    this.#cancelScheduled();
+    this.#options.note.doc.off("afterTransaction", this.#onNote);
+    for (const stop of this.#unsubscribers) stop?.();
+    this.#provider.destroy();
+    this.#merger.close();
+    this.#room.destroy();
   }
 
-  #merge(common: Content, theirs: Content): void {
-    const [whole, removed] = [this.#note.content, this.#removed()];
-    const [note, room] = [hideCells(whole, removed), this.#room.content];
-    const allowed = this.#form.allow(merge(common, note, theirs), note, room);
-    const held = this.#isLocked() ? note : this.#form.hold(allowed, note);
-    this.#note.put(restoreCells(held, whole, removed), bridgeOrigin);
-    this.#doc.transact(() => {
-      this.#room.put(this.#isLocked() ? allowed : hideCells(allowed, removed), bridgeOrigin);
-      this.#common.put(hideCells(held, removed), bridgeOrigin);
-    }, bridgeOrigin);
+  readonly #onNote = ({ origin }: Y.Transaction): void => {
+    if (origin !== bridgeOrigin) this.#mergeSoon();
+  };
+  readonly #onRoom = ({ local }: Y.Transaction): void => {
+    if (!local) this.#mergeSoon();
+  };
+
+  /** Called when the room's document is in sync with the relay. */
+  #onSynced(): void {
+    const bridge = this.#bridges.get(bridgeKey);
+    if (bridge === noBridge) return this.#end({ kind: "emptied" });
+    if (bridge === this.#mark) return this.#carry();
+    this.#bridges.set(bridgeKey, this.#mark);
+    if (bridge === undefined) return this.#carry();
+    this.state.set({ kind: "taking over" });
+    this.#schedule(takeOverMs, () => this.#carry());
+  }
+
+  #carry(): void {
+    this.state.set({ kind: "carrying" });
+    this.#mergeSoon();
+  }
+
+  #onDisconnected(): void {
+    this.#cancelScheduled();
+    if (isInRoom(this.state.get())) this.state.set({ kind: "connecting" });
+  }
+
+  /** Stops if another bridge has replaced this one's mark. */
+  #checkBridgeMark(): void {
+    const bridge = this.#bridges.get(bridgeKey);
+    if (bridge === this.#mark || !isInRoom(this.state.get())) return;
+    this.#end({ kind: bridge === noBridge ? "emptied" : "left" });
+  }
+
+  #end(state: BridgeState): void {
+    this.#cancelScheduled();
+    this.state.set(state);
+    this.#provider.disconnect();
+  }
+
+  #mergeSoon(): void {
+    if (this.#due === undefined && this.state.get().kind === "carrying") {
+      this.#schedule(this.#nextMergeAtMs - this.#options.env.clock.now(), () => this.#merge());
+    }
+  }
+
+  #merge(): void {
+    const { env, note, onBug } = this.#options;
+    if (note.readOnly.get()) return this.#end({ kind: "refused", reason: "newer version" });
+    if (note.isHeld()) return this.#schedule(mergeIntervalMs, () => this.#merge());
+    const atMs = env.clock.now();
+    try {
+      const outcome = this.#merger.join();
+      if (outcome === "great loss") this.state.set({ kind: "asking" });
+      if (outcome === "too large") this.#end({ kind: "refused", reason: "too large" });
+    } catch (error) {
+      onBug(error);
+      this.#end({ kind: "refused", reason: "bug" });
+    }
+    // Slow merges are spaced further apart, to keep the page responsive.
+    this.#nextMergeAtMs = env.clock.now() + mergeIntervalMs + 4 * (env.clock.now() - atMs);
+  }
+
+  #schedule(waitMs: number, task: () => void): void {
+    this.#cancelScheduled();
+    this.#due = { atMs: this.#options.env.clock.now() + waitMs, task };
+    // Run immediately, but after the transaction that triggered it.
+    if (waitMs <= 0) queueMicrotask(() => this.look());
+    else this.#timer.start(waitMs, () => this.#run());
+  }
+
+  #run(): void {
+    const { task } = this.#due ?? {};
+    this.#cancelScheduled();
+    task?.();
+  }
+
+  #cancelScheduled(): void {
+    this.#timer.cancel();
+    this.#due = undefined;
   }
 }
 
-/** The union of both contents, without blocks that were emptied in the room. */
-function unionOf(common: Content, room: Content): Content {
-  const [known, there] = [common, room].map((content) => new Set(content.map(({ key }) => key)));
-  const both = common.filter(({ key }) => there?.has(key));
-  const added = room.filter(({ key, isBlank }) => !isBlank || known?.has(key));
-  return merge(both, common, added);
-}
+/** Whether the bridge is connected to the room, and would see another bridge's mark. */
+const isInRoom = ({ kind }: BridgeState): boolean =>
+  kind === "carrying" || kind === "taking over" || kind === "asking";

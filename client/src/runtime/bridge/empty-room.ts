@@ -4,7 +4,7 @@ import { newDocument } from "@skein/shared/crdt/engine/yjs-document.ts";
 import { type Content, isSame } from "../../model/content/content.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
 import type { RoomAddress } from "../notes/api.ts";
-import { bridgesOf, carrierKey, commonOf, connectRoom, contentOf, noCarrier } from "./room.ts";
+import { bridgesOf, bridgeKey, commonOf, connectRoom, contentOf, noBridge } from "./room.ts";
 import { Scheduler } from "../../platform/scheduler.ts";
 
 const answerWithinMs = 10_000;
@@ -25,7 +25,7 @@ export async function emptyRoom(
     const content = read(contentOf(room));
     if (content.length > 0 && !isSame(content, read(commonOf(room)))) await keep?.(content);
     room.transact(() => {
-      bridgesOf(room).set(carrierKey, noCarrier);
+      bridgesOf(room).set(bridgeKey, noBridge);
       for (const fragment of fragments(room)) fragment.delete(0, fragment.length);
     });
     return true;

@@ -16,14 +16,14 @@ export const commonOf = (room: Y.Doc): Y.XmlFragment => room.getXmlFragment("ske
 /** Coordination state shared between bridges. */
 export const bridgesOf = (room: Y.Doc): Y.Map<unknown> => room.getMap("skein:bridge");
 /**
- * Holds the random id ("mark") of the carrier, the device that currently syncs the room with its
+ * Holds the random id ("mark") of the bridge, the device that currently syncs the room with its
  * note.
  */
-export const carrierKey = "carrier";
+export const bridgeKey = "carrier";
 /** Set while the user has to decide about content that is missing from the room. */
 export const lossKey = "loss";
-/** Stored instead of a carrier's mark when the room must stay empty. */
-export const noCarrier = "nobody";
+/** Stored instead of a bridge's mark when the room must stay empty. */
+export const noBridge = "nobody";
 
 export function connectRoom(
   { server, room: name, token }: RoomAddress,

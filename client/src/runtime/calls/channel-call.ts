@@ -1,6 +1,6 @@
 /** Connects one channel's `CallRoom` to its space: it identifies senders and encrypts signals. */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
-import { encodeWhisperContent } from "@skein/shared/gossip/whisper-content.ts";
+import { encodeEphemeralContent } from "@skein/shared/gossip/ephemeral-content.ts";
 import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import {
   type CallContent,
@@ -95,10 +95,10 @@ export class ChannelCall {
     const { device, link } = this.#tab;
     const code = this.encode(content);
     if (to === undefined) device.tabs.post({ kind: "call", space, from: core.replica, code });
-    const sealing = core.sealWhisper(encodeWhisperContent({ kind: "call", code }), to);
+    const encrypting = core.encryptEphemeral(encodeEphemeralContent({ kind: "call", code }), to);
     // An offer that overtook its sender's status would be ignored, and cost a retry.
-    this.#sending = Promise.all([sealing, this.#sending])
-      .then(([sealed]) => link.wish({ kind: "whisper", space, sealed }))
+    this.#sending = Promise.all([encrypting, this.#sending])
+      .then(([encrypted]) => link.wish({ kind: "whisper", space, sealed: encrypted }))
       .catch(device.onBug);
   }
 

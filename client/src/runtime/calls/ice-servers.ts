@@ -6,7 +6,7 @@ import type { TurnOffer } from "@skein/shared/protocol/turn.ts";
 import type { IceSettings } from "../../platform/call-port.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { readStunServers } from "../../engine/peers/stun-servers.ts";
-import { requestWithPass } from "../../engine/relays/request-with-pass.ts";
+import { requestWithAccessToken } from "../../engine/relays/request-with-access-token.ts";
 
 /** Devices on one network can connect without the relay, so it must not hold them up for long. */
 const answerWithinMs = 3_000;
@@ -65,7 +65,12 @@ export class IceServers {
     // A new conversation may not have reached the relay yet.
     const space = this.#core.outer?.() ?? this.#core;
     const init = { method: "GET" };
-    const response = await requestWithPass(space, `/turn/${space.tag}`, init, answerWithinMs);
+    const response = await requestWithAccessToken(
+      space,
+      `/turn/${space.tag}`,
+      init,
+      answerWithinMs,
+    );
     if (response === undefined || response.status === 404) return "none";
     const offer: unknown = response.ok ? await response.json() : undefined;
     return isTurnOffer(offer) ? offer : undefined;

@@ -8,13 +8,13 @@ import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 const isOwn = (core: SpaceCore, log: ReplicaId): boolean => core.signerOf(log) === core.replica;
 
-export const mayOrderDrops = (core: SpaceCore, log: ReplicaId): boolean =>
+export const mayCommandDrops = (core: SpaceCore, log: ReplicaId): boolean =>
   isOwn(core, log) || core.record.get().seeds.role === "owner";
 
 export const dropKeyIn =
   (core: SpaceCore): BodyDropsOptions["keyOf"] =>
   async (log) => {
-    if (isOwn(core, log)) return { by: "author", secret: core.sealer.secret };
+    if (isOwn(core, log)) return { by: "author", secret: core.encryptor.secret };
     const { seeds } = core.record.get();
     if (seeds.role !== "owner") return undefined;
     const { secret } = await core.device.suite.signingPairFromSeed(seeds.admin);

@@ -3,7 +3,7 @@
  * requested message.
  */
 import { type AttachedFile, objectsOf } from "@skein/shared/chat/file.ts";
-import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
+import { nameOfObject } from "@skein/shared/crypto/encrypted-object.ts";
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
 import { type OrderKey, orderKey } from "@skein/shared/crdt/order-key.ts";
 import type { OpId } from "@skein/shared/crdt/crdt.ts";

@@ -198,7 +198,7 @@ export class LiveChannel implements OpenChannel {
       core.vector.subscribe(() => history.untilAnnounced(core.onApplied)),
       core.onArriving.on((entry) => this.#loader.applied([entry])),
       core.onApplied.on((entries) => this.#loader.applied(entries)),
-      core.onHollow.on((entry) => this.#inBackground(this.#loader.removeEntry(entry))),
+      core.onErased.on((entry) => this.#inBackground(this.#loader.removeEntry(entry))),
       core.onAnew.on(() => {
         this.#window.beginAnew();
         this.#amendments.beginAnew();

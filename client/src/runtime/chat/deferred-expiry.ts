@@ -3,7 +3,7 @@
  * without applying them, so they have no row in the schedule of expiries.
  */
 import { seqOf } from "@skein/shared/clock/version-vector.ts";
-import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
+import type { DecryptedEntry } from "@skein/shared/device/delivery.ts";
 import { eraseEntries } from "@skein/shared/read-models/erased-documents.ts";
 import { declaredExpiryMs, disappears } from "@skein/shared/read-models/expiring.ts";
 import type { Replica } from "@skein/shared/replica.ts";
@@ -16,7 +16,7 @@ export async function expireDeferred(
   replica: Replica,
   nowMs: number,
 ): Promise<number> {
-  const expired: OpenedEntry[] = [];
+  const expired: DecryptedEntry[] = [];
   let nextMs = Number.POSITIVE_INFINITY;
   for await (const entry of deferredEntries(core)) {
     if (entry.replica === core.log || entry.plain === undefined || !disappears(entry)) continue;

@@ -8,7 +8,7 @@
  * removes that part only by sending it or typing on at its end, and otherwise stores its own too.
  */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
-import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
+import type { DecryptedEntry } from "@skein/shared/device/delivery.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { type Draft, stampOfName } from "./api.ts";
 import { besideDatabase, forgetBeside } from "../../engine/core/beside-database.ts";
@@ -31,13 +31,13 @@ import type { Timer } from "../../platform/scheduler.ts";
 export const isEditOf = (
   core: SpaceCore,
   { edit }: Draft,
-  entry: Pick<OpenedEntry, "replica" | "seq">,
+  entry: Pick<DecryptedEntry, "replica" | "seq">,
 ): boolean => isNameIn(core, edit?.message ?? "", entry);
 
 export function isNameIn(
   core: SpaceCore,
   message: string,
-  { replica, seq }: Pick<OpenedEntry, "replica" | "seq">,
+  { replica, seq }: Pick<DecryptedEntry, "replica" | "seq">,
 ): boolean {
   const id = stampOfName(message)?.id;
   return id?.replica === core.signerOf(replica) && id.seq === seq;

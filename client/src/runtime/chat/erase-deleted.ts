@@ -12,7 +12,7 @@ import { clockKind } from "@skein/shared/log/plain.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import { announceErased } from "../outbox/erased-entries.ts";
-import { mayOrderDrops } from "./body-drops.ts";
+import { mayCommandDrops } from "./body-drops.ts";
 
 const appliedWithinMs = 5_000;
 
@@ -35,7 +35,7 @@ export async function eraseDeleted(options: EraseOptions): Promise<boolean> {
       store,
       keyring: core.keyring,
       authors: authorsIn(core),
-      mayOrder: (log) => mayOrderDrops(core, log),
+      mayCommand: (log) => mayCommandDrops(core, log),
       async beforeErasing(erased) {
         const { erasure, reposts } = erased;
         // Until it is sent, the deletion may be cancelled together with its message, leaving no

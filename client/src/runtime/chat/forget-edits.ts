@@ -1,5 +1,5 @@
 /** Deletes the drafts that edit messages. */
-import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
+import type { DecryptedEntry } from "@skein/shared/device/delivery.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { besideDatabase } from "../../engine/core/beside-database.ts";
 import { decodeChanges, decodeParts, type DraftChange, encodeParts } from "./draft-form.ts";
@@ -7,7 +7,10 @@ import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { isNameIn } from "./draft.ts";
 
 /** Discards drafted edits of these entries. Call it before erasing them: a draft has their text. */
-export async function forgetEdits(core: SpaceCore, entries: readonly OpenedEntry[]): Promise<void> {
+export async function forgetEdits(
+  core: SpaceCore,
+  entries: readonly DecryptedEntry[],
+): Promise<void> {
   for (const [channel, erasing] of Map.groupBy(entries, ({ plain }) => plain?.document)) {
     if (channel !== undefined) await forgetEditsIn(core, channel, erasing);
   }
@@ -16,7 +19,7 @@ export async function forgetEdits(core: SpaceCore, entries: readonly OpenedEntry
 export async function forgetEditsIn(
   core: SpaceCore,
   channel: DocumentId,
-  erasing: readonly Pick<OpenedEntry, "replica" | "seq">[],
+  erasing: readonly Pick<DecryptedEntry, "replica" | "seq">[],
 ): Promise<void> {
   const { device, tag } = core;
   const isOver = ({ field, about }: DraftChange): boolean =>

@@ -6,8 +6,8 @@ import { amendmentOf } from "@skein/shared/chat/amendment.ts";
 import { fileKind } from "@skein/shared/chat/file.ts";
 import { seqOf, type VersionVector } from "@skein/shared/clock/version-vector.ts";
 import { dayMs, ownExpiresAtMs } from "@skein/shared/crdt/op/expiry.ts";
-import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
-import { orderDrops } from "@skein/shared/read-models/body-drops.ts";
+import type { DecryptedEntry } from "@skein/shared/device/delivery.ts";
+import { commandDrops } from "@skein/shared/read-models/body-drops.ts";
 import type { Erased } from "@skein/shared/read-models/erasing.ts";
 import {
   expire,
@@ -19,7 +19,7 @@ import type { Answer, RelayRequest } from "@skein/shared/device/link.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { Replica } from "@skein/shared/replica.ts";
 import { announceErased } from "../outbox/erased-entries.ts";
-import { dropKeyIn, mayOrderDrops } from "./body-drops.ts";
+import { dropKeyIn, mayCommandDrops } from "./body-drops.ts";
 import { eraseDeleted } from "./erase-deleted.ts";
 import { RelayExpiries, type SendCommand } from "./relay-expiries.ts";
 import type { LeaderFeature } from "../../engine/core/leader-feature.ts";
@@ -36,7 +36,7 @@ export interface LeaderExpiryOptions {
   readonly core: SpaceCore;
   readonly replica: Replica;
   /** Called before expired entries are erased, to delete the files and drafts that only they need. */
-  readonly beforeGoing?: (entries: readonly OpenedEntry[]) => Promise<unknown>;
+  readonly beforeGoing?: (entries: readonly DecryptedEntry[]) => Promise<unknown>;
   /** Likewise for a deleted message. */
   readonly beforeErasing?: (erased: Erased) => Promise<void>;
   readonly request: (request: RelayRequest) => Promise<Answer>;
@@ -89,7 +89,7 @@ export class LeaderExpiry implements LeaderFeature {
   async beforeInstalling(vector: VersionVector): Promise<() => Promise<unknown>> {
     const { core, beforeGoing } = this.#options;
     const { kv, store } = core.device;
-    const matters = ({ replica, plain }: OpenedEntry): boolean => {
+    const matters = ({ replica, plain }: DecryptedEntry): boolean => {
       const isOwn = core.memberOf(replica) === core.me;
       const hasFiles = plain?.operations.some(({ kind }) => kind === fileKind) === true;
       // Others still show the message, and may wait for a file that only this device has.
@@ -125,8 +125,8 @@ export class LeaderExpiry implements LeaderFeature {
   }
 
   /** A relay runs one erase command at a time for each connection. */
-  readonly #send: SendCommand = async (order) => {
-    const request = (): Promise<Answer> => this.#options.request({ type: "truncate", order });
+  readonly #send: SendCommand = async (command) => {
+    const request = (): Promise<Answer> => this.#options.request({ type: "command", command });
     const answer = this.#lastCommand.then(request, request);
     this.#lastCommand = answer;
     return (await answer).kind === "done";
@@ -147,7 +147,7 @@ export class LeaderExpiry implements LeaderFeature {
       const { suite, env } = core.device;
       const { clock } = env;
       const [keyOf, send] = [dropKeyIn(core), this.#send];
-      isRelayUpdated = await orderDrops({ kv, suite, space: core.tag, clock, keyOf, send });
+      isRelayUpdated = await commandDrops({ kv, suite, space: core.tag, clock, keyOf, send });
     }
     const nextMs = await next();
     if (nextMs < Number.POSITIVE_INFINITY) this.#relayExpiries.resume();
@@ -170,7 +170,7 @@ export class LeaderExpiry implements LeaderFeature {
   async #eraseExpired(nowMs: number): Promise<void> {
     const { core, beforeGoing } = this.#options;
     const { kv, store } = core.device;
-    const mayOrder = (log: ReplicaId) => mayOrderDrops(core, log);
+    const mayCommand = (log: ReplicaId) => mayCommandDrops(core, log);
     // Other devices' logs need no delay: their expiry already uses this device's clock.
     const goesAtMs: ExpiringOptions["goesAtMs"] = (log, seq, dueMs) =>
       log === core.log ? ownExpiresAtMs(dueMs, core.ledger.storedByMs(log, seq)) : 0;
@@ -178,9 +178,9 @@ export class LeaderExpiry implements LeaderFeature {
       kv,
       store,
       keyring: core.keyring,
-      mayOrder,
+      mayCommand,
       goesAtMs,
-      beforeGoing: async (entries: readonly OpenedEntry[]) => {
+      beforeGoing: async (entries: readonly DecryptedEntry[]) => {
         await beforeGoing?.(entries);
         // If the service was closed meanwhile, the cleanup may be incomplete.
         return !this.#closed;

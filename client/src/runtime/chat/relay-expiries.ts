@@ -16,7 +16,7 @@ import type { RetryingTask } from "../../platform/scheduler.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 /** Resolves to false if the relay did not accept the command. */
-export type SendCommand = (order: Uint8Array) => Promise<boolean>;
+export type SendCommand = (command: Uint8Array) => Promise<boolean>;
 
 interface Entry extends NamedEntry {
   readonly replica: ReplicaId;
@@ -89,7 +89,7 @@ export class RelayExpiries {
 
   /** Returns false if it must be retried. */
   async #tell(): Promise<boolean> {
-    const { device, tag: space, log, sealer, sent } = this.#core;
+    const { device, tag: space, log, encryptor, sent } = this.#core;
     if (!this.#isLoaded) await this.#load();
     const stored = [...this.#waiting.values()]
       .filter(({ seq }) => seq <= sent.get().storedTo)
@@ -100,7 +100,7 @@ export class RelayExpiries {
     for (const entries of Map.groupBy(stored, ({ dueMs }) => Math.ceil(dueMs / groupMs)).values()) {
       const dueMs = Math.max(...entries.map((entry) => entry.dueMs));
       const statement = { space, log, by: "author, when due", dueMs, entries } as const;
-      const command = await signedDrop(device.suite, sealer.secret, statement);
+      const command = await signedDrop(device.suite, encryptor.secret, statement);
       if (!(await this.#send(command))) return false;
     }
     for (const { seq } of stored) this.#waiting.delete(seq);

@@ -54,7 +54,7 @@ export function openSavedList(app: Owner, tag: SpaceTag): SavedList {
         const changed = new Set(entries.map(({ document }) => document));
         if (app.bookmarks.get().some(({ channel }) => changed.has(channel))) ask();
       }),
-      ...[core.onHollow, core.onFilled, core.onMissed].map((events) => events.on(ask)),
+      ...[core.onErased, core.onFilled, core.onMissed].map((events) => events.on(ask)),
       removals.hidden.subscribe(ask),
     );
   };

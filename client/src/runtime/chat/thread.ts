@@ -88,7 +88,7 @@ export class LiveThread implements OpenThread {
         if (this.#early === undefined) this.#applied(ours);
         else this.#early.push(...ours);
       }),
-      core.onHollow.on((entry) => this.#removeEntry(entry)),
+      core.onErased.on((entry) => this.#removeEntry(entry)),
       // The logs are being applied again from the start. `#names` stays, so the messages return.
       core.onAnew.on(() => {
         this.#early &&= [];

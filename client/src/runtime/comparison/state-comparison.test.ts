@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { type DocumentId, documentId, type ReplicaId } from "@skein/shared/id/id.ts";
-import type { ShownContent } from "@skein/shared/gossip/whisper-content.ts";
+import type { ShownContent } from "@skein/shared/gossip/ephemeral-content.ts";
 import { StateComparison } from "./state-comparison.ts";
 
 it("resuming a content comparison between devices that this tab did not start sends a request to the other device", () => {
@@ -9,7 +9,7 @@ it("resuming a content comparison between devices that this tab did not start se
   const comparison = new StateComparison({
     env: { clock: { now: () => 1 } },
     present: () => [ben],
-    whisper: (to) => asked.push(to),
+    sendEphemeral: (to) => asked.push(to),
     version: () => 1,
     digest: () => Promise.resolve(undefined),
     onChanged: () => {},
@@ -28,7 +28,7 @@ it("a content comparison reports a match when the other device's outdated and cu
   const comparison = new StateComparison({
     env: { clock: { now: () => 1 } },
     present: () => [ben],
-    whisper: () => {},
+    sendEphemeral: () => {},
     version: () => 1,
     digest: () =>
       Promise.resolve({ vector: vectorAt(2), documents: new Map([[document, digest]]) }),
@@ -56,13 +56,13 @@ describe("comparing content between devices in a large space", () => {
     }),
   );
   let now = 0;
-  let whispered: { readonly to: ReplicaId; readonly content: ShownContent }[] = [];
+  let sentEphemerals: { readonly to: ReplicaId; readonly content: ShownContent }[] = [];
   const begin = () => {
-    whispered = [];
+    sentEphemerals = [];
     return new StateComparison({
       env: { clock: { now: () => now } },
       present: () => replicas,
-      whisper: (to, content) => whispered.push({ to, content }),
+      sendEphemeral: (to, content) => sentEphemerals.push({ to, content }),
       version: () => 1,
       digest: () => Promise.resolve({ vector: digest, documents }),
       onChanged: () => {},
@@ -72,7 +72,7 @@ describe("comparing content between devices in a large space", () => {
 
   it("reports how many devices it skipped, and queries them the next time", () => {
     const comparison = begin();
-    const asked = () => new Set(whispered.map(({ to }) => to)).size;
+    const asked = () => new Set(sentEphemerals.map(({ to }) => to)).size;
     comparison.compare(true);
     expect([asked(), comparison.facts?.notAsked]).toEqual([32, 68]);
     const counts = [64, 96, 100];
@@ -88,17 +88,17 @@ describe("comparing content between devices in a large space", () => {
     let heard = 0;
     while (heard < documents.size) {
       await comparison.hear(ben, { kind: "comparison", from: heard });
-      const last = whispered.at(-1)?.content;
+      const last = sentEphemerals.at(-1)?.content;
       if (last?.kind !== "shown" || last.state.from !== heard) throw new Error("no answer");
       heard += last.state.documents.length;
     }
     for (let time = 0; time < 100; time++) {
       await comparison.hear(ben, { kind: "comparison", from: 512 });
     }
-    const count = whispered.length;
+    const count = sentEphemerals.length;
     expect(count).toBeLessThan(30);
     now += 1_000;
     await comparison.hear(ben, { kind: "comparison", from: 512 });
-    expect(whispered).toHaveLength(count + 1);
+    expect(sentEphemerals).toHaveLength(count + 1);
   });
 });

@@ -13,7 +13,7 @@ import {
   shownDigestBytes,
   shownDocumentsMax,
 } from "@skein/shared/gossip/shown-state.ts";
-import type { ShownContent } from "@skein/shared/gossip/whisper-content.ts";
+import type { ShownContent } from "@skein/shared/gossip/ephemeral-content.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { Allowance } from "@skein/shared/sync/allowance.ts";
 import type { ComparedDevice, Comparison, DifferentDocument } from "../../engine/api/sync.ts";
@@ -33,7 +33,7 @@ export interface StateComparisonOptions {
   readonly env: Pick<Env, "clock">;
   /** The other devices that are online. */
   readonly present: () => readonly ReplicaId[];
-  readonly whisper: (to: ReplicaId, content: ShownContent) => void;
+  readonly sendEphemeral: (to: ReplicaId, content: ShownContent) => void;
   /** The version of the applied state. Digests of an earlier version are stale. */
   readonly version: () => number;
   /** Undefined if entries were applied in the meantime, or the space is still incomplete. */
@@ -57,7 +57,7 @@ export function stateComparisonOf(services: EngineServices): StateComparison {
   return new StateComparison({
     version: () => replica.applied.version,
     present: () => devices.present(),
-    whisper: (to, content) => presence.tell(to, content),
+    sendEphemeral: (to, content) => presence.tell(to, content),
     onChanged: () => host.onChanged(),
     env,
     onBug,
@@ -106,7 +106,7 @@ export class StateComparison {
    * Starts a comparison, or continues the current one, which a previous leader may have started.
    */
   compare(isNew: boolean): void {
-    const { env, present, whisper } = this.#options;
+    const { env, present, sendEphemeral } = this.#options;
     const now = env.clock.now();
     if (isNew || this.#facts === undefined) {
       this.#beganAtMs = now;
@@ -125,7 +125,8 @@ export class StateComparison {
     this.#isOver = open.length === 0 || now >= this.#beganAtMs + overAfterMs;
     for (const [replica, asked] of open) {
       if (this.#isOver && asked.verdict === "asked") asked.verdict = "silent";
-      else if (!this.#isOver) whisper(replica, { kind: "comparison", from: asked.documents.size });
+      else if (!this.#isOver)
+        sendEphemeral(replica, { kind: "comparison", from: asked.documents.size });
     }
     this.#publish();
   }
@@ -141,7 +142,7 @@ export class StateComparison {
     if (content.state.from !== asked.documents.size) return;
     for (const { document, digest } of documents) asked.documents.set(document, digest);
     if (asked.documents.size < count && documents.length > 0) {
-      this.#options.whisper(from, { kind: "comparison", from: asked.documents.size });
+      this.#options.sendEphemeral(from, { kind: "comparison", from: asked.documents.size });
       return;
     }
     const theirs = new Map(asked.documents);
@@ -166,7 +167,7 @@ export class StateComparison {
   }
 
   async #answer(to: ReplicaId, from: number): Promise<void> {
-    const { env, whisper } = this.#options;
+    const { env, sendEphemeral } = this.#options;
     const parts = this.#askers.get(to) ?? new Allowance(env, partsOfEach);
     this.#askers.set(to, parts);
     if (parts.take() === 0) return;
@@ -181,7 +182,7 @@ export class StateComparison {
         .slice(from, from + shownDocumentsMax)
         .map(([document, digest]) => ({ document, digest })),
     };
-    whisper(to, { kind: "shown", state });
+    sendEphemeral(to, { kind: "shown", state });
   }
 
   #digests(): Promise<SpaceDigests | undefined> {

@@ -118,7 +118,7 @@ export class ChatPreviews {
     const forgetAll = (): void => this.#forgetAll(this.#lasts);
     return [
       core.onApplied.on((entries) => entries.forEach(({ document }) => forget(document))),
-      core.onHollow.on(({ document }) => forget(document)),
+      core.onErased.on(({ document }) => forget(document)),
       core.onFilled.on(forget),
       core.onMissed.on(forgetAll),
       core.onAnew.on(forgetAll),

@@ -34,7 +34,7 @@ function space(tag: string) {
     memberOf: () => "cc".repeat(16) as MemberId,
     identity: () => ({ device: { agreement: {} } }),
   } as unknown as SpaceCore;
-  const box = { ephemeral: new Uint8Array(32), sealed: new Uint8Array(41) };
+  const box = { ephemeral: new Uint8Array(32), encrypted: new Uint8Array(41) };
   const handOver = () => {
     const number = changes.get() + 1;
     handovers.set(mallory, { number, handovers: [{ boxes: [box], keys: new Uint8Array(0) }] });

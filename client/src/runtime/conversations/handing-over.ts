@@ -9,7 +9,7 @@ import { memberOfSeed } from "@skein/shared/crypto/member-seed.ts";
 import type { HeldHandovers } from "@skein/shared/device/register-topics.ts";
 import type { DeviceId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import { verifyCertificateChain } from "@skein/shared/protocol/access.ts";
-import { type HandedOver, openHandover, sealHandover } from "@skein/shared/space/handover.ts";
+import { type HandedOver, decryptHandover, encryptHandover } from "@skein/shared/space/handover.ts";
 import { boxesMax, type Handover } from "@skein/shared/space/handover-format.ts";
 import { countOfKeys } from "@skein/shared/space/invite-bundle.ts";
 import { isAhead } from "@skein/shared/space/own-space.ts";
@@ -54,7 +54,7 @@ export interface HandingOverHost {
   ): Promise<Deferral | void>;
 }
 
-interface Sealed {
+interface Encrypted {
   /** A cache key that covers the recipients and the keys. */
   readonly devices: string;
   readonly handover: Handover;
@@ -75,7 +75,7 @@ export class HandingOver {
    * Encrypted handovers, keyed by this device's replicas, which change when it rejoins, and by
    * readmitted member.
    */
-  readonly #sealed = new Map<string, Sealed>();
+  readonly #encrypted = new Map<string, Encrypted>();
   readonly #offers = new Map<SpaceCore, WaitingOffers>();
   /** The version of the last register that was processed, keyed by own and sending replica. */
   readonly #seen = new Map<string, number>();
@@ -184,8 +184,8 @@ export class HandingOver {
       for (const handover of held.handovers) {
         const place = { space: core.tag, from };
         const handed =
-          (await openHandover(suite, place, device.agreement, handover)) ??
-          (member && (await openHandover(suite, place, member.agreement, handover)));
+          (await decryptHandover(suite, place, device.agreement, handover)) ??
+          (member && (await decryptHandover(suite, place, member.agreement, handover)));
         const offer = handed && (await this.#offerOf(core, by, handed));
         if (offer !== undefined) offers.push(offer);
       }
@@ -307,7 +307,7 @@ export class HandingOver {
       toHex(inviteSeed),
       ...[...outside.keys()].toSorted(),
     ].join();
-    const before = this.#sealed.get(key);
+    const before = this.#encrypted.get(key);
     if (outside.size === 0) return undefined;
     if (before?.devices === devices) return before.handover;
     if (record.kind !== "private" && record.kind !== "direct") return undefined;
@@ -316,8 +316,8 @@ export class HandingOver {
     const epoch = epochs?.get(hashOf(suite, record.certificates.at(-1)));
     const isExplained = epochs === undefined || epoch !== undefined;
     if (!isExplained || membership !== conversation.membership.get()) return before?.handover;
-    const handover = await sealKeysOf(core, record, [...outside.values()], inviteSeed);
-    this.#sealed.set(key, { devices, handover });
+    const handover = await encryptKeysOf(core, record, [...outside.values()], inviteSeed);
+    this.#encrypted.set(key, { devices, handover });
     return handover;
   }
 }
@@ -329,13 +329,13 @@ export function partingHandovers({ record, membership }: SpaceCore): readonly Pa
 }
 
 /** Encrypts a conversation's keys for a register of `core`, its parent space. */
-export function sealKeysOf(
+export function encryptKeysOf(
   { device, tag, replica }: SpaceCore,
   conversation: SpaceRecord,
   recipients: readonly Uint8Array[],
   inviteSeed: Uint8Array,
 ): Promise<Handover> {
-  return sealHandover(
+  return encryptHandover(
     device.suite,
     device.env.random,
     { space: tag, from: replica },

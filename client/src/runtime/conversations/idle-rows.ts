@@ -105,7 +105,7 @@ const hashesIn = ({ hashes }: InboxList): string =>
     .toSorted()
     .join();
 
-const unfinished = [stores.outgoing, stores.pending, stores.parked];
+const unfinished = [stores.outgoing, stores.pending, stores.deferred];
 const leased = [stores.files, stores.keptFiles, stores.blobs];
 
 /** Whether a space has unfinished work or leases to renew, according to the database. */

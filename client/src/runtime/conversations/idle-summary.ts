@@ -79,7 +79,7 @@ export function maintainSummary(options: SummaryOptions): () => void {
     ),
     space.listing.conversationAlone.subscribe(changed),
     space.chat.news.subscribe(changed),
-    core.onHollow.on(changed),
+    core.onErased.on(changed),
     led.services.broadcast.onRegister.on(changed),
     outside.changed.subscribe(() => {
       if (contextNow() !== context) changed();

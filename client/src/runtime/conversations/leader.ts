@@ -39,7 +39,7 @@ export function inTab(leader: LeaderTab): Partial<LeaderTab> {
     give(tag, handovers) {
       const space = spaces.get(tag);
       if (space === undefined) return false;
-      space.services.desk.setHandovers(handovers);
+      space.services.registerStore.setHandovers(handovers);
       space.replica.tick();
       leader.changed();
       return true;

@@ -4,7 +4,7 @@
  */
 import { beginningWith } from "@skein/shared/device/key.ts";
 import { outgoingFiles } from "@skein/shared/device/outgoing-files.ts";
-import { openHeld } from "@skein/shared/device/open-held.ts";
+import { decryptHeld } from "@skein/shared/device/decrypt-held.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { clockKind, type Plain } from "@skein/shared/log/plain.ts";
@@ -60,7 +60,7 @@ async function wouldLoseChanges(spaces: OpenSpaces, core: SpaceCore): Promise<bo
   const { device, tag, keyring, log } = core;
   if ((await outgoingFiles(device.kv, tag)).length > 0 || (await hasDrafts(core))) return true;
   for (let seq = accountedTo(spaces, core) + 1; seq <= core.head.get();) {
-    const entries = await openHeld({ keyring, store: device.store }, log, seq, readBytesMax);
+    const entries = await decryptHeld({ keyring, store: device.store }, log, seq, readBytesMax);
     if (entries.length === 0 || entries.some(({ plain }) => isContent(core, plain))) return true;
     seq += entries.length;
   }

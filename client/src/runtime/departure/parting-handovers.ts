@@ -6,7 +6,11 @@ import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { until } from "../../platform/observable.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
-import { partingHandovers, recipientsOutside, sealKeysOf } from "../conversations/handing-over.ts";
+import {
+  partingHandovers,
+  recipientsOutside,
+  encryptKeysOf,
+} from "../conversations/handing-over.ts";
 import { pendingReadmissions, readmissionId } from "../conversations/readmissions.ts";
 import { untilOwnApplied } from "../../engine/core/rulings.ts";
 import type { PartingHandover } from "../../engine/core/space-records.ts";
@@ -56,7 +60,7 @@ async function handoversOf(parent: SpaceCore, core: SpaceCore): Promise<PartingH
     const recipients = [...recipientsOutside(parent, core, member).values()];
     if (awaited.length === 0 || recipients.length === 0) continue;
     const inviteSeed = readmissionId(member && returning.get(member));
-    const handover = await sealKeysOf(parent, core.record.get(), recipients, inviteSeed);
+    const handover = await encryptKeysOf(parent, core.record.get(), recipients, inviteSeed);
     handovers.push({ conversation: core.tag, awaited, handover });
   }
   return handovers;

@@ -27,5 +27,6 @@ export function inTab(leader: LeaderTab): Pick<LeaderTab, "ownSpaces"> {
 }
 
 export function inSpace({ core, services }: LedSpace): void {
-  if (core.record.get().kind === "personal") services.plugIn(new LastSeen(core, services.desk));
+  if (core.record.get().kind === "personal")
+    services.plugIn(new LastSeen(core, services.registerStore));
 }

@@ -57,8 +57,8 @@ export class DocumentsErasure {
   }
 
   /** Call it after entries were applied. The services' own listeners run too early to see them. */
-  async applyParked(): Promise<void> {
-    const outcome = await this.#store.replayParked(this.#core.tag, this.#leaderEpoch);
+  async applyDeferred(): Promise<void> {
+    const outcome = await this.#store.replayDeferred(this.#core.tag, this.#leaderEpoch);
     if (outcome === "fenced") return this.#host.onDeposed();
     this.#expiry.connected();
     this.#moderation.review();

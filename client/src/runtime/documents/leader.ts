@@ -81,12 +81,12 @@ function watchForChat(space: LedSpace): void {
       if (loaded === undefined || task.isClosed) return true;
       space.documentsErasure = new loaded.DocumentsErasure(space);
     }
-    await space.documentsErasure.applyParked();
+    await space.documentsErasure.applyDeferred();
     return true;
   }, "erasing chat and notes");
   const mayErase = ({ document, operations }: ReadyEntry): boolean =>
     document === core.documents.settings ||
-    operations.some(({ kind }) => placementOf(kind) === "parked");
+    operations.some(({ kind }) => placementOf(kind) === "deferred");
   services.plugIn(
     { connected: task.request, close: () => task.close() },
     { close: core.onApplied.on((entries) => entries.some(mayErase) && task.request()) },

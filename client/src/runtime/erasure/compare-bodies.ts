@@ -2,12 +2,12 @@
 import { subjectOf } from "@skein/shared/catalog/item-fields.ts";
 import { amendmentOf } from "@skein/shared/chat/amendment.ts";
 import { seqOf } from "@skein/shared/clock/version-vector.ts";
-import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
-import { openEntries, type Opening } from "@skein/shared/device/opening.ts";
+import type { DecryptedEntry } from "@skein/shared/device/delivery.ts";
+import { decryptEntries, type Decryption } from "@skein/shared/device/decryption.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { restores, type SuppliedBody } from "@skein/shared/log/body-restore.ts";
 import { zeroHash } from "@skein/shared/log/chain.ts";
-import { type Entry, lastSeq, type Run } from "@skein/shared/log/entry.ts";
+import { type Entry, lastSeq, type Batch } from "@skein/shared/log/entry.ts";
 import { commentsOn } from "@skein/shared/note/comments-channel.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import { disappears } from "@skein/shared/read-models/expiring.ts";
@@ -15,7 +15,7 @@ import type { Session } from "@skein/shared/sync/session.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { fetchEntries } from "../backfill/relay-reads.ts";
 
-export interface ComparedEntry extends OpenedEntry, SuppliedBody {
+export interface ComparedEntry extends DecryptedEntry, SuppliedBody {
   /** The note that it edits, names or comments on. */
   readonly note: DocumentId;
   readonly erasedAt: "device" | "relay" | undefined;
@@ -37,7 +37,7 @@ export async function compareBodies(
   if (relay === undefined) return undefined;
   const noteByDocument = new Map<DocumentId | undefined, DocumentId>();
   for (const note of notes) noteByDocument.set(note, note).set(commentsOn(suite, note), note);
-  const noteOf = (entry: OpenedEntry): DocumentId | undefined =>
+  const noteOf = (entry: DecryptedEntry): DocumentId | undefined =>
     disappears(entry) ? undefined : noteByDocument.get(entry.plain && subjectOf(entry.plain));
 
   const found: ComparedEntry[] = [];
@@ -45,9 +45,9 @@ export async function compareBodies(
   for (const { replica, from } of await store.heads(core.tag)) {
     const last = Math.min(seqOf(vector, replica), relay.holdsTo(replica));
     for (let seq = Math.max(from, relay.holdsFrom(replica)); seq <= last;) {
-      const run = await store.read(core.tag, replica, seq, limits.runBytesMax);
-      const entries = run?.entries.slice(0, last - seq + 1) ?? [];
-      const compared = run && (await compareRun(core, relay, { ...run, entries }, noteOf));
+      const batch = await store.read(core.tag, replica, seq, limits.batchBytesMax);
+      const entries = batch?.entries.slice(0, last - seq + 1) ?? [];
+      const compared = batch && (await compareBatch(core, relay, { ...batch, entries }, noteOf));
       if (compared === undefined) return undefined;
       found.push(...compared);
       seq += entries.length;
@@ -72,30 +72,31 @@ export function lostAmong(entries: readonly ComparedEntry[]): ComparedEntry[] {
   return entries.filter((entry) => entry.erasedAt === "relay" && !isErasedComment(entry));
 }
 
-async function compareRun(
+async function compareBatch(
   core: SpaceCore,
   relay: Session,
-  ours: Run,
-  noteOf: (entry: OpenedEntry) => DocumentId | undefined,
+  ours: Batch,
+  noteOf: (entry: DecryptedEntry) => DocumentId | undefined,
 ): Promise<ComparedEntry[] | undefined> {
   if (!ours.entries.some(isErased) && !(await open(core, ours)).some(noteOf)) return [];
   const theirs = await fetchAll(core, relay, ours.replica, ours.first, lastSeq(ours));
   if (theirs === undefined) return undefined;
   const entries = ours.entries.map((entry, at) => {
     const body = theirs[at]?.body;
-    const fits = body?.kind === "sealed" && restores(core.device.suite, body.sealed, entry.body);
+    const fits =
+      body?.kind === "encrypted" && restores(core.device.suite, body.encrypted, entry.body);
     return fits ? { ...entry, body } : entry;
   });
   return (await open(core, { ...ours, entries })).flatMap((entry, at): ComparedEntry[] => {
     const [note, body] = [noteOf(entry), entries[at]?.body];
-    if (note === undefined || body?.kind !== "sealed") return [];
+    if (note === undefined || body?.kind !== "encrypted") return [];
     const atRelay = isErased(theirs[at]) ? "relay" : undefined;
     const erasedAt = isErased(ours.entries[at]) ? "device" : atRelay;
-    return [{ ...entry, note, sealed: body.sealed, erasedAt }];
+    return [{ ...entry, note, encrypted: body.encrypted, erasedAt }];
   });
 }
 
-const isErased = (entry: Entry | undefined): boolean => entry?.body.kind === "hollow";
+const isErased = (entry: Entry | undefined): boolean => entry?.body.kind === "erased";
 
 async function fetchAll(
   { device }: SpaceCore,
@@ -107,24 +108,32 @@ async function fetchAll(
   const entries: Entry[] = [];
   while (first + entries.length <= last) {
     if (relay.reader !== undefined) return undefined;
-    const run = await fetchEntries(device.scheduler, relay, log, first + entries.length, last);
-    if (run === undefined) {
+    const batch = await fetchEntries(device.scheduler, relay, log, first + entries.length, last);
+    if (batch === undefined) {
       // The log may have been pruned since the relay listed it.
       relay.refresh();
       return undefined;
     }
-    entries.push(...run.entries);
+    entries.push(...batch.entries);
   }
   return entries;
 }
 
 async function open(
   { device, keyring, tag }: SpaceCore,
-  run: Run,
-): Promise<readonly OpenedEntry[]> {
+  batch: Batch,
+): Promise<readonly DecryptedEntry[]> {
   const { store } = device;
-  const stored = await store.hashes(tag, run.replica, Math.max(1, run.first - 1), lastSeq(run));
-  const [previous = zeroHash, ...hashes] = run.first === 1 ? [zeroHash, ...stored] : stored;
-  const opening: Opening = { keyring, sessionNonce: (log, at) => store.sessionNonce(tag, log, at) };
-  return (await openEntries(opening, { ...run, previous, hashes }, new Map())).opened;
+  const stored = await store.hashes(
+    tag,
+    batch.replica,
+    Math.max(1, batch.first - 1),
+    lastSeq(batch),
+  );
+  const [previous = zeroHash, ...hashes] = batch.first === 1 ? [zeroHash, ...stored] : stored;
+  const decryption: Decryption = {
+    keyring,
+    sessionNonce: (log, at) => store.sessionNonce(tag, log, at),
+  };
+  return (await decryptEntries(decryption, { ...batch, previous, hashes }, new Map())).decrypted;
 }

@@ -69,12 +69,15 @@ export async function confirmDeletedDocuments(core: SpaceCore): Promise<boolean>
   return true;
 }
 
-/** Includes comments, and the messages that `skein/browser` has only parked. */
+/** Includes comments, and the messages that `skein/browser` has only deferred. */
 function hasMessages({ device, tag }: SpaceCore, id: DocumentId): Promise<boolean> {
-  return device.kv.read([stores.channels, stores.parked], async (tx) => {
+  return device.kv.read([stores.channels, stores.deferred], async (tx) => {
     for (const channel of [id, commentsOn(device.suite, id)]) {
-      const parked = await tx.range(stores.parked, { ...beginningWith(tag, channel), limit: 1 });
-      if (parked.length > 0 || (await tx.get(stores.channels, [tag, channel]))) return true;
+      const deferred = await tx.range(stores.deferred, {
+        ...beginningWith(tag, channel),
+        limit: 1,
+      });
+      if (deferred.length > 0 || (await tx.get(stores.channels, [tag, channel]))) return true;
     }
     return false;
   });

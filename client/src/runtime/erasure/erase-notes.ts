@@ -6,7 +6,7 @@ import { Writer } from "@skein/shared/bytes/writer.ts";
 import { subjectOf } from "@skein/shared/catalog/item-fields.ts";
 import { amendmentOf } from "@skein/shared/chat/amendment.ts";
 import { seqOf, type VersionVector } from "@skein/shared/clock/version-vector.ts";
-import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
+import type { DecryptedEntry } from "@skein/shared/device/delivery.ts";
 import {
   deleteDocumentRows,
   type EntryPosition,
@@ -14,7 +14,7 @@ import {
   queueRelayErasure,
 } from "@skein/shared/read-models/erased-documents.ts";
 import { deleteCatalogTexts } from "@skein/shared/read-models/catalog-text-deletion.ts";
-import { openHeld } from "@skein/shared/device/open-held.ts";
+import { decryptHeld } from "@skein/shared/device/decrypt-held.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import {
   type DocumentId,
@@ -26,7 +26,7 @@ import { clockKind, dependenciesMax, type Plain } from "@skein/shared/log/plain.
 import type { Session } from "@skein/shared/sync/session.ts";
 import { hasBase } from "../backfill/backfill-state.ts";
 import { LogScan } from "../backfill/log-scan.ts";
-import { mayOrderDrops } from "../chat/body-drops.ts";
+import { mayCommandDrops } from "../chat/body-drops.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 export interface EraseOptions {
@@ -95,7 +95,7 @@ export async function eraseNotes(options: EraseOptions): Promise<boolean> {
     core.tag,
     documents.filter((document) => !core.isCatalog(document)),
   );
-  await eraseEntries(kv, suite, core.tag, scan.entries, (log) => mayOrderDrops(core, log));
+  await eraseEntries(kv, suite, core.tag, scan.entries, (log) => mayCommandDrops(core, log));
   for (const document of documents) core.tellFilled(document);
   if (documents.length + scan.entries.length > 0) onErased();
 
@@ -123,7 +123,7 @@ async function eraseBelowBases(
 ): Promise<boolean> {
   const { kv, store } = core.device;
   const heads = (await store.heads(core.tag)).filter(
-    (head) => hasBase(head) && mayOrderDrops(core, head.replica) && !scanned.has(head.replica),
+    (head) => hasBase(head) && mayCommandDrops(core, head.replica) && !scanned.has(head.replica),
   );
   for (const head of heads) {
     const relay = [...sessions()].find(({ withRelay, isFollowing }) => withRelay && isFollowing);
@@ -163,17 +163,17 @@ class Scan {
     this.#core = core;
   }
 
-  isErased({ plain }: OpenedEntry): boolean {
+  isErased({ plain }: DecryptedEntry): boolean {
     return plain !== undefined && this.#core.rules.deletions.erased.get().has(subjectOf(plain));
   }
 
-  add(entry: OpenedEntry): void {
+  add(entry: DecryptedEntry): void {
     const { replica, seq, hash, plain } = entry;
     if (plain === undefined || !this.isErased(entry)) return;
     this.documents.add(subjectOf(plain));
     if (onlyDeletes(plain)) return;
     this.entries.push({ replica, seq, hash });
-    if (!mayOrderDrops(this.#core, replica)) return;
+    if (!mayCommandDrops(this.#core, replica)) return;
     for (const each of plain.deps)
       this.#dependencies.set(
         each.replica,
@@ -195,7 +195,7 @@ class Scan {
     for (const { replica, from } of await store.heads(tag)) {
       const last = upTo.get(replica) ?? 0;
       for (let seq = Math.max(from, (after.get(replica) ?? 0) + 1); seq <= last;) {
-        const opened = await openHeld({ keyring, store }, replica, seq, readBytesMax);
+        const opened = await decryptHeld({ keyring, store }, replica, seq, readBytesMax);
         if (opened.length === 0 || isClosed()) return false;
         for (const entry of opened) if (entry.seq <= last) this.add(entry);
         seq += opened.length;
@@ -216,7 +216,7 @@ class Scan {
       const first = Math.max(head.from, reach + 1, seqOf(applied, head.replica) + 1);
       for (let seq = first; seq <= head.to;) {
         const options = { keyring, store: device.store };
-        const opened = await openHeld(options, head.replica, seq, readBytesMax);
+        const opened = await decryptHeld(options, head.replica, seq, readBytesMax);
         // This device lacks the key.
         if (opened.length === 0) break;
         for (const { replica, seq: at, hash } of opened.filter((entry) => this.isErased(entry)))

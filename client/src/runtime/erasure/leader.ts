@@ -63,8 +63,8 @@ async function reapply(
   isSuitable?: (manifest: Manifest) => boolean,
 ): Promise<boolean> {
   const { keeper } = space.services.snapshots;
-  const { core, desk, shelf } = space.services;
-  const hadPublished = desk.notice.published !== undefined;
+  const { core, registerStore, shelf } = space.services;
+  const hadPublished = registerStore.notice.published !== undefined;
   if (isSuitable !== undefined) await storeHistories(core);
   let isDone = false;
   await betweenReads(core, async () => {

@@ -1,6 +1,6 @@
 /** Checks that some entries hold all of a note's edits. Loads Yjs. */
 import * as Y from "yjs";
-import { type OpenedEntry, readyOf } from "@skein/shared/device/delivery.ts";
+import { type DecryptedEntry, readyOf } from "@skein/shared/device/delivery.ts";
 import { placedIn, updateFrom, updateKind } from "@skein/shared/device/placement.ts";
 import type { DocumentState, TailUpdate } from "@skein/shared/device/tail-rows.ts";
 import { NoteAuthors } from "@skein/shared/device/update-authors.ts";
@@ -13,7 +13,7 @@ export function rebuildsNote(
   { device }: SpaceCore,
   note: DocumentId,
   stored: DocumentState,
-  entries: readonly OpenedEntry[],
+  entries: readonly DecryptedEntry[],
 ): boolean {
   const ready = entries.map((entry) =>
     readyOf({ entry, deps: [], named: [], lamport: entry.plain?.lamport ?? 0 }, 0),

@@ -3,7 +3,7 @@
  * in the note that it was first added to.
  */
 import { orderKey } from "@skein/shared/crdt/order-key.ts";
-import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
+import { nameOfObject } from "@skein/shared/crypto/encrypted-object.ts";
 import { type ChannelFile, filesBefore } from "@skein/shared/read-models/file-rows.ts";
 import { filesWithChunks } from "@skein/shared/read-models/file-search.ts";
 import { readStoredVersions, versionText } from "@skein/shared/read-models/version-rows.ts";

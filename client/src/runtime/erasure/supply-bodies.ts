@@ -12,7 +12,7 @@ import {
   bodyRestoreStatement,
   encodeBodyRestore,
 } from "@skein/shared/log/body-restore.ts";
-import { runEntriesMax } from "@skein/shared/log/entry.ts";
+import { batchEntriesMax } from "@skein/shared/log/entry.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import { queueRelayErasure } from "@skein/shared/read-models/erased-documents.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
@@ -111,8 +111,8 @@ async function send(core: SpaceCore, entries: readonly ComparedEntry[]): Promise
     for (const bodies of batchesOf(all)) {
       const statement = { suite: suite.id, space: core.tag, log, bodies };
       const signature = await suite.sign(secret, bodyRestoreLabel, bodyRestoreStatement(statement));
-      const order = encodeBodyRestore({ ...statement, signature });
-      const answer = await core.rules.deletions.leader?.request({ type: "truncate", order });
+      const command = encodeBodyRestore({ ...statement, signature });
+      const answer = await core.rules.deletions.leader?.request({ type: "command", command });
       if (answer?.kind !== "done") return false;
     }
   }
@@ -123,12 +123,12 @@ function* batchesOf(entries: readonly ComparedEntry[]): Generator<ComparedEntry[
   const batch: ComparedEntry[] = [];
   let bytes = 0;
   for (const entry of entries) {
-    if (batch.length === runEntriesMax || bytes + entry.sealed.length > limits.runBytesMax) {
+    if (batch.length === batchEntriesMax || bytes + entry.encrypted.length > limits.batchBytesMax) {
       yield batch.splice(0);
       bytes = 0;
     }
     batch.push(entry);
-    bytes += entry.sealed.length;
+    bytes += entry.encrypted.length;
   }
   yield batch;
 }

@@ -9,7 +9,7 @@ import { seqOf } from "@skein/shared/clock/version-vector.ts";
 import { signedId } from "@skein/shared/crdt/op/amendment.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import { type OrderKey, orderKey } from "@skein/shared/crdt/order-key.ts";
-import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
+import { nameOfObject } from "@skein/shared/crypto/encrypted-object.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { ChannelFile } from "@skein/shared/read-models/file-rows.ts";

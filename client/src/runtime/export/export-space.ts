@@ -6,7 +6,7 @@
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
-import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
+import type { ObjectRef } from "@skein/shared/crypto/encrypted-object.ts";
 import { NoteAuthors } from "@skein/shared/read-models/authored-updates.ts";
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import { type CommentMark, commentMarks } from "@skein/shared/note/comment-places.ts";

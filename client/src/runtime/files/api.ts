@@ -2,7 +2,7 @@
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { OrderKey } from "@skein/shared/crdt/order-key.ts";
 import type { BlobId, DocumentId } from "@skein/shared/id/id.ts";
-import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
+import type { ObjectRef } from "@skein/shared/crypto/encrypted-object.ts";
 import type { Transfer } from "@skein/shared/device/file-transfers.ts";
 import type { LeaderRequest } from "../../engine/core/leader-requests.ts";
 import type { Space } from "../../engine/space.ts";

@@ -4,7 +4,7 @@
  * that no other writer is known to keep.
  */
 import type { PlacedFile } from "@skein/shared/chat/file.ts";
-import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
+import { nameOfObject } from "@skein/shared/crypto/encrypted-object.ts";
 import { isWhole, type StoredFile } from "@skein/shared/device/file-reads.ts";
 import { DeviceFileStore } from "@skein/shared/device/file-store.ts";
 import type { BlobId } from "@skein/shared/id/id.ts";

@@ -1,5 +1,5 @@
 /** Evicts the least recently used files of the loaded spaces, until the rest fit the budget. */
-import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
+import { nameOfObject } from "@skein/shared/crypto/encrypted-object.ts";
 import type { StoredFile } from "@skein/shared/device/file-reads.ts";
 import type { LeaderTab } from "../../engine/leader/leader-tab.ts";
 import type { LedSpace } from "../../engine/leader/led-space.ts";

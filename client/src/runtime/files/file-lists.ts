@@ -1,6 +1,6 @@
 /** Lists files: those of a channel, and those that use storage on this device. */
 import { type AttachedFile, fileKind, objectsOf } from "@skein/shared/chat/file.ts";
-import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
+import { nameOfObject } from "@skein/shared/crypto/encrypted-object.ts";
 import { type OrderKey, orderKey } from "@skein/shared/crdt/order-key.ts";
 import { signedId } from "@skein/shared/crdt/op/amendment.ts";
 import { type ChannelFile, filesAfter } from "@skein/shared/read-models/file-rows.ts";

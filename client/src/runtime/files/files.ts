@@ -4,7 +4,7 @@
  * leader tab uploads and downloads them (leader-files.ts).
  */
 import { type AttachedFile, objectsOf } from "@skein/shared/chat/file.ts";
-import { nameOfObject, type ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
+import { nameOfObject, type ObjectRef } from "@skein/shared/crypto/encrypted-object.ts";
 import { DraftFiles } from "@skein/shared/read-models/draft-files.ts";
 import { isWhole } from "@skein/shared/device/file-reads.ts";
 import { DeviceFileStore } from "@skein/shared/device/file-store.ts";
@@ -83,7 +83,7 @@ export class SpaceFiles {
     hidden?.subscribe(changed);
     core.onMissed.on(changed);
     core.rules.version.subscribe(changed);
-    core.onHollow.on(({ objects }) => {
+    core.onErased.on(({ objects }) => {
       if (objects.length > 0) changed();
     });
   }

@@ -5,7 +5,7 @@
  * Invariant: a file goes only if the relay has just read every chunk, it is neither in a draft
  * nor waiting for upload, and its space is not kept offline.
  */
-import { nameOfObject, type ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
+import { nameOfObject, type ObjectRef } from "@skein/shared/crypto/encrypted-object.ts";
 import type { StoredFile } from "@skein/shared/device/file-reads.ts";
 import type { BlobId } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";

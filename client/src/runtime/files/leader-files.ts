@@ -4,10 +4,10 @@ import { fileKind, fileOf, objectsOf, type PlacedFile } from "@skein/shared/chat
 import { orderKey } from "@skein/shared/crdt/order-key.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
 import { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
-import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
+import type { ObjectRef } from "@skein/shared/crypto/encrypted-object.ts";
 import { fileBatches, filesWithChunks } from "@skein/shared/read-models/file-search.ts";
 import { DraftFiles } from "@skein/shared/read-models/draft-files.ts";
-import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
+import type { DecryptedEntry } from "@skein/shared/device/delivery.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { BlobId, DocumentId } from "@skein/shared/id/id.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
@@ -81,7 +81,7 @@ export class LeaderFiles implements LeaderFeature {
    * Deletes the files of entries that are about to be erased, unless a remaining message has them
    * too.
    */
-  async dropOf(entries: readonly OpenedEntry[]): Promise<void> {
+  async dropOf(entries: readonly DecryptedEntry[]): Promise<void> {
     const objects = entries.flatMap(({ plain }) => (plain ? objectsIn(plain) : []));
     if (objects.length === 0) return;
     const erasing = new Set(entries.map(({ replica, seq }) => `${replica}:${seq}`));

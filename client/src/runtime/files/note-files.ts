@@ -5,7 +5,7 @@
  * (leader-files.ts).
  */
 import { type AttachedFile, encodeFile, objectsOf } from "@skein/shared/chat/file.ts";
-import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
+import { nameOfObject } from "@skein/shared/crypto/encrypted-object.ts";
 import { orderKey } from "@skein/shared/crdt/order-key.ts";
 import { filesAfter, filesBefore } from "@skein/shared/read-models/file-rows.ts";
 import { stores } from "@skein/shared/device/stores.ts";

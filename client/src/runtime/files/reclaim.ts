@@ -5,7 +5,7 @@
  */
 import { fileKind, fileOf, objectsOf } from "@skein/shared/chat/file.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
-import { openHeld } from "@skein/shared/device/open-held.ts";
+import { decryptHeld } from "@skein/shared/device/decrypt-held.ts";
 import type { BlobId } from "@skein/shared/id/id.ts";
 import { ownFirst } from "@skein/shared/log/branch.ts";
 import type { LogHead } from "@skein/shared/log/store.ts";
@@ -46,8 +46,8 @@ export async function reclaim(
   const [heads, registers] = await Promise.all([store.heads(tag), store.registers(tag)]);
   const { version } = await store.applied(tag);
   if ((await models.pending(tag)).length > 0) return false;
-  // Parked operations come from a newer version, and may refer to blobs.
-  if ((await models.parked(tag)).length > 0) return false;
+  // Deferred operations come from a newer version, and may refer to blobs.
+  if ((await models.deferred(tag)).length > 0) return false;
   const [unapplied, applied] = [await unappliedChunks(core, heads), await fileChunks()];
   if (unapplied === undefined || applied === undefined) return false;
   const graceMs = await omittedLifetimeMs(core, heads);
@@ -78,7 +78,7 @@ async function unappliedChunks(
   for (const { replica, branch, to } of heads) {
     let seq = Math.max(ownFirst(branch), (vector.get(replica) ?? 0) + 1);
     while (seq <= to) {
-      const entries = await openHeld({ keyring, store }, replica, seq, readBytesMax);
+      const entries = await decryptHeld({ keyring, store }, replica, seq, readBytesMax);
       if (entries.length === 0) return undefined;
       seq += entries.length;
       for (const operation of entries.flatMap(({ plain }) => plain?.operations ?? [])) {

@@ -1,6 +1,6 @@
 /** Measures a space's files on this device. It reads only the database, so it loads no conversation. */
 import { objectsOf } from "@skein/shared/chat/file.ts";
-import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
+import { nameOfObject } from "@skein/shared/crypto/encrypted-object.ts";
 import { isWhole, type StoredFile } from "@skein/shared/device/file-reads.ts";
 import { DeviceFileStore } from "@skein/shared/device/file-store.ts";
 import type { Kv } from "@skein/shared/device/kv.ts";

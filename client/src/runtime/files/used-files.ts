@@ -1,5 +1,5 @@
 /** Records when a tab uses a file, so that the budget evicts other files first (file-budget.ts). */
-import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
+import type { ObjectRef } from "@skein/shared/crypto/encrypted-object.ts";
 import { DeviceFileStore } from "@skein/shared/device/file-store.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 

@@ -10,8 +10,8 @@ import {
   type ObjectRef,
   objectKeyBytes,
   objectChunkBytes,
-} from "@skein/shared/crypto/sealed-object.ts";
-import { sealObject } from "@skein/shared/crypto/object-cipher.ts";
+} from "@skein/shared/crypto/encrypted-object.ts";
+import { encryptObject } from "@skein/shared/crypto/object-cipher.ts";
 import {
   decodeHistoryIndex,
   decodeHistories,
@@ -61,7 +61,7 @@ interface ReadProgress {
  */
 const triesMax = 3;
 
-interface Sealed {
+interface Encrypted {
   readonly ref: ObjectRef;
   readonly blobs: readonly Blob[];
 }
@@ -94,8 +94,8 @@ export class HistoryExchange {
    */
   handOn(): Promise<void> {
     return this.#enqueue(async () => {
-      const { core, desk } = this.#space;
-      const all = [desk.handedOn, ...this.#offered().map(([, offered]) => offered)];
+      const { core, registerStore } = this.#space;
+      const all = [registerStore.handedOn, ...this.#offered().map(([, offered]) => offered)];
       const now = core.device.env.clock.now();
       const isFresh = ({ index, atMs = 0 }: SharedHistoryRef) =>
         index !== undefined && Math.abs(now - atMs) < freshMs;
@@ -109,19 +109,19 @@ export class HistoryExchange {
    */
   renew(): Promise<void> {
     return this.#enqueue(async () => {
-      const { desk, replica } = this.#space;
-      const { index, atMs = 0 } = desk.handedOn;
+      const { registerStore, replica } = this.#space;
+      const { index, atMs = 0 } = registerStore.handedOn;
       const relay = this.#relay();
       if (index === undefined || relay === undefined) return;
       if (this.#offered().some(([, other]) => other.index && (other.atMs ?? 0) > atMs)) {
-        desk.setHandedOn({ index: undefined });
+        registerStore.setHandedOn({ index: undefined });
         return replica.tick();
       }
       const packs = await this.#packsAt(index);
       if (this.#hasErased(packs)) {
         await this.#publish();
         // Nothing was left to publish, or the relay had no room.
-        if (desk.handedOn.index === index) desk.setHandedOn({ index: undefined });
+        if (registerStore.handedOn.index === index) registerStore.setHandedOn({ index: undefined });
         return replica.tick();
       }
       const lacking = await lackingAt(relay, [index, ...packs.map(({ object }) => object)]);
@@ -212,7 +212,7 @@ export class HistoryExchange {
   // Publishing
 
   async #publish(): Promise<void> {
-    const { core, desk, replica } = this.#space;
+    const { core, registerStore, replica } = this.#space;
     const relay = this.#relay();
     if (relay === undefined || !core.mayWrite) return;
     const tails = await core.device.models.tails(core.tag);
@@ -230,10 +230,10 @@ export class HistoryExchange {
     const pack = async (): Promise<boolean> => {
       if (pasts.length === 0) return true;
       const inOrder = pasts.toSorted((a, b) => (a.note < b.note ? -1 : 1));
-      const sealed = await this.#seal(encodeHistories(inOrder));
-      if (!(await upload(relay, sealed.blobs))) return false;
+      const encrypted = await this.#encrypt(encodeHistories(inOrder));
+      if (!(await upload(relay, encrypted.blobs))) return false;
       const notes = inOrder.map(({ note }): PackedNote => ({ note, mark: marks.get(note) ?? 0 }));
-      packs.push({ object: sealed.ref, notes });
+      packs.push({ object: encrypted.ref, notes });
       [pasts, bytes, characters] = [[], 0, 0];
       return true;
     };
@@ -256,9 +256,9 @@ export class HistoryExchange {
     }
     await pack();
     if (packs.length === 0 || this.#isClosed) return;
-    const index = await this.#seal(encodeHistoryIndex(packs));
+    const index = await this.#encrypt(encodeHistoryIndex(packs));
     if (!(await upload(relay, index.blobs))) return;
-    desk.setHandedOn({ index: index.ref, atMs: core.device.env.clock.now() });
+    registerStore.setHandedOn({ index: index.ref, atMs: core.device.env.clock.now() });
     replica.tick();
   }
 
@@ -267,7 +267,7 @@ export class HistoryExchange {
     relay: Session,
     marks: ReadonlyMap<DocumentId, number>,
   ): Promise<HistoryPack[]> {
-    const before = await this.#packsAt(this.#space.desk.handedOn.index);
+    const before = await this.#packsAt(this.#space.registerStore.handedOn.index);
     const same = before.filter(({ notes }) =>
       notes.every(({ note, mark }) => marks.get(note) === mark),
     );
@@ -277,9 +277,9 @@ export class HistoryExchange {
     return same.filter(({ object }) => !object.chunks.some((id) => lacking.has(id)));
   }
 
-  #seal(plain: Uint8Array): Promise<Sealed> {
+  #encrypt(plain: Uint8Array): Promise<Encrypted> {
     const { suite, env } = this.#space.core.device;
-    return sealObject(suite, env.random.bytes(objectKeyBytes), plain);
+    return encryptObject(suite, env.random.bytes(objectKeyBytes), plain);
   }
 
   // Fetching

@@ -43,8 +43,9 @@ export class LeaderHistories {
 
   /** Called after this device published a snapshot or renewed its leases. */
   kept(job: "published" | "renewed"): void {
-    const { desk } = this.#space.services;
-    const isNew = desk.handedOn.index === undefined && desk.notice.published !== undefined;
+    const { registerStore } = this.#space.services;
+    const isNew =
+      registerStore.handedOn.index === undefined && registerStore.notice.published !== undefined;
     this.#run(job === "published" || isNew ? "handOn" : "renew");
     // Histories that were unavailable may be available now.
     this.#seen.clear();

@@ -14,8 +14,8 @@ export async function copySpace(app: Engine, source: Space, name: string): Promi
   const written = new Map<string, Blob>();
   const write = async (path: string, bytes: string | AsyncIterable<Uint8Array>): Promise<void> => {
     const parts: Blob[] = [];
-    for await (const piece of typeof bytes === "string" ? [bytes] : bytes)
-      parts.push(new Blob([piece.slice()]));
+    for await (const chunk of typeof bytes === "string" ? [bytes] : bytes)
+      parts.push(new Blob([chunk.slice()]));
     written.set(path, new Blob(parts));
   };
   const { missing, isBehind } = await source.exportTo(

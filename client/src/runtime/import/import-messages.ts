@@ -1,7 +1,7 @@
 /** Writes the messages of another app's chat into a channel, marked as imported. */
 import { limits } from "@skein/shared/protocol/limits.ts";
-import { type AttachedFile, fileNameOf, filePiecesMax, filesMax } from "@skein/shared/chat/file.ts";
-import { objectChunkCount } from "@skein/shared/crypto/sealed-object.ts";
+import { type AttachedFile, fileNameOf, fileChunksMax, filesMax } from "@skein/shared/chat/file.ts";
+import { objectChunkCount } from "@skein/shared/crypto/encrypted-object.ts";
 import { splitText } from "../../model/chat/split-text.ts";
 import { matchMessages } from "../../model/import/chats/match-messages.ts";
 import { importedHeader, importedText } from "../../model/chat/imported.ts";
@@ -145,7 +145,7 @@ function marked({ messages, source }: MessageImport): Part[] {
     const texts = splitText(text.toWellFormed(), limits.postBytesMax - header.length * 3);
     const fit =
       files.length <= filesMax &&
-      files.reduce((sum, { size }) => sum + objectChunkCount(size) + 1, 0) <= filePiecesMax;
+      files.reduce((sum, { size }) => sum + objectChunkCount(size) + 1, 0) <= fileChunksMax;
     const groups = fit ? [files] : files.map((file) => [file]);
     for (let index = 0; index < Math.max(texts.length, groups.length); index++) {
       parts.push({

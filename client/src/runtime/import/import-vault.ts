@@ -4,7 +4,7 @@
  * an empty note. Everything goes into one folder, so trashing that folder undoes the import.
  */
 import { type AttachedFile, fileNameOf } from "@skein/shared/chat/file.ts";
-import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
+import { nameOfObject } from "@skein/shared/crypto/encrypted-object.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t, withoutIsolates } from "../../language/t.ts";
 import { type SavedComment, type SavedNode, contentOf } from "../../model/export/space-file.ts";

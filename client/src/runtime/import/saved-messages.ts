@@ -6,7 +6,7 @@ import { draftEdit, encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import {
   type AttachedFile,
   encodeFile,
-  filePiecesMax,
+  fileChunksMax,
   filesMax,
   namesOf,
 } from "@skein/shared/chat/file.ts";
@@ -14,7 +14,7 @@ import { withPollFooter } from "@skein/shared/chat/poll.ts";
 import { draftPost, postOf } from "@skein/shared/chat/post.ts";
 import type { RawOperation, Stamp } from "@skein/shared/crdt/crdt.ts";
 import { type Expiry, claimedExpiryMs } from "@skein/shared/crdt/op/expiry.ts";
-import { objectChunkCount } from "@skein/shared/crypto/sealed-object.ts";
+import { objectChunkCount } from "@skein/shared/crypto/encrypted-object.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { remapNoteLinks } from "../api/note-links.ts";
 import type { SavedFile, SavedMessage } from "../../model/export/space-file.ts";
@@ -158,7 +158,7 @@ async function filesOf({ files = [] }: SavedMessage, keep: MessagesToImport["kee
   let pieces = 0;
   for (const saved of files) {
     pieces += objectChunkCount(saved.size) + 1;
-    const isRoom = attached.length < filesMax && pieces <= filePiecesMax;
+    const isRoom = attached.length < filesMax && pieces <= fileChunksMax;
     const file = isRoom ? await keep(saved) : undefined;
     if (file === undefined) missing.push(`${saved.name} is missing`);
     else attached.push(file);

@@ -1,6 +1,6 @@
 /** Imports the files that programs added to a space, under the ids that their documents use. */
 import { fromHex } from "@skein/shared/bytes/bytes.ts";
-import { nameOfObject, type ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
+import { nameOfObject, type ObjectRef } from "@skein/shared/crypto/encrypted-object.ts";
 import { DeviceFileStore } from "@skein/shared/device/file-store.ts";
 import { encodeAddedFile } from "@skein/shared/space/space-file.ts";
 import type { SavedProgramFile } from "../../model/export/space-file.ts";

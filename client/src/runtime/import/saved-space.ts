@@ -9,7 +9,7 @@ import {
   nameOfObject,
   type ObjectRef,
   objectChunkBytes,
-} from "@skein/shared/crypto/sealed-object.ts";
+} from "@skein/shared/crypto/encrypted-object.ts";
 import { updateFormats } from "@skein/shared/crdt/engine/update-carrier.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { tagOf } from "@skein/shared/catalog/note-view.ts";

@@ -16,7 +16,9 @@ export function inTab(leader: LeaderTab): Partial<LeaderTab> {
   const { held, account } = leader.engine;
   const { transport } = leader.network;
   const onChanged = (): void => leader.changed();
-  const frontDesk = leader.register(new JoinRequestInbox({ device, cores, transport, onChanged }));
+  const joinRequestInbox = leader.register(
+    new JoinRequestInbox({ device, cores, transport, onChanged }),
+  );
   leader.register(
     new JoinRequester({
       device,
@@ -32,10 +34,10 @@ export function inTab(leader: LeaderTab): Partial<LeaderTab> {
     }),
   );
   leader.answer(answerRequest, (space, { asker, letsIn }) =>
-    frontDesk.answer(space, asker, letsIn).catch(() => false),
+    joinRequestInbox.answer(space, asker, letsIn).catch(() => false),
   );
   leader.answer(handRequest, (space, code) => exchangeCode(leader, space, code));
-  return { frontDesk };
+  return { joinRequestInbox };
 }
 
 export const whileLed = ({ core, leader }: LedSpace): readonly (() => void)[] =>

@@ -1,6 +1,6 @@
 /**
  * The device passphrase. Every database row is encrypted with a random key
- * (shared/device/sealed-kv.ts), and that key with the passphrase. Row keys remain visible. Tabs
+ * (shared/device/encrypted-kv.ts), and that key with the passphrase. Row keys remain visible. Tabs
  * share the key, so the user enters the passphrase once, and they all lock together.
  *
  *   none ──passphrase set──▶ open ──locked by the user or when idle──▶ locked ──passphrase──▶ open
@@ -8,12 +8,12 @@
  */
 import type { Key, Kv, Writing } from "@skein/shared/device/kv.ts";
 import { Records } from "@skein/shared/device/records.ts";
-import type { RowSeal } from "@skein/shared/device/sealed-kv.ts";
+import type { RowCipher } from "@skein/shared/device/encrypted-kv.ts";
 import { deviceStores, stores } from "@skein/shared/device/stores.ts";
 import { besidePlaceOf, keysOf } from "../../engine/core/beside-database.ts";
 import { Cell } from "../../platform/observable.ts";
 import { equalBytes, fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
-import type { Cost } from "../../engine/api/sealed-file.ts";
+import type { Cost } from "../../engine/api/encrypted-file.ts";
 import { isPlaceKey } from "../../platform/place-keys.ts";
 import type { KeysUnderPassphrase } from "../../model/backup/passphrase.ts";
 import type { Marks } from "../../platform/ports.ts";
@@ -26,7 +26,7 @@ import { Scheduler, type Timer } from "../../platform/scheduler.ts";
 
 interface StoredLock {
   readonly sealed?: KeysUnderPassphrase;
-  /** The same keys under a passkey. Present only beside `sealed`. */
+  /** The same keys under a passkey. Present only beside `encrypted`. */
   readonly passkey?: KeysUnderPasskey | undefined;
   /** The keys in the clear, after the passphrase was removed. Rows stay encrypted. */
   readonly keys?: readonly Uint8Array[];
@@ -57,7 +57,7 @@ export interface DeviceLockOptions {
   /** The device was erased, and the tab must reload. Nothing can be written until then. */
   readonly onErased: () => void;
   /** Called with the error if encrypting existing rows failed, and with undefined on success. */
-  readonly onUnsealed: (error: unknown) => void;
+  readonly onEncryptionError: (error: unknown) => void;
 }
 
 type Message =
@@ -71,7 +71,7 @@ type Message =
   | { readonly kind: "read again" }
   | { readonly kind: "touched"; readonly atMs?: number };
 
-const sealedMark = "sealed:";
+const encryptedMark = "sealed:";
 const recordKey = "lock";
 /** The lock record itself is stored unencrypted. */
 const isClearRow = (store: string, key: Key): boolean => store === stores.meta && key === recordKey;
@@ -101,7 +101,7 @@ export class DeviceLock {
   #stored: StoredLock | undefined;
   #rows: Omit<Kv, "close">;
   #keys: readonly Uint8Array[] | undefined;
-  #seal: RowSeal | undefined;
+  #cipher: RowCipher | undefined;
   readonly #timer: LockTimer;
   /** Never closed: opening, locking and erasing take their full time even if the tab closes. */
   readonly #waits: Scheduler;
@@ -157,10 +157,13 @@ export class DeviceLock {
       removeItem: (key) => marks.removeItem(key),
       getItem: (key) => {
         const held = marks.getItem(key);
-        if (held?.startsWith(sealedMark) !== true) return held;
-        const row = { sealed: this.#keys?.length, bytes: fromHex(held.slice(sealedMark.length)) };
+        if (held?.startsWith(encryptedMark) !== true) return held;
+        const row = {
+          sealed: this.#keys?.length,
+          bytes: fromHex(held.slice(encryptedMark.length)),
+        };
         try {
-          return (this.#seal?.open("marks", key, row) as string | undefined) ?? null;
+          return (this.#cipher?.decrypt("marks", key, row) as string | undefined) ?? null;
         } catch {
           // The value was encrypted with a former key.
           return null;
@@ -169,8 +172,8 @@ export class DeviceLock {
       setItem: (key, value) => {
         // A page that closes because of an erase must not store its drafts.
         if (this.#rows === stalledKv) return;
-        const row = this.#seal?.seal("marks", key, value);
-        marks.setItem(key, row === undefined ? value : sealedMark + toHex(row.bytes));
+        const row = this.#cipher?.encrypt("marks", key, value);
+        marks.setItem(key, row === undefined ? value : encryptedMark + toHex(row.bytes));
       },
     };
   }
@@ -183,15 +186,18 @@ export class DeviceLock {
   /** Sets or changes the passphrase. Resolves once all stored data is encrypted. */
   async setPassphrase(passphrase: string, cost?: Cost): Promise<void> {
     const { platform } = this.#options;
-    const [{ sealKeys }, { rowKeyBytes }] = await Promise.all([loadPassphrase(), loadSealed()]);
+    const [{ encryptKeys }, { rowKeyBytes }] = await Promise.all([
+      loadPassphrase(),
+      loadEncrypted(),
+    ]);
     const held = await this.#records.get(recordKey);
     const before = this.#keys ?? held?.keys ?? [];
     // Add a new key, so that one previously stored in the clear cannot decrypt future writes.
     const isNew = held?.sealed === undefined;
     const keys = isNew ? [...before, platform.env.random.bytes(rowKeyBytes)] : before;
-    const sealed = await sealKeys(platform.env.random, passphrase, keys, cost);
+    const encrypted = await encryptKeys(platform.env.random, passphrase, keys, cost);
     this.#stored = await this.#records.update(recordKey, (stored) => ({
-      sealed,
+      sealed: encrypted,
       passkey: isNew ? undefined : stored?.passkey,
       idleMinutes: stored?.idleMinutes,
       isWhole: !isNew && stored?.isWhole === true,
@@ -206,10 +212,10 @@ export class DeviceLock {
 
   /** Lets a passkey unlock the device. Rejects unless it has a passphrase and is unlocked. */
   async setPasskey(used: UsedPasskey): Promise<void> {
-    const { sealKeys } = await loadPasskey();
+    const { encryptKeys } = await loadPasskey();
     if (this.#keys === undefined || !this.state.get().hasPassphrase)
       throw new Error("a passkey needs an unlocked device with a passphrase");
-    await this.#storePasskey(sealKeys(this.#random, used, this.#keys));
+    await this.#storePasskey(encryptKeys(this.#random, used, this.#keys));
   }
 
   /** @param credential if given, any other passkey stays. */
@@ -236,8 +242,8 @@ export class DeviceLock {
   async isPassphrase(passphrase: string): Promise<boolean> {
     const stored = await this.#records.get(recordKey);
     if (stored?.sealed === undefined) return false;
-    const { openKeys } = await loadPassphrase();
-    return (await openKeys(this.#random, stored.sealed, passphrase)) !== undefined;
+    const { decryptKeys } = await loadPassphrase();
+    return (await decryptKeys(this.#random, stored.sealed, passphrase)) !== undefined;
   }
 
   async removePassphrase(): Promise<void> {
@@ -306,23 +312,24 @@ export class DeviceLock {
     }
     this.#setState({ hasPassphrase: stored.sealed !== undefined, idleMinutes });
     if (stored.isWhole) return;
-    const { onUnsealed } = this.#options;
-    this.#encryptExistingRows(true).then(() => onUnsealed(undefined), onUnsealed);
+    const { onEncryptionError } = this.#options;
+    this.#encryptExistingRows(true).then(() => onEncryptionError(undefined), onEncryptionError);
   }
 
   async #unlock(passphrase: string): Promise<boolean> {
     const stored = await this.#records.get(recordKey);
-    const { openKeys } = await loadPassphrase();
+    const { decryptKeys } = await loadPassphrase();
     const keys =
-      stored?.keys ?? (stored?.sealed && (await openKeys(this.#random, stored.sealed, passphrase)));
+      stored?.keys ??
+      (stored?.sealed && (await decryptKeys(this.#random, stored.sealed, passphrase)));
     return this.#openWith(keys);
   }
 
   async #unlockWithPasskey(secret: Uint8Array): Promise<boolean> {
     const stored = await this.#records.get(recordKey);
-    const { openKeys } = await loadPasskey();
+    const { decryptKeys } = await loadPasskey();
     return this.#openWith(
-      stored?.keys ?? (stored?.passkey && openKeys(this.#random, stored.passkey, secret)),
+      stored?.keys ?? (stored?.passkey && decryptKeys(this.#random, stored.passkey, secret)),
     );
   }
 
@@ -386,20 +393,20 @@ export class DeviceLock {
 
   async #use(keys: readonly Uint8Array[], isStillValid = (): boolean => true): Promise<void> {
     if (keys.length === 0) return;
-    const { sealedKv } = await loadSealed();
-    const seal = await this.#sealOf(keys);
+    const { encryptedKv } = await loadEncrypted();
+    const cipher = await this.#cipherOf(keys);
     if (!isStillValid()) return;
-    this.#seal = seal;
-    this.over = (kv) => sealedKv(kv, seal, isClearRow);
+    this.#cipher = cipher;
+    this.over = (kv) => encryptedKv(kv, cipher, isClearRow);
     this.#rows = this.over(this.#options.kv);
     this.#keys = keys;
     this.#isWaiting = false;
     this.#opened.resolve();
   }
 
-  async #sealOf(keys: readonly Uint8Array[]): Promise<RowSeal> {
-    const { RowSeal: Seal } = await loadSealed();
-    return new Seal(keys, this.#random);
+  async #cipherOf(keys: readonly Uint8Array[]): Promise<RowCipher> {
+    const { RowCipher: Cipher } = await loadEncrypted();
+    return new Cipher(keys, this.#random);
   }
 
   /** Encrypts existing rows, including any that another tab wrote before it was notified. */
@@ -408,9 +415,9 @@ export class DeviceLock {
     const { platform, name, kv } = this.#options;
     if (keys === undefined) return;
     await platform.locks.request(`${name}/sealing`, async () => {
-      const { sealAll } = await loadSealed();
-      const seal = await this.#sealOf(keys);
-      for (const store of deviceStores) await sealAll(kv, store, seal, isClearRow);
+      const { encryptAll } = await loadEncrypted();
+      const cipher = await this.#cipherOf(keys);
+      for (const store of deviceStores) await encryptAll(kv, store, cipher, isClearRow);
       this.#encryptMarks();
       await this.#records.update(recordKey, (stored) => stored && { ...stored, isWhole });
     });
@@ -471,8 +478,8 @@ export class DeviceLock {
     const stored = await this.#records.get(recordKey);
     this.#stored = stored;
     if (this.#isWaiting || stored === undefined) return;
-    const { sealed, idleMinutes } = stored;
-    this.#setState({ hasPassphrase: sealed !== undefined, idleMinutes });
+    const { sealed: encrypted, idleMinutes } = stored;
+    this.#setState({ hasPassphrase: encrypted !== undefined, idleMinutes });
   }
 
   get #random() {
@@ -493,4 +500,4 @@ export class DeviceLock {
 
 const loadPassphrase = () => import("../../model/backup/passphrase.ts");
 const loadPasskey = () => import("./passkey-keys.ts");
-const loadSealed = () => import("@skein/shared/device/sealed-kv.ts");
+const loadEncrypted = () => import("@skein/shared/device/encrypted-kv.ts");

@@ -53,7 +53,7 @@ export function lockFeature({ unlock = refuse, onHide, onLocked, onErased }: Loc
         onHide: () => onHide?.(),
         onLocked: () => void Promise.resolve(opened?.untilWritten()).then(onLocked),
         onErased: () => (onErased ?? onLocked)?.(),
-        onUnsealed: (error) => troubles.storage("sealing", error),
+        onEncryptionError: (error) => troubles.storage("encrypting rows", error),
       });
       return { lock, kv: lock.kv, platform: { ...platform, marks: lock.marks } };
     },

@@ -5,8 +5,8 @@
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { decode } from "@skein/shared/bytes/reader.ts";
 import { postKind } from "@skein/shared/chat/post.ts";
-import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
-import { openHeld } from "@skein/shared/device/open-held.ts";
+import type { DecryptedEntry } from "@skein/shared/device/delivery.ts";
+import { decryptHeld } from "@skein/shared/device/decrypt-held.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { DamagedEntries } from "@skein/shared/log/damage.ts";
 import { clockKind } from "@skein/shared/log/plain.ts";
@@ -37,7 +37,7 @@ export async function deviceTrace(core: SpaceCore, log: ReplicaId): Promise<Devi
   const traces = new Traces(core);
   for (let seq = first; seq <= to;) {
     try {
-      const opened = await openHeld(place, log, seq, limits.runBytesMax);
+      const opened = await decryptHeld(place, log, seq, limits.batchBytesMax);
       for (const entry of opened) if (entry.seq <= to) traces.note(entry);
       seq = (opened.at(-1)?.seq ?? to) + 1;
     } catch (error) {
@@ -63,7 +63,7 @@ class Traces {
     return [...this.#byPlace.values()].toReversed();
   }
 
-  note({ plain }: OpenedEntry): void {
+  note({ plain }: DecryptedEntry): void {
     if (plain === undefined) return;
     for (const { kind, payload } of plain.operations) {
       if (kind !== clockKind) continue;

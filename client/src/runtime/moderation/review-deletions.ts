@@ -100,6 +100,6 @@ export async function isErasedAtRelay(
   const relay = [...sessions()].find(({ withRelay, isFollowing }) => withRelay && isFollowing);
   if (relay === undefined || relay.reader !== undefined) return undefined;
   if (!relay.mayLend(replica, seq)) return false;
-  const run = await fetchEntries(device.scheduler, relay, replica, seq, seq);
-  return run && run.entries[0]?.body.kind === "hollow";
+  const batch = await fetchEntries(device.scheduler, relay, replica, seq, seq);
+  return batch && batch.entries[0]?.body.kind === "erased";
 }

@@ -49,22 +49,22 @@ export interface RoomAddress {
 
 export interface PublishedNote {
   readonly address: RoomAddress;
-  /** The carrier: the device that syncs the note with its public room, if any. */
+  /** The bridge: the device that syncs the note with its public room, if any. */
   readonly by: ReplicaId | undefined;
 }
 
 /** The state of syncing a published note with its public room, on the device that does it. */
-export type CarrierState =
+export type BridgeState =
   | { readonly kind: "connecting" }
   | { readonly kind: "carrying" }
-  /** Another carrier was recently active. This one waits for it to notice the takeover. */
+  /** Another bridge was recently active. This one waits for it to notice the takeover. */
   | { readonly kind: "taking over" }
   /**
    * So much content is missing from the room that syncing is paused until the user decides. An
    * editor that does not support tasks or links deletes them when it opens the document.
    */
   | { readonly kind: "asking" }
-  /** Another carrier has taken over. */
+  /** Another bridge has taken over. */
   | { readonly kind: "left" }
   /** The room was permanently emptied. */
   | { readonly kind: "emptied" }

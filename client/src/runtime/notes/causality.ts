@@ -1,7 +1,7 @@
 /** Tells from the dependencies in the logs whether the author of one entry had another. */
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
-import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
-import { openHeld } from "@skein/shared/device/open-held.ts";
+import type { DecryptedEntry } from "@skein/shared/device/delivery.ts";
+import { decryptHeld } from "@skein/shared/device/decrypt-held.ts";
 import { prefixOf, type ReplicaId } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 
@@ -10,7 +10,7 @@ interface Position {
   readonly seq: number;
 }
 
-type Order = Pick<NonNullable<OpenedEntry["plain"]>, "lamport" | "deps">;
+type Order = Pick<NonNullable<DecryptedEntry["plain"]>, "lamport" | "deps">;
 type Page = ReadonlyMap<number, Order | undefined>;
 
 interface Logs extends Pick<SpaceCore, "vector" | "keyring"> {
@@ -53,13 +53,18 @@ export class Causality {
 
   async #read({ replica, seq }: Position): Promise<Order | undefined> {
     const { keyring, device } = this.#core;
-    const orderOf = ({ seq: at, plain }: OpenedEntry): [number, Order | undefined] => [
+    const orderOf = ({ seq: at, plain }: DecryptedEntry): [number, Order | undefined] => [
       at,
       plain && { lamport: plain.lamport, deps: plain.deps },
     ];
     const read = (first: number, bytesMax: number): Promise<Page> =>
       getOrInsert(this.#pages, `${replica} ${first} ${bytesMax}`, async () => {
-        const entries = await openHeld({ keyring, store: device.store }, replica, first, bytesMax);
+        const entries = await decryptHeld(
+          { keyring, store: device.store },
+          replica,
+          first,
+          bytesMax,
+        );
         return new Map(entries.map(orderOf));
       });
     const page = await read(seq - ((seq - 1) % pageEntries), pageBytes);

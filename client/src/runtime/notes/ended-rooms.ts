@@ -11,7 +11,7 @@ import { stopPublishing } from "./stop-publishing.ts";
 import { StorageReport } from "../../engine/core/storage-report.ts";
 
 /**
- * A device unpublishes the notes that it carries, or whose carrier can no longer write. A carrier may
+ * A device unpublishes the notes that it carries, or whose bridge can no longer write. A bridge may
  * be away, so the remover unpublishes everyone's until it has synced. Later it must not: a conversation can receive a new
  * room before its space receives the removal that the room's name accounts for.
  */
@@ -76,10 +76,10 @@ export class EndedRooms {
   }
 }
 
-function mayCarry(core: SpaceCore, carrier: ReplicaId | undefined): boolean {
+function mayCarry(core: SpaceCore, bridge: ReplicaId | undefined): boolean {
   const membership = core.membership.get();
-  if (carrier === undefined || isRevokedLog(membership, carrier)) return false;
-  const id = core.memberOf(carrier);
+  if (bridge === undefined || isRevokedLog(membership, bridge)) return false;
+  const id = core.memberOf(bridge);
   const member = id && membership.members.get(id);
   return member !== undefined && !member.hasLeft && member.role !== "reader";
 }

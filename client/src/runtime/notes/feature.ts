@@ -4,7 +4,7 @@ import { TypingScheduler } from "../../engine/core/typing-scheduler.ts";
 import type { Feature } from "../../engine/feature.ts";
 import { catalogFeature } from "../catalog/feature.ts";
 import { unreadFeature } from "../unread/feature.ts";
-import type { CarrierState, Loss } from "./api.ts";
+import type { BridgeState, Loss } from "./api.ts";
 import { PublishedNotes } from "./published-notes.ts";
 import { SpaceNotes } from "./space-notes.ts";
 
@@ -20,7 +20,7 @@ declare module "../../engine/core/tabs.ts" {
     /** The catalog's read model was rewritten. */
     catalog: { space: SpaceTag };
     /** The sync states of the published notes that this device syncs with external Yjs editors. */
-    carriers: { space: SpaceTag; carriers: ReadonlyMap<DocumentId, CarrierState> };
+    carriers: { space: SpaceTag; carriers: ReadonlyMap<DocumentId, BridgeState> };
     /** The user's decision about content that is missing from a published note's room. */
     settle: { space: SpaceTag; note: DocumentId; loss: Loss };
   }

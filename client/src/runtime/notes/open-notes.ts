@@ -4,7 +4,7 @@
  */
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { CarriedNote } from "../bridge/carrier.ts";
+import type { BridgedNote } from "../bridge/bridge.ts";
 import type { OpenNote } from "./api.ts";
 import { namesBeside } from "../../engine/core/beside-database.ts";
 import { StorageReport } from "../../engine/core/storage-report.ts";
@@ -87,7 +87,7 @@ export class OpenNotes {
     note: DocumentId,
     { despiteLock = false } = {},
   ): Promise<
-    CarriedNote & { readonly close: () => Promise<void>; readonly commit?: () => Promise<void> }
+    BridgedNote & { readonly close: () => Promise<void>; readonly commit?: () => Promise<void> }
   > {
     const { live, leave } = await this.#join(note);
     const { doc, fragment } = live;

@@ -37,7 +37,7 @@ const note = documentId(new Uint8Array(8).fill(2));
 const suite = nobleSuite({ bytes: (length) => new Uint8Array(length), fraction: () => 0 });
 
 /** A device that stores one note, and the users who edit it. */
-class Desk {
+class LobbyKeys {
   nowMs = 1_800_000_000_000;
   readonly kv = new MemoryDisk(deviceStores).open();
   readonly models = new ReadModels(this.kv);
@@ -83,27 +83,27 @@ class Desk {
 class Writer {
   readonly session: NoteSession<{ client: number; clock: number; counter: number }>;
   readonly replica: ReplicaId;
-  readonly #desk: Desk;
+  readonly #registerStore: LobbyKeys;
   readonly #nonce: Uint8Array;
   #seq = 0;
   #written: TailUpdate[] = [];
 
-  static async at(desk: Desk, id: number): Promise<Writer> {
-    const writer = new Writer(desk, id);
-    await desk.kv.write([stores.sessions], "relaxed", async (tx) => {
+  static async at(registerStore: LobbyKeys, id: number): Promise<Writer> {
+    const writer = new Writer(registerStore, id);
+    await registerStore.kv.write([stores.sessions], "relaxed", async (tx) => {
       tx.put(stores.sessions, [space, writer.replica, 1], writer.#nonce);
     });
     return writer;
   }
 
-  private constructor(desk: Desk, id: number) {
-    this.#desk = desk;
+  private constructor(registerStore: LobbyKeys, id: number) {
+    this.#registerStore = registerStore;
     this.replica = replicaId(new Uint8Array(16).fill(id));
     this.#nonce = new Uint8Array(16).fill(id);
-    desk.members.set(this.replica, memberId(new Uint8Array(16).fill(id)));
+    registerStore.members.set(this.replica, memberId(new Uint8Array(16).fill(id)));
     const seed = peerSeed(suite, this.replica, note, this.#nonce, 0);
     this.session = new NoteSession({
-      clock: { now: () => desk.nowMs },
+      clock: { now: () => registerStore.nowMs },
       emit: (effect) => {
         if (effect.kind !== "persist") return;
         this.#written.push(
@@ -112,14 +112,19 @@ class Writer {
             const payload = encodeNoteUpdate({ peer: { distance: seq - 1, counter: 0 }, update });
             return {
               ...{ id: { replica: this.replica, seq, index: 0 }, lamport: seq, kind: 0x40 },
-              ...{ payload, nonce: this.#nonce, timeMs: desk.nowMs, appliedAtMs: desk.nowMs },
+              ...{
+                payload,
+                nonce: this.#nonce,
+                timeMs: registerStore.nowMs,
+                appliedAtMs: registerStore.nowMs,
+              },
             };
           }),
         );
       },
       nextPeer: () => ({ client: yjsClientId(seed), clock: 0, counter: 0 }),
     });
-    desk.people.push(this);
+    registerStore.people.push(this);
   }
 
   get content(): Y.XmlFragment {
@@ -147,7 +152,7 @@ class Writer {
     this.session.persisted();
     const written = this.#written;
     this.#written = [];
-    await this.#desk.take(written);
+    await this.#registerStore.take(written);
   }
 }
 
@@ -161,20 +166,20 @@ const textAt = (content: Y.XmlFragment, at: number): Y.XmlText =>
   (content.get(at) as Y.XmlElement).get(0) as Y.XmlText;
 
 it("edits a minute apart stay one version in a note's history, even if the note's storage is compacted between them", async () => {
-  const desk = new Desk();
-  const ana = await Writer.at(desk, 1);
+  const registerStore = new LobbyKeys();
+  const ana = await Writer.at(registerStore, 1);
   await ana.edit((content) => content.push([line("Carrots")]));
-  await desk.compact();
-  const [before] = (await readNoteHistory(desk.core, note, undefined)).versions;
-  desk.nowMs += minuteMs;
+  await registerStore.compact();
+  const [before] = (await readNoteHistory(registerStore.core, note, undefined)).versions;
+  registerStore.nowMs += minuteMs;
   await ana.edit((content) => content.push([line("Beans")]));
-  const { versions } = await readNoteHistory(desk.core, note, undefined);
+  const { versions } = await readNoteHistory(registerStore.core, note, undefined);
   expect(versions).toHaveLength(1);
   expect(versions[0]?.version.key).toBe(before?.version.key);
-  await desk.compact();
-  const kept = (await readNoteHistory(desk.core, note, undefined)).versions;
+  await registerStore.compact();
+  const kept = (await readNoteHistory(registerStore.core, note, undefined)).versions;
   expect(kept).toHaveLength(1);
-  expect(kept[0] && plainText(await desk.contentOf(kept[0]))).toBe("Carrots\nBeans");
+  expect(kept[0] && plainText(await registerStore.contentOf(kept[0]))).toBe("Carrots\nBeans");
 });
 
 const essay = Array.from({ length: 200 }, (_, at) => `word${at}`).join(" ");
@@ -204,33 +209,33 @@ it.each<[string, number, (content: Y.XmlFragment) => void, number]>([
 ])(
   "starts a version within an editing session only for a large deletion: %s",
   async (_, times, change, count) => {
-    const desk = new Desk();
-    const ana = await Writer.at(desk, 1);
+    const registerStore = new LobbyKeys();
+    const ana = await Writer.at(registerStore, 1);
     await ana.edit((content) => content.push([line(essay)]));
     for (let at = 0; at < times; at++) await ana.edit(change);
-    const { versions } = await readNoteHistory(desk.core, note, undefined);
+    const { versions } = await readNoteHistory(registerStore.core, note, undefined);
     const texts = await Promise.all(
-      versions.map(async (each) => plainText(await desk.contentOf(each))),
+      versions.map(async (each) => plainText(await registerStore.contentOf(each))),
     );
     expect(texts.slice(0, -1)).toEqual(count === 2 ? [essay] : []);
   },
 );
 
 it("old versions in a note's history are merged into one that lists all their authors", async () => {
-  const desk = new Desk();
-  const [ana, ben] = [await Writer.at(desk, 1), await Writer.at(desk, 2)];
+  const registerStore = new LobbyKeys();
+  const [ana, ben] = [await Writer.at(registerStore, 1), await Writer.at(registerStore, 2)];
   await ana.edit((content) => content.push([line("0")]));
   for (let at = 1; at < 6; at++) {
-    desk.nowMs += 10 * minuteMs;
+    registerStore.nowMs += 10 * minuteMs;
     await (at % 2 === 1 ? ben : ana).edit((content) => content.push([line(`${at}`)]));
   }
-  desk.nowMs += 100 * dayMs;
+  registerStore.nowMs += 100 * dayMs;
   await ana.edit((content) => content.push([line("new")]));
-  expect((await readNoteHistory(desk.core, note, undefined)).versions).toHaveLength(7);
-  await desk.compact();
-  const { versions } = await readNoteHistory(desk.core, note, undefined);
+  expect((await readNoteHistory(registerStore.core, note, undefined)).versions).toHaveLength(7);
+  await registerStore.compact();
+  const { versions } = await readNoteHistory(registerStore.core, note, undefined);
   const texts = await Promise.all(
-    versions.map(async (each) => plainText(await desk.contentOf(each))),
+    versions.map(async (each) => plainText(await registerStore.contentOf(each))),
   );
   expect(texts).toEqual(["0\n1\n2\n3\n4\n5", "0\n1\n2\n3\n4\n5\nnew"]);
   expect(versions.map(({ version }) => version.by)).toEqual([
@@ -240,17 +245,17 @@ it("old versions in a note's history are merged into one that lists all their au
 });
 
 it("starts a note's history with the content that the device first received", async () => {
-  const desk = new Desk();
-  const [ana, ben] = [await Writer.at(desk, 1), await Writer.at(desk, 2)];
+  const registerStore = new LobbyKeys();
+  const [ana, ben] = [await Writer.at(registerStore, 1), await Writer.at(registerStore, 2)];
   await ana.edit((content) => content.push([line("Carrots")]));
   await ben.edit((content) => textAt(content, 0).insert(7, "!!"));
-  await desk.compact();
-  await desk.kv.write([stores.versions], "relaxed", async (tx) => {
+  await registerStore.compact();
+  await registerStore.kv.write([stores.versions], "relaxed", async (tx) => {
     tx.deleteRange(stores.versions, [space], [`${space}\0`]);
   });
-  desk.nowMs += 10 * minuteMs;
+  registerStore.nowMs += 10 * minuteMs;
   await ana.edit((content) => content.push([line("Beans")]));
-  const [first, second] = (await readNoteHistory(desk.core, note, undefined)).versions;
+  const [first, second] = (await readNoteHistory(registerStore.core, note, undefined)).versions;
   expect(first?.version).toMatchObject({ fromMs: 0, by: [ana.replica, ben.replica] });
   expect(first?.text).toMatchObject({
     letters: [
@@ -259,46 +264,48 @@ it("starts a note's history with the content that the device first received", as
     ],
     authors: [ana.replica, ben.replica],
   });
-  expect(second && plainText(await desk.contentOf(second))).toBe("Carrots!!\nBeans");
+  expect(second && plainText(await registerStore.contentOf(second))).toBe("Carrots!!\nBeans");
 });
 
 /** Simulates receiving the note from a snapshot, without its history. */
-const forgetVersions = (desk: Desk): Promise<void> =>
-  desk.kv.write([stores.versions], "relaxed", async (tx) => {
+const forgetVersions = (registerStore: LobbyKeys): Promise<void> =>
+  registerStore.kv.write([stores.versions], "relaxed", async (tx) => {
     tx.deleteRange(stores.versions, [space], [`${space}\0`]);
   });
 
 it("a note's history gains earlier versions and their authors when another device shares them", async () => {
-  const desk = new Desk();
-  const [ana, ben] = [await Writer.at(desk, 1), await Writer.at(desk, 2)];
+  const registerStore = new LobbyKeys();
+  const [ana, ben] = [await Writer.at(registerStore, 1), await Writer.at(registerStore, 2)];
   await ana.edit((content) => content.push([line("Carrots and beans")]));
-  desk.nowMs += 10 * minuteMs;
+  registerStore.nowMs += 10 * minuteMs;
   // Enter in the middle of a line reinserts the second half, which stays attributed to Ana.
   await ben.edit((content) => {
     textAt(content, 0).delete(7, 10);
     content.push([line(" and beans")]);
   });
-  desk.nowMs += 10 * minuteMs;
+  registerStore.nowMs += 10 * minuteMs;
   await ana.edit((content) => content.push([line("Kale")]));
-  await desk.compact();
-  const known = await readNoteHistory(desk.core, note, undefined);
+  await registerStore.compact();
+  const known = await readNoteHistory(registerStore.core, note, undefined);
   const texts = async () => {
-    const { versions } = await readNoteHistory(desk.core, note, undefined);
-    return Promise.all(versions.map(async (each) => plainText(await desk.contentOf(each))));
+    const { versions } = await readNoteHistory(registerStore.core, note, undefined);
+    return Promise.all(
+      versions.map(async (each) => plainText(await registerStore.contentOf(each))),
+    );
   };
   const told = await texts();
-  const handed = await historyToShare(desk.core, note);
+  const handed = await historyToShare(registerStore.core, note);
   if (handed === undefined) throw new Error("nothing to tell");
 
-  await forgetVersions(desk);
+  await forgetVersions(registerStore);
   expect(await texts()).toEqual(told.slice(-1));
   // The note is edited further before the shared history arrives.
-  desk.nowMs += 10 * minuteMs;
+  registerStore.nowMs += 10 * minuteMs;
   await ana.edit((content) => content.push([line("Peas")]));
-  await desk.compact();
+  await registerStore.compact();
   const by = { replica: ben.replica, isOwn: false };
-  expect(await mergeSharedHistory(desk.core, handed, by)).toBe(true);
-  const { versions, moved } = await readNoteHistory(desk.core, note, undefined);
+  expect(await mergeSharedHistory(registerStore.core, handed, by)).toBe(true);
+  const { versions, moved } = await readNoteHistory(registerStore.core, note, undefined);
   expect(await texts()).toEqual([...told, `${told.at(-1)}\nPeas`]);
   expect(versions.map(({ version }) => version.from)).toEqual([
     ...told.map(() => ben.replica),
@@ -311,16 +318,16 @@ it("a note's history gains earlier versions and their authors when another devic
   expect(moved).toEqual(known.moved);
   expect(known.moved).toHaveLength(1);
   // The gap is closed.
-  expect(await mergeSharedHistory(desk.core, handed, by)).toBe(false);
+  expect(await mergeSharedHistory(registerStore.core, handed, by)).toBe(false);
 });
 
 it("rejects note history from another device if its content is malformed", async () => {
-  const desk = new Desk();
-  const ana = await Writer.at(desk, 1);
+  const registerStore = new LobbyKeys();
+  const ana = await Writer.at(registerStore, 1);
   await ana.edit((content) => content.push([line("Carrots")]));
-  desk.nowMs += 10 * minuteMs;
+  registerStore.nowMs += 10 * minuteMs;
   await ana.edit((content) => content.push([line("Beans")]));
-  const handed = await historyToShare(desk.core, note);
+  const handed = await historyToShare(registerStore.core, note);
   const version = handed?.versions[0];
   if (handed === undefined || version === undefined) throw new Error("nothing to tell");
   const versions = [
@@ -328,85 +335,92 @@ it("rejects note history from another device if its content is malformed", async
     { ...version, blocks: ['"words"'] },
   ];
   const by = { replica: ana.replica, isOwn: true };
-  expect(await mergeSharedHistory(desk.core, { ...handed, versions }, by)).toBe(false);
+  expect(await mergeSharedHistory(registerStore.core, { ...handed, versions }, by)).toBe(false);
 });
 
 it("a note's history from another device is rejected if it claims edits that do not exist, and is replaced by a fuller one", async () => {
-  const desk = new Desk();
-  const [ana, ben] = [await Writer.at(desk, 1), await Writer.at(desk, 2)];
+  const registerStore = new LobbyKeys();
+  const [ana, ben] = [await Writer.at(registerStore, 1), await Writer.at(registerStore, 2)];
   for (const words of ["Carrots", "Beans", "Kale"]) {
     await ana.edit((content) => content.push([line(words)]));
-    desk.nowMs += 10 * minuteMs;
+    registerStore.nowMs += 10 * minuteMs;
   }
-  await desk.compact();
-  const handed = await historyToShare(desk.core, note);
+  await registerStore.compact();
+  const handed = await historyToShare(registerStore.core, note);
   const [first, ...others] = handed?.versions ?? [];
   if (handed === undefined || first === undefined) throw new Error("nothing to tell");
-  await forgetVersions(desk);
+  await forgetVersions(registerStore);
   const told = async () =>
-    (await readNoteHistory(desk.core, note, undefined)).versions.map(({ version }) => version.from);
+    (await readNoteHistory(registerStore.core, note, undefined)).versions.map(
+      ({ version }) => version.from,
+    );
 
   // A device that joined late has little history, and a dishonest one could cut the history off
   // here.
   const by = (writer: Writer) => ({ replica: writer.replica, isOwn: false });
   const everything = new Map([[ana.replica, Number.MAX_SAFE_INTEGER]]);
   const lie = { ...first, vector: everything };
-  expect(await mergeSharedHistory(desk.core, { ...handed, versions: [lie] }, by(ben))).toBe(false);
-  expect(await mergeSharedHistory(desk.core, { ...handed, versions: [first] }, by(ben))).toBe(true);
+  expect(
+    await mergeSharedHistory(registerStore.core, { ...handed, versions: [lie] }, by(ben)),
+  ).toBe(false);
+  expect(
+    await mergeSharedHistory(registerStore.core, { ...handed, versions: [first] }, by(ben)),
+  ).toBe(true);
   expect(await told()).toEqual([ben.replica, undefined]);
-  expect(await mergeSharedHistory(desk.core, handed, by(ana))).toBe(true);
+  expect(await mergeSharedHistory(registerStore.core, handed, by(ana))).toBe(true);
   expect(await told()).toEqual([first, ...others].map(() => ana.replica));
 
   await ana.edit((content) => content.push([line("Peas")]));
-  await desk.compact();
-  const { versions } = await readNoteHistory(desk.core, note, undefined);
+  await registerStore.compact();
+  const { versions } = await readNoteHistory(registerStore.core, note, undefined);
   expect(versions).toHaveLength(4);
   const last = versions.at(-1);
-  expect(last && plainText(await desk.contentOf(last))).toBe("Carrots\nBeans\nKale\nPeas");
+  expect(last && plainText(await registerStore.contentOf(last))).toBe("Carrots\nBeans\nKale\nPeas");
 });
 
 /** Ana wrote three lines at different times. The device received the note without that history. */
 async function givenNote() {
-  const desk = new Desk();
-  const people = await Promise.all([1, 2, 3].map((id) => Writer.at(desk, id)));
+  const registerStore = new LobbyKeys();
+  const people = await Promise.all([1, 2, 3].map((id) => Writer.at(registerStore, id)));
   const [ana, ben, own] = people as [Writer, Writer, Writer];
-  desk.own.add(own.replica);
+  registerStore.own.add(own.replica);
   for (const words of ["Carrots", "Beans", "Kale"]) {
     await ana.edit((content) => content.push([line(words)]));
-    desk.nowMs += 10 * minuteMs;
+    registerStore.nowMs += 10 * minuteMs;
   }
-  await desk.compact();
-  const handed = await historyToShare(desk.core, note);
+  await registerStore.compact();
+  const handed = await historyToShare(registerStore.core, note);
   if (handed === undefined) throw new Error("nothing to tell");
-  await forgetVersions(desk);
+  await forgetVersions(registerStore);
   const [hers, his] = [ana, ben].map(({ session }) => session.doc.clientID) as [number, number];
   return {
-    ...{ desk, ana, ben, own, handed },
+    ...{ registerStore, ana, ben, own, handed },
     /** Falsely attributes all of Ana's past and future text to Ben. */
     lie: [{ client: hers, clock: 0, length: 2 ** 40, from: his }],
     tell: ({ replica }: Writer, what: Partial<SharedNoteHistory>) =>
       mergeSharedHistory(
-        desk.core,
+        registerStore.core,
         { ...handed, ...what },
         { replica, isOwn: replica === own.replica },
       ),
     toldBy: async () =>
-      (await readNoteHistory(desk.core, note, undefined)).versions.map(
+      (await readNoteHistory(registerStore.core, note, undefined)).versions.map(
         ({ version }) => version.from,
       ),
     /** The authors of the note's characters after Ana writes one more line. */
     authors: async () => {
       await ana.edit((content) => content.push([line("Peas")]));
-      const { text } = (await readNoteHistory(desk.core, note, undefined)).versions.at(-1) ?? {};
+      const { text } =
+        (await readNoteHistory(registerStore.core, note, undefined)).versions.at(-1) ?? {};
       return text?.letters.map(([count, author]) => [count, text.authors[author]]);
     },
   };
 }
 
 it("another device's note history cannot change the author of text written after this device received the note", async () => {
-  const { desk, ana, ben, lie, tell, authors } = await givenNote();
+  const { registerStore, ana, ben, lie, tell, authors } = await givenNote();
   await ana.edit((content) => content.push([line("Leeks")]));
-  await desk.compact();
+  await registerStore.compact();
   expect(await tell(ben, { moved: lie })).toBe(true);
   expect(await authors()).toEqual([
     ["CarrotsBeansKale".length, ben.replica],

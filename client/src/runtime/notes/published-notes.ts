@@ -1,24 +1,24 @@
 /**
  * Syncs a space's published notes, which any Yjs editor can edit in a room on the relay. The
- * catalog records which device syncs each note: its *carrier*. The leader tab runs the carriers of
- * this device's notes and reports their state to the other tabs. The carrier code is loaded on
+ * catalog records which device syncs each note: its *bridge*. The leader tab runs the bridges of
+ * this device's notes and reports their state to the other tabs. The bridge code is loaded on
  * demand.
  */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { roomOfferAddress } from "../../transport/address.ts";
-import type { CarrierState, Loss, RoomAddress, RoomOffer } from "./api.ts";
+import type { BridgeState, Loss, RoomAddress, RoomOffer } from "./api.ts";
 import { Cell, sameValue } from "../../platform/observable.ts";
 import { readerEndings } from "../../engine/core/reader-endings.ts";
-import type { NoteCarriers } from "./note-carriers.ts";
+import type { NoteBridges } from "./note-bridges.ts";
 import { stopPublishing } from "./stop-publishing.ts";
 import type { Space } from "../../engine/space.ts";
 
 export class PublishedNotes {
-  /** The state of each note that this device is the carrier of. */
-  readonly carriers = new Cell<ReadonlyMap<DocumentId, CarrierState>>(new Map());
+  /** The state of each note that this device is the bridge of. */
+  readonly bridges = new Cell<ReadonlyMap<DocumentId, BridgeState>>(new Map());
   readonly #space: Space;
   readonly #unsubscribers: readonly (() => void)[];
-  #running: NoteCarriers | undefined;
+  #running: NoteBridges | undefined;
   #isLoading = false;
   #leads = false;
 
@@ -30,8 +30,8 @@ export class PublishedNotes {
       catalog.changed.subscribe(() => this.#startIfNeeded()),
       core.membership.subscribe(() => this.#startIfNeeded()),
       link.status.subscribe(() => this.#startIfNeeded()),
-      tabs.on("carriers", ({ space: tag, carriers }) => {
-        if (tag === core.tag && !this.#leads) this.carriers.set(carriers);
+      tabs.on("carriers", ({ space: tag, carriers: bridges }) => {
+        if (tag === core.tag && !this.#leads) this.bridges.set(bridges);
       }),
       tabs.on("here", () => this.#broadcastStates()),
     ];
@@ -49,12 +49,12 @@ export class PublishedNotes {
     }
   }
 
-  /** Publishes a note, with this device as its carrier. Pass `token` if the relay requires one. */
+  /** Publishes a note, with this device as its bridge. Pass `token` if the relay requires one. */
   publish(note: DocumentId, token: string | undefined): Promise<void> {
     return this.#space.catalog.publishNote(note, token);
   }
 
-  /** Makes this device the carrier in place of another. */
+  /** Makes this device the bridge in place of another. */
   takeOver(note: DocumentId): Promise<void> {
     return this.#space.catalog.carryNote(note);
   }
@@ -99,11 +99,11 @@ export class PublishedNotes {
     if (!this.#leads || this.#running || this.#isLoading) return;
     if (!catalog.hasPublished && readerEndings(core).length === 0) return;
     const start = async (): Promise<void> => {
-      const { NoteCarriers } = await import("./note-carriers.ts");
+      const { NoteBridges } = await import("./note-bridges.ts");
       // Until the members are known, an ended room looks current.
       await core.ready;
       if (this.#leads)
-        this.#running = new NoteCarriers(this.#space, (states) => this.#setStates(states));
+        this.#running = new NoteBridges(this.#space, (states) => this.#setStates(states));
     };
     const finish = (error?: unknown): void => {
       core.device.troubles.storage(`publishing ${core.tag}`, error);
@@ -113,15 +113,15 @@ export class PublishedNotes {
     start().then(finish, finish);
   }
 
-  #setStates(carriers: ReadonlyMap<DocumentId, CarrierState>): void {
-    if (sameValue(carriers, this.carriers.get())) return;
-    this.carriers.set(carriers);
+  #setStates(bridges: ReadonlyMap<DocumentId, BridgeState>): void {
+    if (sameValue(bridges, this.bridges.get())) return;
+    this.bridges.set(bridges);
     this.#broadcastStates();
   }
 
   #broadcastStates(): void {
     if (!this.#leads) return;
     const { device, tag } = this.#space.core;
-    device.tabs.post({ kind: "carriers", space: tag, carriers: this.carriers.get() });
+    device.tabs.post({ kind: "carriers", space: tag, carriers: this.bridges.get() });
   }
 }

@@ -1,5 +1,5 @@
 /** Sends the user's cursor in a note to other tabs and devices. */
-import { encodeWhisperContent } from "@skein/shared/gossip/whisper-content.ts";
+import { encodeEphemeralContent } from "@skein/shared/gossip/ephemeral-content.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { cursorAddresses, cursorReaders } from "./cursor-readers.ts";
 import type { LiveNoteOptions } from "./note.ts";
@@ -41,10 +41,10 @@ function tellCursor(
   const { device, tag: space, replica: from, nonce } = core;
   device.tabs.post({ kind: "awareness", space, document, from, nonce, update });
   if (update.length > cursorBytesMax || !sharesLocation(core)) return;
-  const plain = encodeWhisperContent({ kind: "awareness", document, update });
+  const plain = encodeEphemeralContent({ kind: "awareness", document, update });
   for (const to of cursorAddresses(cursorReaders(document, presence), presence)) {
     core
-      .sealWhisper(plain, to)
-      .then((sealed) => link.wish({ kind: "whisper", space, sealed }), device.onBug);
+      .encryptEphemeral(plain, to)
+      .then((encrypted) => link.wish({ kind: "whisper", space, sealed: encrypted }), device.onBug);
   }
 }

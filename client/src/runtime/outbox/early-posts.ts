@@ -8,7 +8,7 @@ import { amendmentOf } from "@skein/shared/chat/amendment.ts";
 import { fileKind } from "@skein/shared/chat/file.ts";
 import { postKind } from "@skein/shared/chat/post.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
-import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
+import type { DecryptedEntry } from "@skein/shared/device/delivery.ts";
 import { isErasableEntry, eraseUnsentEntries } from "@skein/shared/read-models/erasure.ts";
 import { readUnsentMarker } from "@skein/shared/device/unsent-marker.ts";
 import { type Move, movedStamp } from "@skein/shared/device/snapshot/unsent.ts";
@@ -42,11 +42,11 @@ export async function moveEarlyPosts(core: SpaceCore): Promise<void> {
       return stamp ? nameOfStamp(movedStamp(stamp, core.replica, moves)) : name;
     }),
   );
-  const hollow = await eraseUnsentEntries(device.kv, device.suite, tag, entries);
+  const erased = await eraseUnsentEntries(device.kv, device.suite, tag, entries);
   // The copies still need the files.
   announceErased(
     core,
-    hollow.map(({ plain, ...entry }) => ({
+    erased.map(({ plain, ...entry }) => ({
       ...entry,
       plain: plain && {
         ...plain,
@@ -57,7 +57,7 @@ export async function moveEarlyPosts(core: SpaceCore): Promise<void> {
 }
 
 /** Also copies what the user writes meanwhile, and adds that to `entries`. */
-async function copy(core: SpaceCore, entries: OpenedEntry[]): Promise<Map<number, Move>> {
+async function copy(core: SpaceCore, entries: DecryptedEntry[]): Promise<Map<number, Move>> {
   const moves = new Map<number, Move>();
   // An interrupted run leaves posts and edits with their copies.
   const copied = new Map<string, Move>();
@@ -95,8 +95,8 @@ const hasText = (operation: RawOperation): boolean =>
   operation.kind === postKind || amendmentOf(operation)?.kind === "edit";
 
 /** This device's entries in the general channel, the only one that a newcomer knows. */
-async function chatEntries(core: SpaceCore): Promise<OpenedEntry[]> {
-  const all: OpenedEntry[] = [];
+async function chatEntries(core: SpaceCore): Promise<DecryptedEntry[]> {
+  const all: DecryptedEntry[] = [];
   while (all.length < core.head.get()) {
     const opened = await openOwn(core, all.length + 1);
     if (opened.length === 0) break;

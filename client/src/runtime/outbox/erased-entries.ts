@@ -1,16 +1,16 @@
 /**
- * Notifies this tab and the others that entries were erased ("hollow": only their headers remain).
+ * Notifies this tab and the others that entries were erased, so that only their headers remain.
  */
 import { amendmentOf } from "@skein/shared/chat/amendment.ts";
 import { fileKind, fileOf, objectsOf } from "@skein/shared/chat/file.ts";
 import { orderKey } from "@skein/shared/crdt/order-key.ts";
 import { postOf } from "@skein/shared/chat/post.ts";
 import { changesText } from "@skein/shared/crdt/op/amendment.ts";
-import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
+import type { DecryptedEntry } from "@skein/shared/device/delivery.ts";
 import type { ErasedEntry, SpaceCore } from "../../engine/core/space-core.ts";
 
 /** @param entries with their content from before the erasure. */
-export function announceErased(core: SpaceCore, entries: readonly OpenedEntry[]): void {
+export function announceErased(core: SpaceCore, entries: readonly DecryptedEntry[]): void {
   for (const { replica, seq, plain } of entries) {
     if (plain === undefined) continue;
     const { document, lamport, operations } = plain;
@@ -31,6 +31,6 @@ export function announceErased(core: SpaceCore, entries: readonly OpenedEntry[])
       objects: files.flatMap(objectsOf),
     };
     core.device.tabs.post({ kind: "hollow", space: core.tag, entry });
-    core.onHollow.emit(entry);
+    core.onErased.emit(entry);
   }
 }

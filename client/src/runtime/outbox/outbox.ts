@@ -8,7 +8,7 @@ import { amendmentOf, isAmendment } from "@skein/shared/chat/amendment.ts";
 import { fileKind, fileOf } from "@skein/shared/chat/file.ts";
 import { withoutPollFooter } from "@skein/shared/chat/poll.ts";
 import { postKind, postOf } from "@skein/shared/chat/post.ts";
-import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
+import type { DecryptedEntry } from "@skein/shared/device/delivery.ts";
 import { isCancellableEntry } from "@skein/shared/read-models/erasure.ts";
 import { readUnsentMarker, type UnsentMarker } from "@skein/shared/device/unsent-marker.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
@@ -104,7 +104,7 @@ export class Outbox {
         this.#oldTo = core.head.get();
         this.#look.request();
       }),
-      core.onHollow.on(({ replica, seq }) => {
+      core.onErased.on(({ replica, seq }) => {
         if (replica !== core.log || seq < this.#first) return;
         this.#isStale = true;
         if (!this.#known.has(seq)) return;
@@ -198,7 +198,7 @@ export class Outbox {
     return (await device.models.clocks(tag)).get(log);
   }
 
-  async #open(seq: number): Promise<readonly OpenedEntry[] | DamagedEntries> {
+  async #open(seq: number): Promise<readonly DecryptedEntry[] | DamagedEntries> {
     try {
       return await openOwn(this.#core, seq);
     } catch (error) {
@@ -236,7 +236,7 @@ export class Outbox {
     this.#waiting.set({ items, silent: seqs.length - items.length });
   }
 
-  #itemOf(entry: OpenedEntry, unhanded: UnsentMarker | undefined): OutboxItem | undefined {
+  #itemOf(entry: DecryptedEntry, unhanded: UnsentMarker | undefined): OutboxItem | undefined {
     const { replica, seq, plain } = entry;
     const { documents, device } = this.#core;
     const document: DocumentId = plain?.document ?? documents.membership;

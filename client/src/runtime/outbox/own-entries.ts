@@ -1,6 +1,6 @@
 /** Reads and decrypts this device's stored entries, to find out what is unsent. */
-import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
-import { openHeld } from "@skein/shared/device/open-held.ts";
+import type { DecryptedEntry } from "@skein/shared/device/delivery.ts";
+import { decryptHeld } from "@skein/shared/device/decrypt-held.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 
@@ -11,5 +11,5 @@ import type { SpaceCore } from "../../engine/core/space-core.ts";
 export const openOwn = (
   { device, log, keyring }: Pick<SpaceCore, "device" | "log" | "keyring">,
   seq: number,
-): Promise<readonly OpenedEntry[]> =>
-  openHeld({ keyring, store: device.store }, log, seq, limits.runBytesMax);
+): Promise<readonly DecryptedEntry[]> =>
+  decryptHeld({ keyring, store: device.store }, log, seq, limits.batchBytesMax);

@@ -3,7 +3,7 @@ import { amendmentOf } from "@skein/shared/chat/amendment.ts";
 import { fileKind, fileOf, objectsOf, authoredText } from "@skein/shared/chat/file.ts";
 import { postOf } from "@skein/shared/chat/post.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
-import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
+import type { DecryptedEntry } from "@skein/shared/device/delivery.ts";
 import { DeviceFileStore } from "@skein/shared/device/file-store.ts";
 import { eraseUnsentEntries } from "@skein/shared/read-models/erasure.ts";
 import { DamagedEntries } from "@skein/shared/log/damage.ts";
@@ -64,7 +64,7 @@ export async function takeBack(core: SpaceCore, seq: number): Promise<TakenBack>
 async function isEditedAfter(
   core: SpaceCore,
   message: string,
-  entry: OpenedEntry | undefined,
+  entry: DecryptedEntry | undefined,
 ): Promise<boolean> {
   const [stamp, plain] = [stampOfName(message), entry?.plain];
   if (stamp === undefined || plain === undefined) return false;
@@ -80,8 +80,8 @@ async function isEditedAfter(
 }
 
 /** This device's entries from `seq` on, oldest first, up to the first unreadable one. */
-async function ownFrom(core: SpaceCore, seq: number): Promise<readonly OpenedEntry[]> {
-  const found: OpenedEntry[] = [];
+async function ownFrom(core: SpaceCore, seq: number): Promise<readonly DecryptedEntry[]> {
+  const found: DecryptedEntry[] = [];
   try {
     for (let next = seq; next <= core.head.get();) {
       const opened = await openOwn(core, next);
@@ -95,7 +95,7 @@ async function ownFrom(core: SpaceCore, seq: number): Promise<readonly OpenedEnt
   return found;
 }
 
-function amendsOnly(core: SpaceCore, message: OpenedEntry, { plain }: OpenedEntry): boolean {
+function amendsOnly(core: SpaceCore, message: DecryptedEntry, { plain }: DecryptedEntry): boolean {
   const isOf = (operation: RawOperation): boolean => {
     if (operation.kind === clockKind) return true;
     const op = amendmentOf(operation);
@@ -108,7 +108,7 @@ function amendsOnly(core: SpaceCore, message: OpenedEntry, { plain }: OpenedEntr
   return plain?.operations.every(isOf) ?? false;
 }
 
-const operationsOf = (entries: readonly OpenedEntry[]): readonly RawOperation[] =>
+const operationsOf = (entries: readonly DecryptedEntry[]): readonly RawOperation[] =>
   entries.flatMap(({ plain }) => plain?.operations ?? []);
 
 /** The names of the messages that these operations reply to, or edit. */

@@ -116,7 +116,7 @@ export class LeaderPush {
       );
       const led = this.#leader.isClosed ? undefined : this.#leader.spaces.get(tag);
       // From this signed value, other members' devices learn how to notify this one.
-      if (led?.services.desk.setPush(register) !== true) continue;
+      if (led?.services.registerStore.setPush(register) !== true) continue;
       led.replica.tick();
       led.host.onDue();
     }

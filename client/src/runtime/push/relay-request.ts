@@ -1,6 +1,6 @@
 /** Sends push subscriptions and notifications to a space's relay over HTTP. */
 import type { PushOffer } from "@skein/shared/protocol/push.ts";
-import { originOf, requestWithPass } from "../../engine/relays/request-with-pass.ts";
+import { originOf, requestWithAccessToken } from "../../engine/relays/request-with-access-token.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 const timeoutMs = 15_000;
@@ -36,7 +36,12 @@ export async function requestPush(
   if (keepalive) keepaliveBytes += text.length;
   try {
     const init = { method, body: text, keepalive };
-    const response = await requestWithPass(core, `/push/${core.tag}${route}`, init, timeoutMs);
+    const response = await requestWithAccessToken(
+      core,
+      `/push/${core.tag}${route}`,
+      init,
+      timeoutMs,
+    );
     // Only the reply to a schedule has a body that the caller reads.
     if (route === "") await response?.body?.cancel();
     return response;

@@ -6,7 +6,7 @@
 import { toBase64Url } from "@skein/shared/bytes/base64url.ts";
 import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import { postKind } from "@skein/shared/chat/post.ts";
-import { sealPreview } from "@skein/shared/chat/push-preview.ts";
+import { encryptPreview } from "@skein/shared/chat/push-preview.ts";
 import { covers, seqOf } from "@skein/shared/clock/version-vector.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import {
@@ -289,8 +289,8 @@ export class PushSender {
     if (entry === undefined) return true;
     const requests: Promise<Response | undefined>[] = [];
     for (const batch of batchesOf(due, pushesPerRequestMax)) {
-      const pushes = await this.#seal(batch.filter((push) => atOnce.includes(push)));
-      const held = await this.#seal(batch.filter((push) => !atOnce.includes(push)));
+      const pushes = await this.#encrypt(batch.filter((push) => atOnce.includes(push)));
+      const held = await this.#encrypt(batch.filter((push) => !atOnce.includes(push)));
       requests.push(this.#post({ entry, pushes, ...(toHold && { held }) }));
     }
     const responses = await Promise.all(requests);
@@ -306,15 +306,15 @@ export class PushSender {
     return hash && { space, log, seq, hash: toHex(hash) };
   }
 
-  async #seal(planned: readonly PlannedPush[]): Promise<PushRequest["pushes"]> {
+  async #encrypt(planned: readonly PlannedPush[]): Promise<PushRequest["pushes"]> {
     const { suite } = this.#space.core.device;
-    const sealed = await Promise.all(
+    const encrypted = await Promise.all(
       planned.map(async ({ recipient: { target }, preview }) => {
-        const data = await sealPreview(suite, fromHex(target.key), preview);
+        const data = await encryptPreview(suite, fromHex(target.key), preview);
         return data === undefined ? [] : [{ to: target.id, data: toBase64Url(data) }];
       }),
     );
-    return sealed.flat();
+    return encrypted.flat();
   }
 
   #post(request: PushRequest): Promise<Response | undefined> {

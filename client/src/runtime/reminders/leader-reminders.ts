@@ -176,7 +176,7 @@ export class LeaderReminders {
     };
     checkMembers();
     const stops = [
-      ...[core.onApplied, core.onFilled, core.onHollow, core.onMissed].map((events) =>
+      ...[core.onApplied, core.onFilled, core.onErased, core.onMissed].map((events) =>
         events.on(this.#later),
       ),
       core.record.subscribe(checkMembers),

@@ -1,7 +1,7 @@
 /** Keeps the relay's scheduled pushes for one workspace equal to the user's reminders (docs/protocol/push.md). */
 import { toBase64Url } from "@skein/shared/bytes/base64url.ts";
 import { fromHex } from "@skein/shared/bytes/bytes.ts";
-import { type PushPreview, sealPreview } from "@skein/shared/chat/push-preview.ts";
+import { type PushPreview, encryptPreview } from "@skein/shared/chat/push-preview.ts";
 import type { DeviceId } from "@skein/shared/id/id.ts";
 import type { PushOffer } from "@skein/shared/protocol/push.ts";
 import type { ScheduledRow } from "@skein/shared/protocol/scheduled-push.ts";
@@ -119,7 +119,7 @@ export class RelaySchedule {
       planned.map(async ({ row, preview }): Promise<ScheduledRow> => {
         // An overdue reminder was shown already, or was set after its time.
         if (!missing.includes(row.id) || row.dueMs <= env.clock.now()) return row;
-        const data = await sealPreview(suite, fromHex(target.key), preview);
+        const data = await encryptPreview(suite, fromHex(target.key), preview);
         return data === undefined ? row : { ...row, data: toBase64Url(data) };
       }),
     );

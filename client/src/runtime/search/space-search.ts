@@ -75,7 +75,7 @@ export class SpaceSearch {
       core.onApplied.on((entries) => this.#afterStep(() => this.#applied(entries))),
       core.onAnew.on(reindex),
       core.onMissed.on(reindex),
-      core.onHollow.on(({ document, messages }) => {
+      core.onErased.on(({ document, messages }) => {
         const times = messages.map((key) => stampOfKey(key).lamport);
         this.#afterStep(() => this.#channels.get(document)?.changed(times));
       }),

@@ -6,7 +6,7 @@
 import { type OrderKey, orderKey } from "@skein/shared/crdt/order-key.ts";
 import { postOf } from "@skein/shared/chat/post.ts";
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
-import { openEntries } from "@skein/shared/device/opening.ts";
+import { decryptEntries } from "@skein/shared/device/decryption.ts";
 import type { MessageRecord, Unread } from "@skein/shared/read-models/message-rows.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { ifBranch } from "@skein/shared/log/branch.ts";
@@ -69,12 +69,12 @@ async function plainOf(core: SpaceCore, replica: ReplicaId, seq: number) {
     const hashes = await store.hashes(tag, replica, Math.max(1, seq - 1), seq);
     const [previous, hash] = seq === 1 ? [zeroHash, hashes[0]] : hashes;
     if (previous === undefined || hash === undefined) return undefined;
-    const { opened } = await openEntries(
+    const { decrypted } = await decryptEntries(
       { keyring, sessionNonce: (of, at) => store.sessionNonce(tag, of, at) },
       { replica, first: seq, entries: [entry], previous, hashes: [hash], ...ifBranch(run.branch) },
       new Map(),
     );
-    return opened[0]?.plain;
+    return decrypted[0]?.plain;
   } catch (error) {
     if (error instanceof DamagedEntries) return undefined;
     throw error;

@@ -72,7 +72,7 @@ export class ReadMarks {
         this.#recount();
       }),
       core.onMissed.on(recount),
-      core.onHollow.on(({ document }) => this.#recount(document)),
+      core.onErased.on(({ document }) => this.#recount(document)),
       core.onFilled.on((document) => this.#recount(document)),
       core.registersVersion.subscribe(() => this.#compareRegisters()),
       core.device.privacy.version.subscribe(() => this.#compareRegisters()),

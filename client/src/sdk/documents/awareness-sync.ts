@@ -8,7 +8,7 @@ import {
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { decode } from "@skein/shared/bytes/reader.ts";
 import { Writer } from "@skein/shared/bytes/writer.ts";
-import { encodeWhisperContent } from "@skein/shared/gossip/whisper-content.ts";
+import { encodeEphemeralContent } from "@skein/shared/gossip/ephemeral-content.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { Timer } from "../../platform/scheduler.ts";
 import type { SpaceAwareness } from "../../engine/core/leader-link.ts";
@@ -136,8 +136,8 @@ export class AwarenessSync {
     if (this.#online.size === 0 && this.devices.size === 0) return;
     if (!sharesLocation(core)) return;
     core
-      .sealWhisper(encodeWhisperContent({ kind: "awareness", document, update }), undefined)
-      .then((sealed) => link.wish({ kind: "whisper", space, sealed }), device.onBug);
+      .encryptEphemeral(encodeEphemeralContent({ kind: "awareness", document, update }), undefined)
+      .then((encrypted) => link.wish({ kind: "whisper", space, sealed: encrypted }), device.onBug);
   }
 
   #receive({ space, document, from, update }: SpaceAwareness): void {

@@ -1,5 +1,5 @@
 /** Adds, reads and deletes the files beside a space's documents. The leader tab transfers them. */
-import { nameOfObject, type ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
+import { nameOfObject, type ObjectRef } from "@skein/shared/crypto/encrypted-object.ts";
 import { isWhole } from "@skein/shared/device/file-reads.ts";
 import { DeviceFileStore } from "@skein/shared/device/file-store.ts";
 import type { StallReason } from "@skein/shared/device/file-transfers.ts";

@@ -1,13 +1,13 @@
 /**
  * The general path for appending runs (batches of entries) to many logs in one transaction. It
  * handles new logs, duplicates, overlaps and conflicts (forks). It locks and reads the logs, checks
- * each run in call order, and then writes the new entries together.
+ * each batch in call order, and then writes the new entries together.
  */
 import { bytesOfId, type ReplicaId, type SpaceTag } from "@skein/shared/id/id.ts";
 import type { Appended } from "@skein/shared/log/store.ts";
-import { hashAtEnd, hashIn, judgeRun } from "../held-log.ts";
-import { headIn, type HeadRow, type RunRow } from "../packing.ts";
-import type { GivenRun } from "./continue.ts";
+import { hashAtEnd, hashIn, judgeBatch } from "../held-log.ts";
+import { headIn, type HeadRow, type BatchRow } from "../packing.ts";
+import type { GivenBatch } from "./continue.ts";
 import { type Session, statement } from "./database.ts";
 import { insertLogs, lockLogs, type NewLog } from "./log-rows.ts";
 import type { Quotas } from "./usage.ts";
@@ -21,7 +21,7 @@ interface PendingLog {
   /** The log's head, including this transaction's appends. */
   log: HeadRow | undefined;
   isStored: boolean;
-  readonly added: RunRow[];
+  readonly added: BatchRow[];
   /** The stored hashes that runs are compared with, by seq. */
   readonly hashes: Map<number, Uint8Array>;
 }
@@ -36,7 +36,7 @@ const readHashes = statement<readonly [index: number, seq: number, hash: Uint8Ar
     ORDER BY last LIMIT 1
   ) AS run`);
 
-const insertRuns = statement(`
+const insertBatches = statement(`
   INSERT INTO runs (space, replica, first, last, body_bytes, items, hashes, signature)
   SELECT * FROM unnest($1::uuid[], $2::uuid[], $3::bigint[], $4::bigint[], $5::bigint[],
     $6::bytea[], $7::bytea[], $8::bytea[])`);
@@ -50,16 +50,16 @@ const updateLogs = statement(`
 export class LogAppendBatch {
   readonly #quotas: Quotas;
   readonly #logs = new Map<string, PendingLog>();
-  readonly #expected: { readonly hand: PendingLog; readonly run: RunRow }[] = [];
+  readonly #expected: { readonly hand: PendingLog; readonly batch: BatchRow }[] = [];
 
   constructor(quotas: Quotas) {
     this.#quotas = quotas;
   }
 
-  /** Registers a run. After `lock` and `readHashes`, call the returned function to append it. */
-  expect({ space, replica, row }: GivenRun): () => Appended | undefined {
+  /** Registers a batch. After `lock` and `readHashes`, call the returned function to append it. */
+  expect({ space, replica, row }: GivenBatch): () => Appended | undefined {
     const pending = this.#pendingLog(space, replica, row);
-    this.#expected.push({ hand: pending, run: row });
+    this.#expected.push({ hand: pending, batch: row });
     this.#quotas.expect(space, costOf(row), 0);
     return () => this.#append(space, pending, row);
   }
@@ -80,14 +80,15 @@ export class LogAppendBatch {
   /** Reads the hashes needed to check resent runs that end inside a stored log. These are rare. */
   async readHashes(session: Session): Promise<void> {
     const compared = this.#expected.filter(
-      ({ hand: { log }, run: { last } }) => log !== undefined && last >= log.from && last < log.to,
+      ({ hand: { log }, batch: { last } }) =>
+        log !== undefined && last >= log.from && last < log.to,
     );
     if (compared.length === 0) return;
     const found = await session.query(
       readHashes,
       uuids(compared.map(({ hand: pending }) => pending.space)),
       uuids(compared.map(({ hand: pending }) => pending.replica)),
-      bigints(compared.map(({ run }) => run.last)),
+      bigints(compared.map(({ batch }) => batch.last)),
       bigints(compared.map((_, index) => index)),
     );
     for (const [index, seq, hash] of found) compared[index]?.hand.hashes.set(seq, hash);
@@ -100,7 +101,7 @@ export class LogAppendBatch {
     for (const { space, log, isStored, added } of this.#sorted()) {
       if (log === undefined || added.length === 0) continue;
       let bodyBytes = 0;
-      for (const run of added) bodyBytes += run.bodyBytes;
+      for (const batch of added) bodyBytes += batch.bodyBytes;
       (isStored ? longer : begun).push({ space, log, bodyBytes, added });
     }
     if (begun.length > 0) insertLogs(session, begun);
@@ -114,26 +115,26 @@ export class LogAppendBatch {
         bigints(longer.map(({ bodyBytes }) => bodyBytes)),
       );
     }
-    const runs = [...begun, ...longer].flatMap(({ space, added }) =>
-      added.map((run) => ({ space, run })),
+    const batches = [...begun, ...longer].flatMap(({ space, added }) =>
+      added.map((batch) => ({ space, batch })),
     );
-    if (runs.length === 0) return;
+    if (batches.length === 0) return;
     session.send(
-      insertRuns,
-      uuids(runs.map(({ space }) => space)),
-      uuids(runs.map(({ run }) => run.replica)),
-      bigints(runs.map(({ run }) => run.first)),
-      bigints(runs.map(({ run }) => run.last)),
-      bigints(runs.map(({ run }) => run.bodyBytes)),
-      byteas(runs.map(({ run }) => run.items)),
-      byteas(runs.map(({ run }) => run.hashes)),
-      byteas(runs.map(({ run }) => run.signature)),
+      insertBatches,
+      uuids(batches.map(({ space }) => space)),
+      uuids(batches.map(({ batch }) => batch.replica)),
+      bigints(batches.map(({ batch }) => batch.first)),
+      bigints(batches.map(({ batch }) => batch.last)),
+      bigints(batches.map(({ batch }) => batch.bodyBytes)),
+      byteas(batches.map(({ batch }) => batch.items)),
+      byteas(batches.map(({ batch }) => batch.hashes)),
+      byteas(batches.map(({ batch }) => batch.signature)),
     );
   }
 
-  /** Returns undefined and writes nothing if the run would exceed the quota. */
-  #append(space: SpaceTag, pending: PendingLog, run: RunRow): Appended | undefined {
-    const judged = judgeRun(pending.log, run, (log, seq) => hashAt(pending, log, seq));
+  /** Returns undefined and writes nothing if the batch would exceed the quota. */
+  #append(space: SpaceTag, pending: PendingLog, batch: BatchRow): Appended | undefined {
+    const judged = judgeBatch(pending.log, batch, (log, seq) => hashAt(pending, log, seq));
     switch (judged.kind) {
       case "gap":
         return judged;
@@ -148,7 +149,7 @@ export class LogAppendBatch {
     const entries = fresh.last - fresh.first + 1;
     const bytes = costOf(fresh);
     if (!this.#quotas.grow(space, { bytes, entries, registerBytes: 0 })) return undefined;
-    const { replica, publicKey, branch } = pending.log ?? run;
+    const { replica, publicKey, branch } = pending.log ?? batch;
     // Keep the previous head's hash, which `readHashes` did not fetch.
     if (pending.log !== undefined) pending.hashes.set(pending.log.to, pending.log.hash);
     pending.log = { replica, publicKey, ...judged.log, branch };
@@ -161,7 +162,7 @@ export class LogAppendBatch {
     return [...this.#logs].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, pending]) => pending);
   }
 
-  #pendingLog(space: SpaceTag, id: ReplicaId, { replica }: RunRow): PendingLog {
+  #pendingLog(space: SpaceTag, id: ReplicaId, { replica }: BatchRow): PendingLog {
     const key = space + id;
     const known = this.#logs.get(key);
     if (known !== undefined) return known;
@@ -179,17 +180,17 @@ export class LogAppendBatch {
   }
 }
 
-export const costOf = ({ first, last, bodyBytes }: RunRow): number =>
+export const costOf = ({ first, last, bodyBytes }: BatchRow): number =>
   entryCost(last - first + 1, bodyBytes);
 
 interface ChangedLog extends NewLog {
-  readonly added: readonly RunRow[];
+  readonly added: readonly BatchRow[];
 }
 
 function hashAt({ hashes, added }: PendingLog, log: HeadRow, seq: number): Uint8Array {
   const known = hashAtEnd(log, seq) ?? hashes.get(seq);
   if (known !== undefined) return known;
-  const run = added.find(({ first, last }) => first <= seq && seq <= last);
-  if (run === undefined) throw new Error(`the hash at seq ${seq} was not read`);
-  return hashIn(run.hashes, seq - run.first);
+  const batch = added.find(({ first, last }) => first <= seq && seq <= last);
+  if (batch === undefined) throw new Error(`the hash at seq ${seq} was not read`);
+  return hashIn(batch.hashes, seq - batch.first);
 }

@@ -5,7 +5,7 @@
 import { type BlobId, blobId, bytesOfId, type SpaceTag } from "@skein/shared/id/id.ts";
 import type { CopyName } from "../../blobs/blob-bytes.ts";
 import type { BlobTable, Copy, Naming } from "../../blobs/leased-blobs.ts";
-import { finalDigest, orderDigestSql } from "../final-order.ts";
+import { finalDigest, commandDigestSql } from "../final-command.ts";
 import { type Database, type Session, statement } from "./database.ts";
 import { blobBytesOf } from "./usage.ts";
 import { byteas, texts } from "./values.ts";
@@ -47,7 +47,7 @@ const sweepWhere = (condition: string) =>
 const sweep = sweepWhere(`ORDER BY until_ms`);
 const sweepSpace = sweepWhere(`AND space = $3::uuid`);
 const sweepReleased = sweepWhere(`AND (copy IS NULL
-  OR space = ANY (ARRAY (SELECT space FROM orders WHERE done AND ${orderDigestSql} = $3::bytea)))`);
+  OR space = ANY (ARRAY (SELECT space FROM orders WHERE done AND ${commandDigestSql} = $3::bytea)))`);
 
 const lose = statement<readonly [copy: CopyName]>(`
   DELETE FROM blobs WHERE copy = ANY ($1::text[]) RETURNING copy`);

@@ -1,5 +1,5 @@
 /**
- * The fast path for appends, where a run (a batch of entries) starts exactly at the end of its log.
+ * The fast path for appends, where a batch of entries starts exactly at the end of its log.
  * The statement checks that itself, so the whole transaction is sent at once and a crashed or
  * frozen relay holds no locks. `postgres/append.ts` handles all other runs.
  */
@@ -7,26 +7,26 @@ import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import type { ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import { hashBytes } from "@skein/shared/log/entry.ts";
 import type { LogHead } from "@skein/shared/log/store.ts";
-import type { RunRow } from "../packing.ts";
+import type { BatchRow } from "../packing.ts";
 import { type Session, statement } from "./database.ts";
 import { bigints, byteas, hexUuids, uuids } from "./values.ts";
 
-export interface GivenRun {
+export interface GivenBatch {
   readonly space: SpaceTag;
   readonly replica: ReplicaId;
-  readonly row: RunRow;
+  readonly row: BatchRow;
 }
 
 /** Consecutive runs of one log. They are stored together or not at all. */
-export interface Chain<Run> {
-  readonly runs: Run[];
-  readonly first: Run;
-  last: Run;
+export interface Chain<Batch> {
+  readonly batches: Batch[];
+  readonly first: Batch;
+  last: Batch;
 }
 
 /**
- * $1 to $8 describe the chains, numbered by `n`, and the rest their runs. Each log is updated once, and
- * only the runs of updated logs are inserted. Branches are left out, since their heads need more columns.
+ * $1 to $8 describe the chains, numbered by `n`, and the rest their batches. Each log is updated once, and
+ * only the batches of updated logs are inserted. Branches are left out, since their heads need more columns.
  *
  * - `unnest` streams in a select list. In FROM it would first copy each array into a tuple store.
  * - `IS TRUE` makes `IN` a hash lookup. As a join it would be quadratic, because hash joins are off.
@@ -54,46 +54,53 @@ const append = statement<readonly [updated: Uint8Array]>(`
   SELECT coalesce(string_agg(float8send(n) || float8send(first), ''), '') FROM updated`);
 
 /** Groups runs by log, in lock order. Omits new logs, and logs whose runs are not consecutive. */
-export function chainsToContinue<Run extends GivenRun>(runs: readonly Run[]): Chain<Run>[] {
-  const chains: Chain<Run>[] = [];
-  for (const run of runs.toSorted(byLog)) {
+export function chainsToContinue<Batch extends GivenBatch>(
+  batches: readonly Batch[],
+): Chain<Batch>[] {
+  const chains: Chain<Batch>[] = [];
+  for (const batch of batches.toSorted(byLog)) {
     const chain = chains.at(-1);
-    if (chain?.first.replica === run.replica && chain.first.space === run.space) {
-      chain.runs.push(run);
-      chain.last = run;
-    } else chains.push({ runs: [run], first: run, last: run });
+    if (chain?.first.replica === batch.replica && chain.first.space === batch.space) {
+      chain.batches.push(batch);
+      chain.last = batch;
+    } else chains.push({ batches: [batch], first: batch, last: batch });
   }
-  return chains.filter((chain) => chain.first.row.first > 1 && chain.runs.every(followsPrevious));
+  return chains.filter(
+    (chain) => chain.first.row.first > 1 && chain.batches.every(followsPrevious),
+  );
 }
 
-/** Sends one statement before it first waits. Returns the head after each run that was stored. */
-export async function continueChains<Run extends GivenRun>(
+/** Sends one statement before it first waits. Returns the head after each batch that was stored. */
+export async function continueChains<Batch extends GivenBatch>(
   session: Session,
-  chains: readonly Chain<Run>[],
-): Promise<{ readonly run: Run; readonly head: LogHead }[]> {
+  chains: readonly Chain<Batch>[],
+): Promise<{ readonly batch: Batch; readonly head: LogHead }[]> {
   if (chains.length === 0) return [];
   const [[updated] = []] = await session.query(append, ...parametersOf(chains));
   if (updated === undefined) throw new Error("an append returned no row");
   const view = new DataView(updated.buffer, updated.byteOffset, updated.length);
-  const stored: { run: Run; head: LogHead }[] = [];
+  const stored: { batch: Batch; head: LogHead }[] = [];
   for (let at = 0; at < updated.length; at += 16) {
     const chain = chains[view.getFloat64(at)];
     if (chain === undefined) throw new Error("an append returned an unknown log");
     const from = view.getFloat64(at + 8);
     const publicKey = chain.first.row.publicKey.slice();
-    for (const run of chain.runs) {
-      const hash = run.row.hashes.slice(-hashBytes);
-      stored.push({ run, head: { replica: run.replica, publicKey, from, to: run.row.last, hash } });
+    for (const batch of chain.batches) {
+      const hash = batch.row.hashes.slice(-hashBytes);
+      stored.push({
+        batch,
+        head: { replica: batch.replica, publicKey, from, to: batch.row.last, hash },
+      });
     }
   }
   return stored;
 }
 
-function parametersOf(chains: readonly Chain<GivenRun>[]): Uint8Array[] {
-  const rows: RunRow[] = [];
+function parametersOf(chains: readonly Chain<GivenBatch>[]): Uint8Array[] {
+  const rows: BatchRow[] = [];
   const chainOfRow: number[] = [];
-  for (const [index, { runs }] of chains.entries()) {
-    for (const { row } of runs) {
+  for (const [index, { batches }] of chains.entries()) {
+    for (const { row } of batches) {
       rows.push(row);
       chainOfRow.push(index);
     }
@@ -106,7 +113,7 @@ function parametersOf(chains: readonly Chain<GivenRun>[]): Uint8Array[] {
     bigints(chains.map(({ last }) => last.row.last)),
     byteas(chains.map(({ first }) => first.row.previous)),
     byteas(chains.map(({ last }) => lastHash(last.row))),
-    bigints(chains.map(({ runs }) => runs.reduce((sum, { row }) => sum + row.bodyBytes, 0))),
+    bigints(chains.map(({ batches }) => batches.reduce((sum, { row }) => sum + row.bodyBytes, 0))),
     bigints(chainOfRow),
     bigints(rows.map(({ first }) => first)),
     bigints(rows.map(({ last }) => last)),
@@ -117,18 +124,22 @@ function parametersOf(chains: readonly Chain<GivenRun>[]): Uint8Array[] {
   ];
 }
 
-function byLog(a: GivenRun, b: GivenRun): number {
+function byLog(a: GivenBatch, b: GivenBatch): number {
   if (a.space !== b.space) return a.space < b.space ? -1 : 1;
   if (a.replica !== b.replica) return a.replica < b.replica ? -1 : 1;
   return 0;
 }
 
-function followsPrevious({ row }: GivenRun, index: number, runs: readonly GivenRun[]): boolean {
-  const before = index === 0 ? undefined : runs[index - 1]?.row;
+function followsPrevious(
+  { row }: GivenBatch,
+  index: number,
+  batches: readonly GivenBatch[],
+): boolean {
+  const before = index === 0 ? undefined : batches[index - 1]?.row;
   if (before === undefined) return true;
   return row.first === before.last + 1 && equalBytes(row.previous, lastHash(before));
 }
 
 /** Avoids `subarray` on a single hash, for which V8 would allocate a buffer outside its heap. */
-const lastHash = ({ hashes }: RunRow): Uint8Array =>
+const lastHash = ({ hashes }: BatchRow): Uint8Array =>
   hashes.length === hashBytes ? hashes : hashes.subarray(-hashBytes);

@@ -9,7 +9,7 @@ import { zeroHash } from "@skein/shared/log/chain.ts";
 import { hashBytes } from "@skein/shared/log/entry.ts";
 import type { Begun, LogBase, Split, SplitOff } from "@skein/shared/log/store.ts";
 import { afterSeq, hashAtEnd, hashIn, judgeBase, withoutBodies } from "../held-log.ts";
-import { branchRowOf, headOf, type HeadRow, viewRun } from "../packing.ts";
+import { branchRowOf, headOf, type HeadRow, viewBatch } from "../packing.ts";
 import { LogAppendBatch } from "./append.ts";
 import { type Database, type Session, statement } from "./database.ts";
 import { insertLogs, lockLogs } from "./log-rows.ts";
@@ -17,35 +17,35 @@ import type { Quotas } from "./usage.ts";
 import type { BodyChange } from "../store.ts";
 
 /** The most runs deleted in one transaction, during which appends to the log wait. */
-const droppedRunsMax = 5_000;
+const droppedBatchesMax = 5_000;
 
 interface Place {
   readonly space: Uint8Array;
   readonly log: HeadRow;
 }
 
-type RunColumns = readonly [
+type BatchColumns = readonly [
   first: number,
   bodyBytes: number,
   items: Uint8Array,
   hashes: Uint8Array,
 ];
 
-const selectRun = statement<RunColumns>(`
+const selectBatch = statement<BatchColumns>(`
   SELECT first, body_bytes, items, hashes FROM runs
   WHERE space = $1::uuid AND replica = $2::uuid AND last >= $3::bigint ORDER BY last LIMIT 1`);
 
-const cutRun = statement(`
+const cutBatch = statement(`
   UPDATE runs SET first = $4::bigint, body_bytes = $5::bigint, items = $6::bytea, hashes = $7::bytea
   WHERE space = $1::uuid AND replica = $2::uuid AND first = $3::bigint`);
 
 const selectStep = statement<readonly [last: number, hashes: Uint8Array]>(`
   SELECT last, hashes FROM runs
   WHERE space = $1::uuid AND replica = $2::uuid AND last < $3::bigint
-  ORDER BY last OFFSET ${droppedRunsMax} LIMIT 1`);
+  ORDER BY last OFFSET ${droppedBatchesMax} LIMIT 1`);
 
-/** Deletes the whole runs within a seq range, and returns the size of their bodies. */
-const deleteRuns = statement<readonly [bodyBytes: number]>(`
+/** Deletes the whole batches within a seq range, and returns the size of their bodies. */
+const deleteBatches = statement<readonly [bodyBytes: number]>(`
   WITH gone AS (
     DELETE FROM runs WHERE space = $1::uuid AND replica = $2::uuid
       AND first >= $3::bigint AND last BETWEEN $3::bigint AND $4::bigint
@@ -53,7 +53,7 @@ const deleteRuns = statement<readonly [bodyBytes: number]>(`
   )
   SELECT coalesce(sum(body_bytes), 0)::bigint FROM gone`);
 
-const moveRuns = statement<readonly [bodyBytes: number]>(`
+const moveBatches = statement<readonly [bodyBytes: number]>(`
   WITH moved AS (
     UPDATE runs SET replica = $4::uuid
     WHERE space = $1::uuid AND replica = $2::uuid AND last >= $3::bigint
@@ -120,12 +120,12 @@ async function pruneStep(
 async function pruneTo(session: Session, place: Place, begun: HeadRow): Promise<void> {
   const { space, log } = place;
   const ids = [space, log.replica] as const;
-  let bytes = await bytesOf(session.query(deleteRuns, ...ids, log.from, begun.from - 1));
+  let bytes = await bytesOf(session.query(deleteBatches, ...ids, log.from, begun.from - 1));
   if (begun.from <= log.to) {
-    const [first, bodyBytes, items, hashes] = await runAt(session, place, begun.from);
+    const [first, bodyBytes, items, hashes] = await batchAt(session, place, begun.from);
     if (first < begun.from) {
       const rest = afterSeq({ first, items, hashes }, begun.from - 1);
-      session.send(cutRun, ...ids, first, rest.first, rest.bodyBytes, rest.items, rest.hashes);
+      session.send(cutBatch, ...ids, first, rest.first, rest.bodyBytes, rest.items, rest.hashes);
       bytes += bodyBytes - rest.bodyBytes;
     }
   }
@@ -144,7 +144,7 @@ export async function dropBodies(
   const held = bodies.filter(({ seq }) => seq >= log.from && seq <= log.to);
   let dropped = 0;
   for (let at = 0; at < held.length;) {
-    const [first, bodyBytes, items, hashes] = await runAt(
+    const [first, bodyBytes, items, hashes] = await batchAt(
       session,
       { space, log },
       held[at]?.seq ?? 0,
@@ -154,7 +154,7 @@ export async function dropBodies(
     at += within.length;
     const rest = withoutBodies({ first, items, hashes }, within);
     if (rest === undefined) continue;
-    session.send(cutRun, space, id, first, first, rest.bodyBytes, rest.items, hashes);
+    session.send(cutBatch, space, id, first, first, rest.bodyBytes, rest.items, hashes);
     dropped += bodyBytes - rest.bodyBytes;
   }
   session.send(updateLog, space, id, log.from, log.to, log.hash, log.base, dropped);
@@ -170,7 +170,7 @@ export async function split(
   const { log, held } = await lockBoth(session, space, replica, into);
   if (log === undefined || !(await isHeld(session, { space, log }, branch))) return moved;
   if (held !== undefined && !(await overlapMatches(session, space, log, held))) return moved;
-  const [first] = await runAt(session, { space, log }, branch.seq);
+  const [first] = await batchAt(session, { space, log }, branch.seq);
   const end = first - 1;
   const base = await hashAt(session, { space, log }, end);
   let split: HeadRow = {
@@ -183,11 +183,11 @@ export async function split(
   const ids = [space, log.replica] as const;
   let gone: number;
   if (held !== undefined && held.to >= log.to) {
-    gone = await bytesOf(session.query(deleteRuns, ...ids, first, log.to));
+    gone = await bytesOf(session.query(deleteBatches, ...ids, first, log.to));
     split = { ...held, branch: split.branch };
   } else {
     if (held !== undefined) await drop(session, { space, log: held });
-    gone = await bytesOf(session.query(moveRuns, ...ids, first, split.replica));
+    gone = await bytesOf(session.query(moveBatches, ...ids, first, split.replica));
     insertLogs(session, [{ space, log: split, bodyBytes: gone }]);
   }
   const isGone = end < ownFirst(log.branch);
@@ -197,7 +197,7 @@ export async function split(
   const off = { kind: "split", rest, branch: headOf(split) } as const;
   if (proof === undefined) return off;
   const logs = new LogAppendBatch(quotas);
-  const append = logs.expect({ space: tag, replica, row: viewRun(proof) });
+  const append = logs.expect({ space: tag, replica, row: viewBatch(proof) });
   await Promise.all([logs.lock(session), quotas.read(session)]);
   await logs.readHashes(session);
   const kept = append();
@@ -245,7 +245,7 @@ async function overlapMatches(
 }
 
 async function drop(session: Session, { space, log }: Place): Promise<void> {
-  await session.query(deleteRuns, space, log.replica, log.from, log.to);
+  await session.query(deleteBatches, space, log.replica, log.from, log.to);
   session.send(deleteLog, space, log.replica);
 }
 
@@ -253,17 +253,21 @@ async function drop(session: Session, { space, log }: Place): Promise<void> {
 async function hashAt(session: Session, place: Place, seq: number): Promise<Uint8Array> {
   const atEnd = hashAtEnd(place.log, seq);
   if (atEnd !== undefined) return atEnd;
-  const [first, , , hashes] = await runAt(session, place, seq);
+  const [first, , , hashes] = await batchAt(session, place, seq);
   return hashIn(hashes, seq - first);
 }
 
-/** The stored run that holds `seq`. */
-async function runAt(session: Session, { space, log }: Place, seq: number): Promise<RunColumns> {
-  const [run] = await session.query(selectRun, space, log.replica, seq);
-  if (run === undefined || run[0] > seq) {
-    throw new Error(`the database is damaged: no run holds seq ${seq}`);
+/** The stored batch that holds `seq`. */
+async function batchAt(
+  session: Session,
+  { space, log }: Place,
+  seq: number,
+): Promise<BatchColumns> {
+  const [batch] = await session.query(selectBatch, space, log.replica, seq);
+  if (batch === undefined || batch[0] > seq) {
+    throw new Error(`the database is damaged: no batch holds seq ${seq}`);
   }
-  return run;
+  return batch;
 }
 
 const bytesOf = async (rows: Promise<(readonly [bodyBytes: number])[]>): Promise<number> =>

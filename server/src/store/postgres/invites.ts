@@ -84,8 +84,8 @@ export async function peekInvite(
 ): Promise<FoundInvite> {
   const [found] = await database.query(peek, codeHash, nowMs);
   if (found === undefined) return { kind: "unknown" };
-  const [open, sealed] = found;
-  return open ? { kind: "open", sealed } : { kind: "spent" };
+  const [open, encrypted] = found;
+  return open ? { kind: "open", encrypted } : { kind: "spent" };
 }
 
 /**
@@ -97,7 +97,7 @@ export async function useInvite(
   nowMs: number,
 ): Promise<FoundInvite> {
   const [used] = await database.query(use, codeHash, nowMs);
-  if (used !== undefined) return { kind: "open", sealed: used[0] };
+  if (used !== undefined) return { kind: "open", encrypted: used[0] };
   const found = await peekInvite(database, codeHash, nowMs);
   return found.kind === "unknown" ? found : { kind: "spent" };
 }

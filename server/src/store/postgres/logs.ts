@@ -9,8 +9,8 @@ import {
   bodyBytes,
   type Entry,
   hashBytes,
-  type Run,
-  runEntriesMax,
+  type Batch,
+  batchEntriesMax,
 } from "@skein/shared/log/entry.ts";
 import type { LogHead } from "@skein/shared/log/store.ts";
 import { branchOf, headOf, unpackEntries, unpackHashes } from "../packing.ts";
@@ -24,8 +24,8 @@ export async function heads(database: Database, space: SpaceTag): Promise<LogHea
   return rows.map((row) => headOf(headRowOf(row)));
 }
 
-/** The byte limit excludes the first run, of which only a part may be needed. */
-const selectRuns = statement<
+/** The byte limit excludes the first batch, of which only a part may be needed. */
+const selectBatches = statement<
   readonly [
     first: number,
     last: number,
@@ -42,7 +42,7 @@ const selectRuns = statement<
     FROM runs
     WHERE runs.space = logs.space AND runs.replica = logs.replica AND last >= $3::bigint
     WINDOW ahead AS (ORDER BY last ROWS UNBOUNDED PRECEDING)
-    ORDER BY last LIMIT ${runEntriesMax}
+    ORDER BY last LIMIT ${batchEntriesMax}
   ) AS run
   WHERE logs.space = $1::uuid AND logs.replica = $2::uuid
     AND $3::bigint BETWEEN logs.first AND logs.last AND run.bytes <= $4::bigint
@@ -54,26 +54,26 @@ export async function read(
   replica: ReplicaId,
   first: number,
   bytesMax: number,
-): Promise<Run | undefined> {
+): Promise<Batch | undefined> {
   const most = Math.min(bytesMax, Number.MAX_SAFE_INTEGER);
   const ids = [bytesOfId(space), bytesOfId(replica)];
-  const rows = await database.query(selectRuns, ...ids, first, most);
+  const rows = await database.query(selectBatches, ...ids, first, most);
   const entries: Entry[] = [];
   let bytes = 0;
-  let run: Run | undefined;
-  for (const [runFirst, last, runBytes, items, signature, ...log] of rows) {
+  let batch: Batch | undefined;
+  for (const [batchFirst, last, batchBytes, items, signature, ...log] of rows) {
     const next = first + entries.length;
-    if (runFirst > next) throw new Error(`the database is damaged: no run holds seq ${next}`);
-    const whole = unpackEntries(runFirst, items);
-    const piece = runFirst === next ? whole : whole.slice(next - runFirst);
-    bytes += runFirst === next ? runBytes : bodyBytes({ entries: piece });
-    const isTooMuch = bytes > bytesMax || last - first + 1 > runEntriesMax;
-    if (isTooMuch && run !== undefined) break;
+    if (batchFirst > next) throw new Error(`the database is damaged: no batch holds seq ${next}`);
+    const whole = unpackEntries(batchFirst, items);
+    const piece = batchFirst === next ? whole : whole.slice(next - batchFirst);
+    bytes += batchFirst === next ? batchBytes : bodyBytes({ entries: piece });
+    const isTooMuch = bytes > bytesMax || last - first + 1 > batchEntriesMax;
+    if (isTooMuch && batch !== undefined) break;
     for (const entry of piece) entries.push(entry);
     const { branch } = headRowOf(log);
-    run = { replica, first, entries, signature, ...ifBranch(branch && branchOf(branch)) };
+    batch = { replica, first, entries, signature, ...ifBranch(branch && branchOf(branch)) };
   }
-  return run;
+  return batch;
 }
 
 const selectHashes = statement<
@@ -99,7 +99,7 @@ export async function hashes(
 ): Promise<readonly Uint8Array[]> {
   if (last < first) return [];
   const ids = [bytesOfId(space), bytesOfId(replica)];
-  // No run is empty, so the number of seqs bounds the number of rows.
+  // No batch is empty, so the number of seqs bounds the number of rows.
   const rows = await database.query(selectHashes, ...ids, first, last, last - first + 1);
   const parts: Uint8Array[] = [];
   for (const [from, base, seq, held] of rows) {

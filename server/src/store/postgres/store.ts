@@ -9,7 +9,7 @@
 import type { Metric } from "prom-client";
 import type { Random } from "@skein/shared/env.ts";
 import type { BlobId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
-import { bodyBytes, type Run } from "@skein/shared/log/entry.ts";
+import { bodyBytes, type Batch } from "@skein/shared/log/entry.ts";
 import type {
   Appended,
   Begun,
@@ -18,7 +18,7 @@ import type {
   Split,
   SplitOff,
   StoredRegister,
-  VerifiedRun,
+  VerifiedBatch,
 } from "@skein/shared/log/store.ts";
 import { type Bucket, withBucket } from "../../blobs/bucket.ts";
 import { LeasedBlobs, type ListedBlob, type ReclaimScope } from "../../blobs/leased-blobs.ts";
@@ -39,7 +39,7 @@ import { Database, type DatabaseOptions, isOutage } from "./database.ts";
 import { peekInvite, putInvite, revokeInvite, useInvite } from "./invites.ts";
 import { hashes, heads, read } from "./logs.ts";
 import { deleteExpiry, dueExpiries, putExpiries } from "./expiries.ts";
-import { dueOrders, orderDone, putOrder, readOrder } from "./orders.ts";
+import { dueCommands, commandDone, putCommand, readCommand } from "./commands.ts";
 import { putMarkers, putRotation, rotationsAfter } from "./rotations.ts";
 import { dropRegisters, registers } from "./registers.ts";
 import { postgresRegistry } from "./registry.ts";
@@ -52,7 +52,7 @@ import { type PutBlob } from "../../blobs/blob-bytes.ts";
 import { QuotaExceeded, StoreUnavailable } from "../../base/store-errors.ts";
 import {
   type BodyChange,
-  type DueOrder,
+  type DueCommand,
   type FoundInvite,
   type DroppedBody,
   type Invite,
@@ -64,7 +64,7 @@ import {
   type RelayStore,
   type SpaceBounds,
   type StoredCertificate,
-  type StoredOrder,
+  type StoredCommand,
   type KeyChange,
   StoreRefused,
   type Usage,
@@ -178,10 +178,10 @@ export class PostgresStore implements RelayStore {
     return this.#admit(0, () => heads(this.#database, space));
   }
 
-  append(space: SpaceTag, runs: readonly VerifiedRun[]): Promise<readonly Appended[]> {
+  append(space: SpaceTag, batches: readonly VerifiedBatch[]): Promise<readonly Appended[]> {
     let bytes = 0;
-    for (const run of runs) bytes += bodyBytes(run);
-    return this.#write({ kind: "runs", space, runs }, bytes) as Promise<readonly Appended[]>;
+    for (const batch of batches) bytes += bodyBytes(batch);
+    return this.#write({ kind: "runs", space, batches }, bytes) as Promise<readonly Appended[]>;
   }
 
   begin(space: SpaceTag, bases: readonly LogBase[]): Promise<readonly Begun[]> {
@@ -224,7 +224,7 @@ export class PostgresStore implements RelayStore {
     replica: ReplicaId,
     first: number,
     bytesMax: number,
-  ): Promise<Run | undefined> {
+  ): Promise<Batch | undefined> {
     return this.#admit(0, () => read(this.#database, space, replica, first, bytesMax));
   }
 
@@ -357,20 +357,22 @@ export class PostgresStore implements RelayStore {
     return due.length;
   }
 
-  putOrder(space: SpaceTag, order: StoredOrder): Promise<StoredOrder> {
-    return this.#inOrder(space, order.bytes.length, () => putOrder(this.#database, space, order));
+  putCommand(space: SpaceTag, command: StoredCommand): Promise<StoredCommand> {
+    return this.#inOrder(space, command.bytes.length, () =>
+      putCommand(this.#database, space, command),
+    );
   }
 
-  order(space: SpaceTag): Promise<StoredOrder | undefined> {
-    return this.#admit(0, () => readOrder(this.#database, space));
+  command(space: SpaceTag): Promise<StoredCommand | undefined> {
+    return this.#admit(0, () => readCommand(this.#database, space));
   }
 
-  dueOrders(nowMs: number, countMax: number, after?: OrderPlace): Promise<readonly DueOrder[]> {
-    return this.#admit(0, () => dueOrders(this.#database, nowMs, countMax, after));
+  dueCommands(nowMs: number, countMax: number, after?: OrderPlace): Promise<readonly DueCommand[]> {
+    return this.#admit(0, () => dueCommands(this.#database, nowMs, countMax, after));
   }
 
-  orderDone(space: SpaceTag, number: number): Promise<void> {
-    return this.#inOrder(space, 0, () => orderDone(this.#database, space, number));
+  commandDone(space: SpaceTag, number: number): Promise<void> {
+    return this.#inOrder(space, 0, () => commandDone(this.#database, space, number));
   }
 
   // Invites

@@ -1,13 +1,13 @@
 /**
  * Commits runs (batches of log entries) and registers (signed values) of many spaces together.
- * Nearly all runs continue their log and fit the quota, and take one round trip. The rest go into a
+ * Nearly all batches continue their log and fit the quota, and take one round trip. The rest go into a
  * second transaction that reads before it writes.
  */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import type { Appended, StoredRegister, VerifiedRun } from "@skein/shared/log/store.ts";
-import { pooledRun } from "../packing.ts";
+import type { Appended, StoredRegister, VerifiedBatch } from "@skein/shared/log/store.ts";
+import { pooledBatch } from "../packing.ts";
 import { costOf, LogAppendBatch } from "./append.ts";
-import { chainsToContinue, continueChains, type GivenRun } from "./continue.ts";
+import { chainsToContinue, continueChains, type GivenBatch } from "./continue.ts";
 import type { Database } from "./database.ts";
 import { type GivenRegister, keepNewer, RegisterWriteBatch } from "./registers.ts";
 import type { Quotas } from "./usage.ts";
@@ -15,23 +15,23 @@ import { QuotaExceeded } from "../../base/store-errors.ts";
 import { cappedCost, registerCost } from "../store.ts";
 
 export type Write =
-  | { readonly kind: "runs"; readonly space: SpaceTag; readonly runs: readonly VerifiedRun[] }
+  | { readonly kind: "runs"; readonly space: SpaceTag; readonly batches: readonly VerifiedBatch[] }
   | {
       readonly kind: "registers";
       readonly space: SpaceTag;
       readonly registers: readonly StoredRegister[];
     };
 
-/** The result of a write: one item per run, or one per register. */
+/** The result of a write: one item per batch, or one per register. */
 export type Written = readonly Appended[] | readonly boolean[];
 
 /** `answer` is undefined until the item is written, and stays undefined if it exceeds the quota. */
-type RunToWrite = GivenRun & { answer: Appended | undefined };
+type BatchToWrite = GivenBatch & { answer: Appended | undefined };
 type RegisterToWrite = GivenRegister & { answer: boolean | undefined };
 
 interface Call {
   readonly space: SpaceTag;
-  readonly runs: readonly RunToWrite[];
+  readonly batches: readonly BatchToWrite[];
   readonly registers: readonly RegisterToWrite[];
 }
 
@@ -46,7 +46,7 @@ export async function writeAll(
   if (left.length > 0) await writeGeneralPath(database, left, newQuotas);
   return calls.map((call) => {
     if (isUnfinished(call)) return new QuotaExceeded();
-    return (call.runs.length > 0 ? call.runs : call.registers).map(
+    return (call.batches.length > 0 ? call.batches : call.registers).map(
       ({ answer }) => answer,
     ) as Written;
   });
@@ -58,31 +58,31 @@ async function writeFastPath(
   calls: readonly Call[],
   quotas: Quotas,
 ): Promise<void> {
-  for (const { space, runs, registers } of calls) {
-    for (const { row } of runs) quotas.expect(space, costOf(row), 0);
+  for (const { space, batches, registers } of calls) {
+    for (const { row } of batches) quotas.expect(space, costOf(row), 0);
     for (const { register } of registers) {
       const cost = registerCost(register.bytes.length);
       quotas.expect(space, cost, cappedCost(register.name, cost));
     }
   }
-  const runs: RunToWrite[] = [];
+  const batches: BatchToWrite[] = [];
   const registers: RegisterToWrite[] = [];
   for (const call of calls) {
     if (!quotas.hasRoomForAll(call.space)) continue;
-    for (const run of call.runs) runs.push(run);
+    for (const batch of call.batches) batches.push(batch);
     for (const register of call.registers) registers.push(register);
   }
-  const chains = chainsToContinue(runs);
+  const chains = chainsToContinue(batches);
   if (chains.length === 0 && registers.length === 0) return;
   try {
     const [heads, newer] = await database.transactAtOnce(
       (session) => Promise.all([continueChains(session, chains), keepNewer(session, registers)]),
       "commits",
     );
-    for (const { run, head } of heads) {
-      run.answer = { kind: "held", head, news: true };
-      const entries = run.row.last - run.row.first + 1;
-      quotas.grow(run.space, { bytes: costOf(run.row), entries, registerBytes: 0 });
+    for (const { batch, head } of heads) {
+      batch.answer = { kind: "held", head, news: true };
+      const entries = batch.row.last - batch.row.first + 1;
+      quotas.grow(batch.space, { bytes: costOf(batch.row), entries, registerBytes: 0 });
     }
     for (const register of registers) {
       register.answer = newer.has(register);
@@ -105,7 +105,7 @@ async function writeGeneralPath(
   newQuotas: () => Quotas,
 ): Promise<void> {
   const left = calls.map((call) => ({
-    runs: call.runs.filter(isLeft),
+    batches: call.batches.filter(isLeft),
     registers: call.registers.filter(isLeft),
   }));
   let quotas = newQuotas();
@@ -114,7 +114,7 @@ async function writeGeneralPath(
       quotas = newQuotas();
       const [logs, registers] = [new LogAppendBatch(quotas), new RegisterWriteBatch(quotas)];
       const judging = left.map((call) => [
-        judgeInTurn(call.runs, (run) => logs.expect(run)),
+        judgeInTurn(call.batches, (batch) => logs.expect(batch)),
         judgeInTurn(call.registers, (register) => registers.expect(register)),
       ]);
       await Promise.all([logs.lock(session), registers.lock(session), quotas.read(session)]);
@@ -152,18 +152,18 @@ function callOf(write: Write): Call {
   const { space } = write;
   if (write.kind === "registers") {
     const registers = write.registers.map((register) => ({ space, register, answer: undefined }));
-    return { space, runs: [], registers };
+    return { space, batches: [], registers };
   }
-  const runs = write.runs.map((run) => ({
+  const batches = write.batches.map((batch) => ({
     space,
-    replica: run.replica,
-    row: pooledRun(run),
+    replica: batch.replica,
+    row: pooledBatch(batch),
     answer: undefined,
   }));
-  return { space, runs, registers: [] };
+  return { space, batches, registers: [] };
 }
 
-const isUnfinished = ({ runs, registers }: Call): boolean =>
-  runs.some(isLeft) || registers.some(isLeft);
+const isUnfinished = ({ batches, registers }: Call): boolean =>
+  batches.some(isLeft) || registers.some(isLeft);
 
 const isLeft = ({ answer }: { readonly answer: unknown }): boolean => answer === undefined;

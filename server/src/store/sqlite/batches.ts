@@ -29,9 +29,9 @@ const isRead: Record<Call["verb"], boolean> = {
   namedCopies: true,
   readWithin: true,
   someWithin: true,
-  order: true,
+  command: true,
   rotations: true,
-  dueOrders: true,
+  dueCommands: true,
   peekInvite: true,
   readRoom: true,
   readSubscription: true,
@@ -58,12 +58,12 @@ const isRead: Record<Call["verb"], boolean> = {
   dropBodies: false,
   putExpiries: false,
   eraseExpired: false,
-  putOrder: false,
+  putCommand: false,
   putRotation: false,
   sponsorSpace: false,
   clearSponsor: false,
   putMarkers: false,
-  orderDone: false,
+  commandDone: false,
   appendToRooms: false,
   compactRoom: false,
   putInvite: false,
@@ -184,8 +184,8 @@ export class Batches {
         return tables.putExpiries(...call.args);
       case "eraseExpired":
         return tables.eraseExpired(...call.args);
-      case "putOrder":
-        return tables.putOrder(...call.args);
+      case "putCommand":
+        return tables.putCommand(...call.args);
       case "putRotation":
         return tables.putRotation(...call.args);
       case "dropRegisters":
@@ -194,16 +194,16 @@ export class Batches {
         return tables.putMarkers(...call.args);
       case "rotations":
         return tables.rotations(...call.args);
-      case "order":
-        return tables.order(...call.args);
-      case "dueOrders":
-        return tables.dueOrders(...call.args);
+      case "command":
+        return tables.command(...call.args);
+      case "dueCommands":
+        return tables.dueCommands(...call.args);
       case "sponsorSpace":
         return tables.sponsorSpace(...call.args);
       case "clearSponsor":
         return tables.clearSponsor(...call.args);
-      case "orderDone":
-        return tables.orderDone(...call.args);
+      case "commandDone":
+        return tables.commandDone(...call.args);
       case "putInvite":
         return tables.putInvite(...call.args);
       case "revokeInvite":

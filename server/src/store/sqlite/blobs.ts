@@ -4,7 +4,7 @@
  */
 import type { CopyName } from "../../blobs/blob-bytes.ts";
 import type { Copy, Naming, SweptBlobs } from "../../blobs/leased-blobs.ts";
-import { finalDigest, orderDigestSql } from "../final-order.ts";
+import { finalDigest, commandDigestSql } from "../final-command.ts";
 import { integer, type Row, type Rows } from "./rows.ts";
 import { count, makeSpace, usageOf } from "./spaces.ts";
 import { blobCost, mayKeepBlob, type SpaceBounds } from "../store.ts";
@@ -107,7 +107,7 @@ export function reclaimBlobs(
       countMax,
     );
   const released = `id IN (SELECT id FROM blobs WHERE copy IS NULL UNION ALL
-    SELECT blobs.id FROM orders CROSS JOIN blobs USING (space) WHERE done AND ${orderDigestSql} = ?)`;
+    SELECT blobs.id FROM orders CROSS JOIN blobs USING (space) WHERE done AND ${commandDigestSql} = ?)`;
   const ofSpace = `space = (SELECT id FROM spaces WHERE tag = ?)`;
   return forgetAll(
     rows,

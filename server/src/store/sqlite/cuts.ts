@@ -3,9 +3,9 @@ import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { ownFirst } from "@skein/shared/log/branch.ts";
 import { zeroHash } from "@skein/shared/log/chain.ts";
 import { afterSeq, judgeBase, withoutBodies } from "../held-log.ts";
-import type { BranchRow, HeadRow, RunRow } from "../packing.ts";
-import { type Log, headOf, findLog, insertLog, hashAt, runFrom } from "./log-rows.ts";
-import { appendRun } from "./logs.ts";
+import type { BranchRow, HeadRow, BatchRow } from "../packing.ts";
+import { type Log, headOf, findLog, insertLog, hashAt, batchFrom } from "./log-rows.ts";
+import { appendBatch } from "./logs.ts";
 import { blob, integer, type Rows } from "./rows.ts";
 import { count, makeSpace, overQuota } from "./spaces.ts";
 import { type BodyChange, entryCost, type SpaceBounds } from "../store.ts";
@@ -22,7 +22,7 @@ export interface SplitRow {
   readonly replica: Uint8Array;
   readonly branch: BranchRow;
   readonly into: Uint8Array;
-  readonly proof: RunRow | undefined;
+  readonly proof: BatchRow | undefined;
 }
 
 export type SplitOffRow =
@@ -83,7 +83,7 @@ export function splitLog(
   }
   const held = findLog(rows, space, into);
   if (held !== undefined && !overlapMatches(rows, log, held)) return { kind: "moved" };
-  const end = integer(runFrom(rows, log, seq), "first") - 1;
+  const end = integer(batchFrom(rows, log, seq), "first") - 1;
   const base = hashAt(rows, log, end);
   let split = { ...log, replica: into, from: end + 1, base, branch };
   if (held !== undefined && held.to >= log.to) {
@@ -103,7 +103,7 @@ export function splitLog(
     rows.run(`DELETE FROM logs WHERE id = ?`, log.id);
   } else rows.run(`UPDATE logs SET last = ?, hash = ? WHERE id = ?`, end, base, log.id);
   const rest = isGone ? undefined : headOf({ ...log, to: end, hash: base });
-  const kept = proof && appendRun(rows, bounds, space, proof);
+  const kept = proof && appendBatch(rows, bounds, space, proof);
   const proven = kept !== overQuota && kept?.kind === "held" ? kept.head : undefined;
   return { kind: "split", rest, branch: headOf(split), proven };
 }
@@ -118,16 +118,16 @@ export function dropBodies(
   if (log === undefined) return;
   const held = bodies.filter(({ seq }) => seq >= log.from && seq <= log.to);
   for (let at = 0; at < held.length;) {
-    const row = runFrom(rows, log, held[at]?.seq ?? 0);
+    const row = batchFrom(rows, log, held[at]?.seq ?? 0);
     const [id, last] = [integer(row, "id"), integer(row, "last")];
-    const run = {
+    const batch = {
       first: integer(row, "first"),
       items: blob(row, "items"),
       hashes: blob(row, "hashes"),
     };
     const within = held.slice(at).filter(({ seq }) => seq <= last);
     at += within.length;
-    const rest = withoutBodies(run, within);
+    const rest = withoutBodies(batch, within);
     if (rest === undefined) continue;
     const { items, bodyBytes } = rest;
     rows.run(`UPDATE runs SET body_bytes = ?, items = ? WHERE id = ?`, bodyBytes, items, id);
@@ -147,7 +147,7 @@ function overlapMatches(rows: Rows, log: Log, branch: Log): boolean {
   return equalBytes(hashAt(rows, log, common), hashAt(rows, branch, common));
 }
 
-/** Deletes the run that begins at `first` and all later ones. */
+/** Deletes the batch that begins at `first` and all later ones. */
 function dropFrom(rows: Rows, log: Log, first: number): void {
   const row = rows.get(
     `SELECT coalesce(sum(last - first + 1), 0) AS entries,
@@ -177,7 +177,7 @@ function dropUpTo(rows: Rows, log: Log, seq: number): void {
   let bytes = integer(row, "body_bytes");
   rows.run(`DELETE FROM runs WHERE log = ? AND last <= ?`, log.id, seq);
   if (seq < log.to) {
-    const cut = runFrom(rows, log, seq + 1);
+    const cut = batchFrom(rows, log, seq + 1);
     const first = integer(cut, "first");
     const skip = seq + 1 - first;
     if (skip > 0) {

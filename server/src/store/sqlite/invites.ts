@@ -80,5 +80,5 @@ function findInvite(
   const uses = integer(row, "uses");
   const usedUp = uses > 0 && integer(row, "used") >= uses;
   if (integer(row, "expires_ms") <= nowMs || usedUp) return { kind: "spent" };
-  return { kind: "open", sealed: blob(row, part) };
+  return { kind: "open", encrypted: blob(row, part) };
 }

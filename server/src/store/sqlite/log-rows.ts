@@ -62,12 +62,12 @@ export function insertLog(rows: Rows, log: Omit<Log, "id">): number {
 export function hashAt(rows: Rows, log: Log, seq: number): Uint8Array {
   const atEnd = hashAtEnd(log, seq);
   if (atEnd !== undefined) return atEnd;
-  const row = runFrom(rows, log, seq);
+  const row = batchFrom(rows, log, seq);
   return hashIn(blob(row, "hashes"), seq - integer(row, "first"));
 }
 
 /** The stored run that holds `seq`. */
-export function runFrom(rows: Rows, log: Log, seq: number): Row {
+export function batchFrom(rows: Rows, log: Log, seq: number): Row {
   const row = rows.get(
     `SELECT * FROM runs WHERE log = ? AND last >= ? ORDER BY last LIMIT 1`,
     log.id,

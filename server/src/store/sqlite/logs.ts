@@ -1,15 +1,15 @@
 /** Reads and appends log entries in SQLite. */
 import { concatBytes } from "@skein/shared/bytes/bytes.ts";
-import { hashBytes, runEntriesMax } from "@skein/shared/log/entry.ts";
-import { judgeRun } from "../held-log.ts";
+import { hashBytes, batchEntriesMax } from "@skein/shared/log/entry.ts";
+import { judgeBatch } from "../held-log.ts";
 import {
   type BranchRow,
   type HeadRow,
   packEntries,
-  type RunRow,
+  type BatchRow,
   unpackEntries,
 } from "../packing.ts";
-import { logOf, headOf, findLog, insertLog, hashAt, runFrom } from "./log-rows.ts";
+import { logOf, headOf, findLog, insertLog, hashAt, batchFrom } from "./log-rows.ts";
 import { blob, integer, type Rows } from "./rows.ts";
 import { count, makeSpace, usageOf, overQuota, type OverQuota } from "./spaces.ts";
 import { entryCost, mayGrow, type SpaceBounds } from "../store.ts";
@@ -19,7 +19,7 @@ export type AppendedRow =
   | { readonly kind: "gap"; readonly to: number }
   | { readonly kind: "fork"; readonly head: HeadRow };
 
-/** A run in the pieces it was stored in. */
+/** A batch in the pieces it was stored in. */
 export interface ReadRow {
   readonly pieces: readonly { readonly first: number; readonly items: Uint8Array }[];
   readonly signature: Uint8Array;
@@ -35,30 +35,30 @@ export function readHeads(rows: Rows, space: Uint8Array): HeadRow[] {
     .map((row) => headOf(logOf(row)));
 }
 
-/** Stops at the first run that exceeds the quota. Earlier runs stay stored. */
-export function appendRuns(
+/** Stops at the first batch that exceeds the quota. Earlier runs stay stored. */
+export function appendBatches(
   rows: Rows,
   bounds: SpaceBounds,
   space: Uint8Array,
-  runs: readonly RunRow[],
+  batches: readonly BatchRow[],
 ): AppendedRow[] | OverQuota {
   const outcomes: AppendedRow[] = [];
-  for (const run of runs) {
-    const outcome = appendRun(rows, bounds, space, run);
+  for (const batch of batches) {
+    const outcome = appendBatch(rows, bounds, space, batch);
     if (outcome === overQuota) return overQuota;
     outcomes.push(outcome);
   }
   return outcomes;
 }
 
-export function appendRun(
+export function appendBatch(
   rows: Rows,
   bounds: SpaceBounds,
   space: Uint8Array,
-  run: RunRow,
+  batch: BatchRow,
 ): AppendedRow | OverQuota {
-  const log = findLog(rows, space, run.replica);
-  const judged = judgeRun(log, run, (held, seq) => hashAt(rows, held, seq));
+  const log = findLog(rows, space, batch.replica);
+  const judged = judgeBatch(log, batch, (held, seq) => hashAt(rows, held, seq));
   switch (judged.kind) {
     case "gap":
       return judged;
@@ -74,7 +74,7 @@ export function appendRun(
   const cost = entryCost(entries, fresh.bodyBytes);
   if (!mayGrow(bounds, usageOf(rows, space), cost, 0)) return overQuota;
   const spaceId = makeSpace(rows, space);
-  const { replica, publicKey, branch } = log ?? run;
+  const { replica, publicKey, branch } = log ?? batch;
   const head = { replica, publicKey, ...judged.log, branch };
   const logId = log?.id ?? insertLog(rows, { ...head, space: spaceId });
   if (log !== undefined) {
@@ -95,7 +95,7 @@ export function appendRun(
   return { kind: "held", head, news: true };
 }
 
-export function readRun(
+export function readBatch(
   rows: Rows,
   space: Uint8Array,
   replica: Uint8Array,
@@ -109,7 +109,7 @@ export function readRun(
   let bytes = 0;
   let next = first;
   while (next <= log.to) {
-    const row = runFrom(rows, log, next);
+    const row = batchFrom(rows, log, next);
     const stored = { first: integer(row, "first"), items: blob(row, "items") };
     const piece =
       stored.first === next
@@ -117,13 +117,13 @@ export function readRun(
         : packEntries(next, unpackEntries(stored.first, stored.items).slice(next - stored.first));
     const last = integer(row, "last");
     bytes += piece.bodyBytes;
-    const tooMuch = bytes > bytesMax || last - first + 1 > runEntriesMax;
+    const tooMuch = bytes > bytesMax || last - first + 1 > batchEntriesMax;
     if (tooMuch && signature !== undefined) break;
     pieces.push({ first: next, items: piece.items });
     signature = blob(row, "signature");
     next = last + 1;
   }
-  if (signature === undefined) throw new Error(`the file is damaged: no run holds seq ${first}`);
+  if (signature === undefined) throw new Error(`the file is damaged: no batch holds seq ${first}`);
   return { pieces, signature, branch: log.branch };
 }
 
@@ -139,8 +139,8 @@ export function readHashes(
   if (log === undefined || first < Math.max(1, log.from - 1) || last < first) {
     return new Uint8Array();
   }
-  const runs = rows.all(
-    // No run is empty, so LIMIT loses nothing. Without it, SQLite would scan to the end of the log.
+  const batches = rows.all(
+    // No batch is empty, so LIMIT loses nothing. Without it, SQLite would scan to the end of the log.
     `SELECT first, hashes FROM runs WHERE log = ? AND last >= ? AND first <= ? ORDER BY last
      LIMIT ?`,
     log.id,
@@ -148,7 +148,7 @@ export function readHashes(
     last,
     last - first + 1,
   );
-  const parts = runs.map((row) => {
+  const parts = batches.map((row) => {
     const seq = integer(row, "first");
     const start = Math.max(0, first - seq) * hashBytes;
     return blob(row, "hashes").subarray(start, (last - seq + 1) * hashBytes);

@@ -14,7 +14,7 @@ import { constants, DatabaseSync } from "node:sqlite";
 import { afterEach, describe, expect, test } from "vitest";
 import { bytesOfId, replicaId, spaceTag } from "@skein/shared/id/id.ts";
 import { TestLog } from "@skein/shared/log/test-log.contract.ts";
-import { packRun, type RunRow } from "../packing.ts";
+import { packBatch, type BatchRow } from "../packing.ts";
 import { type Answer, Batches, type Call } from "./batches.ts";
 import { openFile } from "./file.ts";
 import { type SqliteOptions, SqliteStore } from "./store.ts";
@@ -54,8 +54,8 @@ describe("the SQLite store", () => {
     const logs = Array.from({ length: 40 }, (_, index) => new TestLog(replica(index + 1)));
     const forks = logs.map((log) => new TestLog(log.replica));
     const outcomes = await Promise.all([
-      ...logs.map((log) => store.append(space, [log.run(2)])),
-      ...forks.map((fork) => store.append(space, [fork.run(2)])),
+      ...logs.map((log) => store.append(space, [log.batch(2)])),
+      ...forks.map((fork) => store.append(space, [fork.batch(2)])),
     ]);
     const kinds = outcomes.flat().map(({ kind }) => kind);
     expect(kinds).toEqual([...logs.map(() => "held"), ...forks.map(() => "fork")]);
@@ -68,7 +68,7 @@ describe("the SQLite store", () => {
     cleanups.push(close);
     const beside = new DatabaseSync(join(folder, "skein.db"), { readOnly: true });
     cleanups.push(() => beside.close());
-    const row = packRun(new TestLog(replica(1)).run(1));
+    const row = packBatch(new TestLog(replica(1)).batch(1));
     const seen: unknown[] = [];
     new Batches(database, noBounds).run(
       [{ id: 1, verb: "append", args: [bytesOfId(space), [row]] }],
@@ -79,11 +79,11 @@ describe("the SQLite store", () => {
 
   test("commits the other calls of a transaction when one call fails", async () => {
     const store = await freshStore();
-    const wrong = { ...new TestLog(replica(1)).run(1), previous: new Uint8Array(32).fill(9) };
+    const wrong = { ...new TestLog(replica(1)).batch(1), previous: new Uint8Array(32).fill(9) };
     const [good, bad, alsoGood] = await Promise.allSettled([
-      store.append(space, [new TestLog(replica(2)).run(1)]),
+      store.append(space, [new TestLog(replica(2)).batch(1)]),
       store.append(space, [wrong]),
-      store.append(space, [new TestLog(replica(3)).run(1)]),
+      store.append(space, [new TestLog(replica(3)).batch(1)]),
     ]);
     expect([good.status, bad.status, alsoGood.status]).toEqual([
       "fulfilled",
@@ -97,10 +97,10 @@ describe("the SQLite store", () => {
   test("delays frequent writes to batch them, but never delays a read", async () => {
     const store = await freshStore({ paceMs: 3_600_000 });
     const log = new TestLog(replica(1));
-    await store.append(space, [log.run(1)]);
+    await store.append(space, [log.batch(1)]);
     let isHeld = false;
     const other = new TestLog(replica(2));
-    const later = store.append(space, [other.run(2)]).then(() => (isHeld = true));
+    const later = store.append(space, [other.batch(2)]).then(() => (isHeld = true));
     await new Promise((resolve) => setTimeout(resolve, 20));
     expect(isHeld).toBe(false);
     await store.heads(space);
@@ -111,7 +111,7 @@ describe("the SQLite store", () => {
   test("does not delay the writes of a device that is the only writer", async () => {
     const store = await freshStore({ paceMs: 3_600_000 });
     const log = new TestLog(replica(1));
-    for (let sent = 0; sent < 3; sent++) await store.append(space, [log.run(1)]);
+    for (let sent = 0; sent < 3; sent++) await store.append(space, [log.batch(1)]);
     expect(await store.heads(space)).toMatchObject([{ to: 3 }]);
   });
 
@@ -119,7 +119,7 @@ describe("the SQLite store", () => {
     const store = await freshStore({ waitingCallsMax: 4 });
     const log = new TestLog(replica(1));
     const settled = await Promise.allSettled(
-      Array.from({ length: 10 }, () => store.append(space, [log.run(1)])),
+      Array.from({ length: 10 }, () => store.append(space, [log.batch(1)])),
     );
     expect(settled.slice(0, 4).every(({ status }) => status === "fulfilled")).toBe(true);
     for (const each of settled.slice(4)) {
@@ -131,7 +131,7 @@ describe("the SQLite store", () => {
   test("rejects calls as busy when too many bytes are queued, and recovers", async () => {
     const store = await freshStore({ waitingBytesMax: 10_000 });
     const log = new TestLog(replica(1));
-    const large = [log.run(1, { bodyBytes: 6_000 }), log.run(1, { bodyBytes: 6_000 })] as const;
+    const large = [log.batch(1, { bodyBytes: 6_000 }), log.batch(1, { bodyBytes: 6_000 })] as const;
     const first = store.append(space, [large[0]]);
     await expect(store.append(space, [large[1]])).rejects.toMatchObject({ reason: "busy" });
     await first;
@@ -140,7 +140,7 @@ describe("the SQLite store", () => {
 
   test("completes calls made before close", async () => {
     const store = await freshStore();
-    const append = store.append(space, [new TestLog(replica(1)).run(1)]);
+    const append = store.append(space, [new TestLog(replica(1)).batch(1)]);
     const closed = store.close();
     expect(await append).toMatchObject([{ kind: "held", news: true }]);
     await closed;
@@ -149,52 +149,52 @@ describe("the SQLite store", () => {
 
   describe("when the disk fails", () => {
     test("fails the calls that need disk space, and completes the others", () => {
-      const { database, run } = openBatches();
+      const { database, batch } = openBatches();
       const [ana, ben] = [new TestLog(replica(1)), new TestLog(replica(2))];
-      const large = packRun(ana.run(1, { bodyBytes: 60_000 }));
+      const large = packBatch(ana.batch(1, { bodyBytes: 60_000 }));
       // A page limit gives the same error as a full disk.
       const pages = Number(database.prepare("PRAGMA page_count").get()?.["page_count"]);
       database.exec(`PRAGMA max_page_count = ${pages + 3}`);
-      expect(run(append(1, large), append(2, packRun(ben.run(1))))).toEqual([
+      expect(batch(append(1, large), append(2, packBatch(ben.batch(1))))).toEqual([
         { id: 1, error: expect.stringMatching(/full/) as string },
         { id: 2, value: [expect.objectContaining({ kind: "held", news: true })] },
       ]);
       database.exec(`PRAGMA max_page_count = ${pages + 1_000}`);
-      expect(run(append(3, large))).toEqual([
+      expect(batch(append(3, large))).toEqual([
         { id: 3, value: [expect.objectContaining({ kind: "held", news: true })] },
       ]);
     });
 
     test("answers a ping only once it can write again", () => {
-      const { database, run } = openBatches();
+      const { database, batch } = openBatches();
       const ping: Call = { id: 2, verb: "ping", args: [] };
-      const row = packRun(new TestLog(replica(1)).run(1));
-      expect(run(ping)).toEqual([{ id: 2, value: undefined }]);
+      const row = packBatch(new TestLog(replica(1)).batch(1));
+      expect(batch(ping)).toEqual([{ id: 2, value: undefined }]);
       // Whatever would write a page is refused; BEGIN and reading are not, as on a failing disk.
       const { SQLITE_DENY, SQLITE_INSERT, SQLITE_OK, SQLITE_PRAGMA } = constants;
       database.setAuthorizer((action, _name, value) => {
         const writes = action === SQLITE_INSERT || (action === SQLITE_PRAGMA && value !== null);
         return writes ? SQLITE_DENY : SQLITE_OK;
       });
-      expect(run(append(1, row))).toEqual([{ id: 1, error: expect.any(String) as string }]);
-      expect(run(ping)).toEqual([{ id: 2, error: expect.any(String) as string }]);
+      expect(batch(append(1, row))).toEqual([{ id: 1, error: expect.any(String) as string }]);
+      expect(batch(ping)).toEqual([{ id: 2, error: expect.any(String) as string }]);
       database.setAuthorizer(null);
-      expect(run(ping)).toEqual([{ id: 2, value: undefined }]);
+      expect(batch(ping)).toEqual([{ id: 2, value: undefined }]);
     });
 
     function openBatches() {
       const { database, close } = openFile(newFolder());
       cleanups.push(close);
       const batches = new Batches(database, noBounds);
-      const run = (...calls: Call[]): Answer[] => {
+      const batch = (...calls: Call[]): Answer[] => {
         const answers: Answer[] = [];
         batches.run(calls, (some) => answers.push(...some));
         return answers;
       };
-      return { database, run };
+      return { database, batch };
     }
 
-    const append = (id: number, row: RunRow): Call => ({
+    const append = (id: number, row: BatchRow): Call => ({
       id,
       verb: "append",
       args: [bytesOfId(space), [row]],
@@ -262,8 +262,8 @@ describe("the SQLite store", () => {
       const [head] = await store.heads(space);
       if (head === undefined) throw new Error("the file has a log");
       expect(head).toMatchObject({ replica: replica(1), from: 1, to: 5 });
-      const run = await store.read(space, replica(1), 1, 10_000);
-      expect(run?.entries).toHaveLength(5);
+      const batch = await store.read(space, replica(1), 1, 10_000);
+      expect(batch?.entries).toHaveLength(5);
       expect(await store.usage(space)).toMatchObject({ entries: 5 });
       expect(await store.certificate(space)).toMatchObject({ n: 4 });
       expect(await store.registers(space)).toHaveLength(1);
@@ -287,7 +287,7 @@ describe("the SQLite store", () => {
       const store = await openStore({ folder });
       const log = new TestLog(replica(1));
       for (let count = 0; count < 20; count++) {
-        await store.append(space, [log.run(1, { bodyBytes: 20_000 })]);
+        await store.append(space, [log.batch(1, { bodyBytes: 20_000 })]);
       }
       await store.close();
       const path = join(folder, "skein.db");

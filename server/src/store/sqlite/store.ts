@@ -15,7 +15,7 @@ import {
   spaceTag,
 } from "@skein/shared/id/id.ts";
 import { ifBranch } from "@skein/shared/log/branch.ts";
-import type { Entry, Run } from "@skein/shared/log/entry.ts";
+import type { Entry, Batch } from "@skein/shared/log/entry.ts";
 import type {
   Appended,
   Begun,
@@ -24,7 +24,7 @@ import type {
   Split,
   SplitOff,
   StoredRegister,
-  VerifiedRun,
+  VerifiedBatch,
 } from "@skein/shared/log/store.ts";
 import type { Bucket } from "../../blobs/bucket.ts";
 import type { LeasedBlobs, ListedBlob, ReclaimScope } from "../../blobs/leased-blobs.ts";
@@ -34,7 +34,14 @@ import type { PushStore } from "../push-store.ts";
 import { sqlitePushStore } from "./push-store.ts";
 import { SqliteYjsStore } from "./yjs-store.ts";
 import type { YjsStore } from "../yjs-store.ts";
-import { branchOf, branchRowOf, headOf, packRun, unpackEntries, unpackHashes } from "../packing.ts";
+import {
+  branchOf,
+  branchRowOf,
+  headOf,
+  packBatch,
+  unpackEntries,
+  unpackHashes,
+} from "../packing.ts";
 import type { Registry } from "../registry.ts";
 import { checkStore } from "../startup-checks.ts";
 import { openBlobs, type SqliteBlobs } from "./leased-blobs.ts";
@@ -46,7 +53,7 @@ import { type PutBlob } from "../../blobs/blob-bytes.ts";
 import { QuotaExceeded } from "../../base/store-errors.ts";
 import {
   type DroppedBody,
-  type DueOrder,
+  type DueCommand,
   type OrderPlace,
   type FoundInvite,
   type Invite,
@@ -55,7 +62,7 @@ import {
   restoredBytes,
   type RelayStore,
   type StoredCertificate,
-  type StoredOrder,
+  type StoredCommand,
   type KeyChange,
   StoreRefused,
   type Usage,
@@ -115,11 +122,11 @@ export class SqliteStore implements RelayStore {
     return rows.map(headOf);
   }
 
-  async append(space: SpaceTag, runs: readonly VerifiedRun[]): Promise<readonly Appended[]> {
-    const rows = runs.map(packRun);
+  async append(space: SpaceTag, batches: readonly VerifiedBatch[]): Promise<readonly Appended[]> {
+    const rows = batches.map(packBatch);
     let bytes = 0;
     for (const row of rows) bytes += row.items.length + row.hashes.length;
-    const [log, ...others] = new Set(runs.map(({ replica }) => replica));
+    const [log, ...others] = new Set(batches.map(({ replica }) => replica));
     const only = others.length === 0 ? log : undefined;
     const outcomes = await this.#thread.call("append", [bytesOfId(space), rows], bytes, only);
     if (outcomes === overQuota) throw new QuotaExceeded();
@@ -136,7 +143,7 @@ export class SqliteStore implements RelayStore {
       replica: bytesOfId(replica),
       branch: branchRowOf(branch),
       into: bytesOfId(into),
-      proof: proof && packRun(proof),
+      proof: proof && packBatch(proof),
     };
     const bytes = row.proof === undefined ? 0 : row.proof.items.length + row.proof.hashes.length;
     const outcome = await this.#thread.call("split", [bytesOfId(space), row], bytes);
@@ -155,7 +162,7 @@ export class SqliteStore implements RelayStore {
     replica: ReplicaId,
     first: number,
     bytesMax: number,
-  ): Promise<Run | undefined> {
+  ): Promise<Batch | undefined> {
     const found = await this.#thread.call("read", [
       bytesOfId(space),
       bytesOfId(replica),
@@ -267,10 +274,10 @@ export class SqliteStore implements RelayStore {
   ): Promise<void> {
     const { bytes } = await this.usage(space);
     if (bytes + restoredBytes(bodies) > this.#bytesMax) throw new QuotaExceeded();
-    const rows = bodies.map(({ seq, hash, sealed }) => ({
+    const rows = bodies.map(({ seq, hash, encrypted }) => ({
       seq,
       hash: hash.slice(),
-      sealed: sealed.slice(),
+      encrypted: encrypted.slice(),
     }));
     await this.#thread.call("dropBodies", [bytesOfId(space), bytesOfId(log), rows]);
   }
@@ -331,27 +338,30 @@ export class SqliteStore implements RelayStore {
     return this.#thread.call("putMarkers", [bytesOfId(space), keys.map((key) => key.slice())]);
   }
 
-  async putOrder(space: SpaceTag, { number, bytes, dueMs }: StoredOrder): Promise<StoredOrder> {
+  async putCommand(
+    space: SpaceTag,
+    { number, bytes, dueMs }: StoredCommand,
+  ): Promise<StoredCommand> {
     const own = { number, bytes: bytes.slice(), dueMs };
-    return this.#thread.call("putOrder", [bytesOfId(space), own], bytes.length);
+    return this.#thread.call("putCommand", [bytesOfId(space), own], bytes.length);
   }
 
-  async order(space: SpaceTag): Promise<StoredOrder | undefined> {
-    return this.#thread.call("order", [bytesOfId(space)]);
+  async command(space: SpaceTag): Promise<StoredCommand | undefined> {
+    return this.#thread.call("command", [bytesOfId(space)]);
   }
 
-  async dueOrders(
+  async dueCommands(
     nowMs: number,
     countMax: number,
     after?: OrderPlace,
-  ): Promise<readonly DueOrder[]> {
+  ): Promise<readonly DueCommand[]> {
     const place = after && { ...after, space: bytesOfId(after.space) };
-    const rows = await this.#thread.call("dueOrders", [nowMs, countMax, place]);
-    return rows.map(({ space, order }) => ({ space: spaceTag(space), order }));
+    const rows = await this.#thread.call("dueCommands", [nowMs, countMax, place]);
+    return rows.map(({ space, command }) => ({ space: spaceTag(space), command }));
   }
 
-  async orderDone(space: SpaceTag, number: number): Promise<void> {
-    return this.#thread.call("orderDone", [bytesOfId(space), number]);
+  async commandDone(space: SpaceTag, number: number): Promise<void> {
+    return this.#thread.call("commandDone", [bytesOfId(space), number]);
   }
 
   async putInvite(space: SpaceTag, invite: Invite, nowMs: number): Promise<PutInvite> {
@@ -401,7 +411,7 @@ const registryOf = (thread: StoreThread): Registry => ({
   setState: (name, value) => thread.call("setState", [name, value]),
 });
 
-/** Copies the fields out of the received frame, for the same reason as `packRun`. */
+/** Copies the fields out of the received frame, for the same reason as `packBatch`. */
 const registerRowOf = (register: StoredRegister): RegisterRow => ({
   replica: bytesOfId(register.replica),
   publicKey: register.publicKey.slice(),

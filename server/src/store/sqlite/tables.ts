@@ -7,7 +7,7 @@ import type { DatabaseSync } from "node:sqlite";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { CopyName } from "../../blobs/blob-bytes.ts";
 import type { Copy, Naming, SweptBlobs } from "../../blobs/leased-blobs.ts";
-import type { HeadRow, RunRow } from "../packing.ts";
+import type { HeadRow, BatchRow } from "../packing.ts";
 import type { StateKey } from "../registry.ts";
 import type { LeasedPush, Replaced, Schedule } from "../scheduled-pushes.ts";
 import { deleteWithin, readWithin, someWithin } from "./blobs-within.ts";
@@ -38,18 +38,18 @@ import {
   type AppendedRow,
   type ReadRow,
   readHeads,
-  appendRuns,
-  readRun,
+  appendBatches,
+  readBatch,
   readHashes,
 } from "./logs.ts";
 import {
   type DueRow,
-  dueOrders,
+  dueCommands,
   type OrderPlaceRow,
-  orderDone,
-  putOrder,
-  readOrder,
-} from "./orders.ts";
+  commandDone,
+  putCommand,
+  readCommand,
+} from "./commands.ts";
 import {
   changeSubscriptions,
   ensurePushKeys,
@@ -78,7 +78,7 @@ import type {
   PutInvite,
   SpaceBounds,
   StoredCertificate,
-  StoredOrder,
+  StoredCommand,
   KeyChange,
   Usage,
   Sponsoring,
@@ -107,8 +107,8 @@ export class Tables {
     return readHeads(this.#rows, space);
   }
 
-  append(space: Uint8Array, runs: readonly RunRow[]): AppendedRow[] | OverQuota {
-    return appendRuns(this.#rows, this.#bounds, space, runs);
+  append(space: Uint8Array, batches: readonly BatchRow[]): AppendedRow[] | OverQuota {
+    return appendBatches(this.#rows, this.#bounds, space, batches);
   }
 
   begin(space: Uint8Array, bases: readonly BaseRow[]): BegunRow[] {
@@ -142,7 +142,7 @@ export class Tables {
     first: number,
     bytesMax: number,
   ): ReadRow | undefined {
-    return readRun(this.#rows, space, replica, first, bytesMax);
+    return readBatch(this.#rows, space, replica, first, bytesMax);
   }
 
   hashes(space: Uint8Array, replica: Uint8Array, first: number, last: number): Uint8Array {
@@ -260,20 +260,20 @@ export class Tables {
 
   // Orders (signed commands to prune logs)
 
-  putOrder(space: Uint8Array, order: StoredOrder): StoredOrder {
-    return putOrder(this.#rows, space, order);
+  putCommand(space: Uint8Array, command: StoredCommand): StoredCommand {
+    return putCommand(this.#rows, space, command);
   }
 
-  order(space: Uint8Array): StoredOrder | undefined {
-    return readOrder(this.#rows, space);
+  command(space: Uint8Array): StoredCommand | undefined {
+    return readCommand(this.#rows, space);
   }
 
-  dueOrders(nowMs: number, countMax: number, after: OrderPlaceRow | undefined): DueRow[] {
-    return dueOrders(this.#rows, nowMs, countMax, after);
+  dueCommands(nowMs: number, countMax: number, after: OrderPlaceRow | undefined): DueRow[] {
+    return dueCommands(this.#rows, nowMs, countMax, after);
   }
 
-  orderDone(space: Uint8Array, number: number): void {
-    orderDone(this.#rows, space, number);
+  commandDone(space: Uint8Array, number: number): void {
+    commandDone(this.#rows, space, number);
   }
 
   // Registry

@@ -12,7 +12,7 @@ import { type ChannelOperation, type Message, messageOf } from "./channel.ts";
 export class Channel implements OpBased<Understood<ChannelOperation>, readonly Message[]> {
   readonly #messages: Message[] = [];
   readonly #amendments: Delivered<Amendment>[] = [];
-  readonly #parked: Delivered<RawOperation>[] = [];
+  readonly #deferred: Delivered<RawOperation>[] = [];
 
   /** Sorted by stamp. */
   get value(): readonly Message[] {
@@ -25,8 +25,8 @@ export class Channel implements OpBased<Understood<ChannelOperation>, readonly M
   }
 
   /** Operations of unknown kinds, in arrival order. They are applied after an app upgrade. */
-  get parked(): readonly Delivered<RawOperation>[] {
-    return this.#parked;
+  get deferred(): readonly Delivered<RawOperation>[] {
+    return this.#deferred;
   }
 
   apply({ id, lamport, op }: Delivered<Understood<ChannelOperation>>): void {
@@ -36,9 +36,9 @@ export class Channel implements OpBased<Understood<ChannelOperation>, readonly M
           insertByStamp(this.#messages, messageOf({ id, lamport, op: op.op }));
         } else this.#amendments.push({ id, lamport, op: op.op });
         return;
-      case "parked":
+      case "deferred":
         // Copy the payload, because it is a view into a short-lived entry.
-        this.#parked.push({ id, lamport, op: { ...op.raw, payload: op.raw.payload.slice() } });
+        this.#deferred.push({ id, lamport, op: { ...op.raw, payload: op.raw.payload.slice() } });
         return;
       case "void":
         return;

@@ -50,7 +50,7 @@ class DrivenChannel extends Channel {
       return { kind: "known", op: { kind: "post", timeMs: 0, text: command.text } };
     }
     if (command.kind === "newer") {
-      return { kind: "parked", raw: { kind: newer, payload: Uint8Array.of(1, 2, 3) } };
+      return { kind: "deferred", raw: { kind: newer, payload: Uint8Array.of(1, 2, 3) } };
     }
     if (command.kind === "broken") return { kind: "void", reason: "empty" };
     const message = this.value[command.at % this.value.length];
@@ -73,12 +73,12 @@ class DrivenChannel extends Channel {
   #amended = (message: Message) => new AmendedMessage(message, this.amendments, authors);
 
   canonical(): unknown {
-    const parked = this.parked.map(({ id, lamport }) => JSON.stringify([lamport, id]));
+    const deferred = this.deferred.map(({ id, lamport }) => JSON.stringify([lamport, id]));
     const messages = this.value.map((message) => {
       const { isDeleted, versions, reactions, answers } = this.#amended(message);
       return { message, isDeleted, versions, reactions, answers };
     });
-    return { messages, pinned: pinnedIn(this.amendments), parked: parked.sort() };
+    return { messages, pinned: pinnedIn(this.amendments), deferred: deferred.sort() };
   }
 }
 
@@ -148,12 +148,12 @@ describe("a channel", () => {
     const channel = new Channel();
     const payload = new TextEncoder().encode("later");
     const id = { replica: replica("aa"), seq: 4, index: 0 };
-    channel.apply({ id, lamport: 4, op: { kind: "parked", raw: { kind: newer, payload } } });
+    channel.apply({ id, lamport: 4, op: { kind: "deferred", raw: { kind: newer, payload } } });
     payload.fill(0);
     expect(channel.value).toEqual([]);
 
     const updated = new Channel();
-    for (const { op, ...stamp } of channel.parked) {
+    for (const { op, ...stamp } of channel.deferred) {
       const text = new TextDecoder().decode(op.payload);
       updated.apply({ ...stamp, op: { kind: "known", op: { kind: "post", timeMs: 0, text } } });
     }

@@ -4,7 +4,7 @@
  * split off its last segment.
  */
 import { isMalformed } from "../../bytes/malformed.ts";
-import type { ObjectRef } from "../../crypto/sealed-object.ts";
+import type { ObjectRef } from "../../crypto/encrypted-object.ts";
 import type { VerifyingSuite } from "../../log/suite.ts";
 import type { SnapshotMessage } from "./channel-format.ts";
 import {

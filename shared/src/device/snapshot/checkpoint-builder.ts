@@ -18,20 +18,20 @@ import { isMalformed, type Malformed } from "../../bytes/malformed.ts";
 import { seqOf, type VersionVector } from "../../clock/version-vector.ts";
 import { compareStamps, type Stamp } from "../../crdt/crdt.ts";
 import type { Keyring } from "../../crypto/keyring.ts";
-import { type Blob, objectBytesMax, objectKeyBytes } from "../../crypto/sealed-object.ts";
-import { sealObject } from "../../crypto/object-cipher.ts";
+import { type Blob, objectBytesMax, objectKeyBytes } from "../../crypto/encrypted-object.ts";
+import { encryptObject } from "../../crypto/object-cipher.ts";
 import type { Random } from "../../env.ts";
 import type { BlobId, DocumentId, EpochId, MemberId, ReplicaId } from "../../id/id.ts";
 import { type Branch, ifBranch, signerOf } from "../../log/branch.ts";
 import { chainHashes, zeroHash } from "../../log/chain.ts";
 import { DamagedEntries } from "../../log/damage.ts";
-import { bodyBytes, lastSeq, type Run } from "../../log/entry.ts";
+import { bodyBytes, lastSeq, type Batch } from "../../log/entry.ts";
 import type { LogHead } from "../../log/store.ts";
 import { grantsToNobody } from "../../space/epoch-operation.ts";
 import { parentOf } from "../branch-parent.ts";
-import { type DeliveredEntry, Delivery, type OpenedEntry, readyOf } from "../delivery.ts";
+import { type DeliveredEntry, Delivery, type DecryptedEntry, readyOf } from "../delivery.ts";
 import type { Gate } from "../gate.ts";
-import { openEntries } from "../opening.ts";
+import { decryptEntries } from "../decryption.ts";
 import {
   kept,
   manifestPlacementOf,
@@ -69,7 +69,7 @@ import {
   type PartRef,
   type Stored,
 } from "./manifest.ts";
-import { type LoadCompression, openPart } from "./open-part.ts";
+import { type LoadCompression, decryptPart } from "./decrypt-part.ts";
 
 /** The state of a CRDT document after applying updates. */
 export interface EngineState {
@@ -97,7 +97,7 @@ export interface SnapshotEngines {
 /** The logs of one space. */
 export interface ReplayedLogs {
   heads(): Promise<readonly LogHead[]>;
-  read(replica: ReplicaId, first: number, bytesMax: number): Promise<Run | undefined>;
+  read(replica: ReplicaId, first: number, bytesMax: number): Promise<Batch | undefined>;
   hashes(replica: ReplicaId, first: number, last: number): Promise<readonly Uint8Array[]>;
 }
 
@@ -129,8 +129,8 @@ export interface CheckpointPorts {
  */
 export interface CheckpointRules {
   /** Whether snapshots leave out the entry's operations. */
-  omits(entry: OpenedEntry): boolean;
-  /** Updates a document's channel, and returns the operations that are left for its parked part. */
+  omits(entry: DecryptedEntry): boolean;
+  /** Updates a document's channel, and returns the operations that are left for its deferred part. */
   fold(
     step: CheckpointStep,
     document: DocumentId,
@@ -144,12 +144,12 @@ export interface CheckpointRules {
 export interface DocumentChanges {
   /** The new operations of `messageKind`. */
   readonly posts: readonly PlacedOperation[];
-  /** The operations in its parked part, and the new ones of such kinds. */
+  /** The operations in its deferred part, and the new ones of such kinds. */
   readonly held: readonly SnapshotOperation[];
   readonly added: readonly SnapshotOperation[];
 }
 
-/** The manifest that is being built. `open` and `seal` throw to end a step that cannot go on. */
+/** The manifest that is being built. `open` and `encrypt` throw to end a step that cannot go on. */
 export interface CheckpointStep {
   readonly ports: CheckpointPorts;
   readonly vector: VersionVector;
@@ -160,7 +160,7 @@ export interface CheckpointStep {
     stored: Stored,
     decode: (bytes: Uint8Array) => Content | Malformed,
   ): Promise<Content>;
-  seal(document: DocumentId, plain: Uint8Array): Promise<Stored>;
+  encrypt(document: DocumentId, plain: Uint8Array): Promise<Stored>;
 }
 
 /** Why a log's next entry cannot be replayed. */
@@ -195,7 +195,7 @@ export type Advance =
   | { readonly kind: "too large"; readonly document: DocumentId | undefined };
 
 /** The bytes read at a time. One such run per log may wait in memory. */
-const runBytes = 65_536;
+const batchBytes = 65_536;
 /** A step also ends once it has read this much, because entries can be large. */
 const stepBytes = 16 * 1_048_576;
 
@@ -304,7 +304,7 @@ class Step {
     return delivered;
   }
 
-  /** Reads, decrypts and examines a log's next run. False if there is none. */
+  /** Reads, decrypts and examines a log's next batch. False if there is none. */
   async #load(
     replica: ReplicaId,
     heads: ReadonlyMap<ReplicaId, LogHead>,
@@ -316,31 +316,31 @@ class Step {
       return false;
     }
     const first = this.#delivery.appliedTo(replica) + 1;
-    const read = await this.#readRun(replica, head, first);
+    const read = await this.#readBatch(replica, head, first);
     if (read === undefined) return false;
-    const { run, previous } = read;
-    const entries = run.entries.slice(0, last - first + 1);
-    this.#readBytes += bodyBytes(run);
+    const { batch, previous } = read;
+    const entries = batch.entries.slice(0, last - first + 1);
+    this.#readBytes += bodyBytes(batch);
     const { keyring, gate } = this.#ports;
-    const hashes = chainHashes(keyring.suite, keyring.space, run, previous);
-    if (head?.to === lastSeq(run) && !equalBytes(head.hash, hashes.at(-1) ?? zeroHash)) {
+    const hashes = chainHashes(keyring.suite, keyring.space, batch, previous);
+    if (head?.to === lastSeq(batch) && !equalBytes(head.hash, hashes.at(-1) ?? zeroHash)) {
       return this.#markStuck(replica, { kind: "fork" });
     }
     const nonces = this.#noncesOf(replica);
     // The base lists all earlier sessions, so there is nothing to look up.
-    const opening = { keyring, sessionNonce: async () => undefined };
-    const hashed = { replica, first, entries, previous, hashes, ...ifBranch(run.branch) };
-    const { opened, unknownEpoch } = await openEntries(opening, hashed, nonces);
-    await gate.examine(opened);
-    for (const entry of opened) {
+    const decryption = { keyring, sessionNonce: async () => undefined };
+    const hashed = { replica, first, entries, previous, hashes, ...ifBranch(batch.branch) };
+    const { decrypted, unknownEpoch } = await decryptEntries(decryption, hashed, nonces);
+    await gate.examine(decrypted);
+    for (const entry of decrypted) {
       this.#delivery.add(this.#rules?.omits(entry) ? { ...entry, plain: undefined } : entry);
     }
-    const newest = opened.at(-1);
+    const newest = decrypted.at(-1);
     if (newest !== undefined) this.#hashes.set(replica, newest.hash);
     if (unknownEpoch !== undefined) {
       this.#stuck.set(replica, { kind: "unknown epoch", epoch: unknownEpoch });
     }
-    return opened.length > 0;
+    return decrypted.length > 0;
   }
 
   /**
@@ -392,11 +392,11 @@ class Step {
     return nonces;
   }
 
-  async #readRun(
+  async #readBatch(
     replica: ReplicaId,
     head: LogHead | undefined,
     first: number,
-  ): Promise<{ readonly run: Run; readonly previous: Uint8Array } | undefined> {
+  ): Promise<{ readonly batch: Batch; readonly previous: Uint8Array } | undefined> {
     const { log } = this.#ports;
     if (head === undefined || first < head.from || first > head.to) {
       this.#markStuck(replica, { kind: "not held" });
@@ -409,9 +409,9 @@ class Step {
         this.#markStuck(replica, { kind: "fork" });
         return undefined;
       }
-      const run = await log.read(replica, first, runBytes);
+      const batch = await log.read(replica, first, batchBytes);
       const previous = known ?? (first === 1 ? zeroHash : held);
-      if (run !== undefined && previous !== undefined) return { run, previous };
+      if (batch !== undefined && previous !== undefined) return { batch, previous };
       this.#markStuck(replica, { kind: "not held" });
       return undefined;
     } catch (error) {
@@ -478,7 +478,7 @@ class Step {
       channel: (document) => held("channel", document),
       put,
       open: async (stored, decode) => this.#read(decode(await this.#open(stored))),
-      seal: (document, plain) => this.#seal(document, plain),
+      encrypt: (document, plain) => this.#encrypt(document, plain),
     };
 
     for (const [document, updates] of rowsOf(groups.get("tail") ?? [], updateFrom)) {
@@ -486,24 +486,32 @@ class Step {
     }
     for (const [document, added] of rowsOf(groups.get("whole") ?? [], kept)) {
       const all = await this.#mergeOperations(held("operations", document), added);
-      put({ kind: "operations", document, ...(await this.#seal(document, encodeOperations(all))) });
+      put({
+        kind: "operations",
+        document,
+        ...(await this.#encrypt(document, encodeOperations(all))),
+      });
     }
     const posts = rowsOf(groups.get("message") ?? [], (each) => each);
-    const parked = rowsOf(groups.get("parked") ?? [], kept);
-    for (const document of new Set([...bare, ...posts.keys(), ...parked.keys()])) {
+    const deferred = rowsOf(groups.get("deferred") ?? [], kept);
+    for (const document of new Set([...bare, ...posts.keys(), ...deferred.keys()])) {
       const before = held("parked", document);
       const stored = await this.#operationsOf(before);
       const changes: DocumentChanges = {
         posts: posts.get(document) ?? [],
         held: withoutUnusedDetails(this.#ports.keyring, document, stored),
-        added: withoutUnusedDetails(this.#ports.keyring, document, parked.get(document) ?? []),
+        added: withoutUnusedDetails(this.#ports.keyring, document, deferred.get(document) ?? []),
       };
       const left = rules
         ? await rules.fold(step, document, changes)
         : distinctOperations([...changes.held, ...changes.added]);
       if (left.length === 0) parts.delete(nameOf({ kind: "parked", document }));
       else if (!isSameOperations(left, stored))
-        put({ kind: "parked", document, ...(await this.#seal(document, encodeOperations(left))) });
+        put({
+          kind: "parked",
+          document,
+          ...(await this.#encrypt(document, encodeOperations(left))),
+        });
     }
     const sorted = [...parts.values()].sort(compareParts);
     const logs = this.#logs(entries, heads, clocks);
@@ -534,17 +542,17 @@ class Step {
   }
 
   async #foldSessions(entries: readonly ReadyEntry[]): Promise<Stored> {
-    let opened = 0;
+    let decrypted = 0;
     for (const { replica, seq, openedAt, nonces } of entries) {
       const nonce = openedAt === seq ? nonces.get(seq) : undefined;
       if (nonce === undefined) continue;
       const known = this.#sessions.get(replica) ?? new Map<number, Uint8Array>();
       this.#sessions.set(replica, known.set(seq, nonce));
-      opened++;
+      decrypted++;
     }
     const held = this.#base?.sessions;
-    if (held !== undefined && opened === 0) return held;
-    return this.#seal(undefined, encodeSessions(this.#sessions));
+    if (held !== undefined && decrypted === 0) return held;
+    return this.#encrypt(undefined, encodeSessions(this.#sessions));
   }
 
   async #foldEngine(
@@ -562,7 +570,7 @@ class Step {
     }
     // If the updates changed nothing, reuse the existing object.
     const isSame = held !== undefined && equalBytes(held.digest, state.digest);
-    const object = isSame ? held.object : await this.#sealObject(document, state.bytes);
+    const object = isSame ? held.object : await this.#encryptObject(document, state.bytes);
     return { kind: "engine", document, vector, digest: state.digest, object };
   }
 
@@ -591,23 +599,23 @@ class Step {
 
   async #open({ object }: Stored): Promise<Uint8Array> {
     const { blobs, keyring, compression } = this.#ports;
-    const opened = await openPart(keyring.suite, compression, object, (id) => blobs.get(id));
-    if (opened === "void") throw new Halt({ kind: "unusable", reason: "an object is void" });
-    if ("kind" in opened) throw new Halt(opened);
-    return opened;
+    const decrypted = await decryptPart(keyring.suite, compression, object, (id) => blobs.get(id));
+    if (decrypted === "void") throw new Halt({ kind: "unusable", reason: "an object is void" });
+    if ("kind" in decrypted) throw new Halt(decrypted);
+    return decrypted;
   }
 
-  async #seal(document: DocumentId | undefined, plain: Uint8Array): Promise<Stored> {
+  async #encrypt(document: DocumentId | undefined, plain: Uint8Array): Promise<Stored> {
     const digest = partDigest(this.#ports.keyring.suite, plain);
-    return { digest, object: await this.#sealObject(document, plain) };
+    return { digest, object: await this.#encryptObject(document, plain) };
   }
 
-  async #sealObject(document: DocumentId | undefined, plain: Uint8Array): Promise<PartRef> {
+  async #encryptObject(document: DocumentId | undefined, plain: Uint8Array): Promise<PartRef> {
     if (plain.length > objectBytesMax) throw new Halt({ kind: "too large", document });
     const { keyring, random, blobs, compression } = this.#ports;
     const smaller = await (await compression?.())?.compress(plain);
     const key = random.bytes(objectKeyBytes);
-    const { ref, blobs: pieces } = await sealObject(keyring.suite, key, smaller ?? plain);
+    const { ref, blobs: pieces } = await encryptObject(keyring.suite, key, smaller ?? plain);
     await blobs.put(pieces);
     return smaller === undefined ? ref : { ...ref, expandedSize: plain.length };
   }

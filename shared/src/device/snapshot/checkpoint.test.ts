@@ -5,10 +5,10 @@ import { toHex } from "../../bytes/bytes.ts";
 import { isMalformed } from "../../bytes/malformed.ts";
 import { orderKey } from "../../crdt/order-key.ts";
 import { Keyring } from "../../crypto/keyring.ts";
-import { openObject } from "../../crypto/object-cipher.ts";
+import { decryptObject } from "../../crypto/object-cipher.ts";
 import { labels } from "../../log/chain.ts";
 import { DamagedEntries } from "../../log/damage.ts";
-import type { Entry, Run } from "../../log/entry.ts";
+import type { Entry, Batch } from "../../log/entry.ts";
 import {
   catalogChange,
   clock,
@@ -34,13 +34,13 @@ import {
   type Stored,
   vectorOf,
 } from "./manifest.ts";
-import { Checkpointer, SealedHistory, suite, writers } from "./sealed-history.contract.ts";
+import { Checkpointer, EncryptedHistory, suite, writers } from "./encrypted-history.contract.ts";
 
 const [ana, ben, cleo] = writers;
 const digestOf = (manifest: Manifest) => toHex(canonicalDigest(suite, manifest));
 
 async function contentOf(device: Checkpointer, { object }: Stored): Promise<Uint8Array> {
-  const opened = await openObject(suite, object, async (id) => device.blobs.get(id));
+  const opened = await decryptObject(suite, object, async (id) => device.blobs.get(id));
   if (opened === "void" || "kind" in opened) throw new Error("an object that is not there");
   return opened;
 }
@@ -86,11 +86,11 @@ describe("a local snapshot (checkpoint)", () => {
     const message = { id: { replica: ana, seq, index: 0 }, lamport };
     const operation = encodeAmendment({ kind: "delete", message });
     story.write(ana, documents.channel, [operation, { kind: 0x33, payload: filled(2, 0) }]);
-    const history = await SealedHistory.of(story.entries);
+    const history = await EncryptedHistory.of(story.entries);
     const device = new Checkpointer(history);
     const manifest = await device.reach(history.vector);
-    const parked = decodeOperations(await contentOf(device, partOf(manifest, "parked")), [ana]);
-    expect(parked).toMatchObject([{ kind: 0x33 }]);
+    const deferred = decodeOperations(await contentOf(device, partOf(manifest, "parked")), [ana]);
+    expect(deferred).toMatchObject([{ kind: 0x33 }]);
     const [segment] = partOf(manifest, "channel").segments;
     expect(segment && decodeSegment(await contentOf(device, segment), [ana])).toMatchObject({
       messages: [{ text: "hello" }],
@@ -105,7 +105,7 @@ describe("a local snapshot (checkpoint)", () => {
     story.write(ben, documents.channel, [clock(1_000)], [ana]);
     const { seq } = story.write(ben, documents.channel, [post("goes"), expire]);
     // The greatest Lamport time, and the newest of all: neither is in the snapshot.
-    const history = await SealedHistory.of(story.entries);
+    const history = await EncryptedHistory.of(story.entries);
     const device = new Checkpointer(history);
     const manifest = await device.reach(history.vector);
     const channel = partOf(manifest, "channel");
@@ -114,15 +114,16 @@ describe("a local snapshot (checkpoint)", () => {
     expect(manifest.parts.some(({ kind }) => kind === "parked")).toBe(false);
 
     const { log } = device.ports;
-    const withoutIt = async (...range: Parameters<typeof log.read>): Promise<Run | undefined> => {
-      const run = await log.read(...range);
-      const entries = run?.entries.map((entry, at): Entry => {
+    const withoutIt = async (...range: Parameters<typeof log.read>): Promise<Batch | undefined> => {
+      const batch = await log.read(...range);
+      const entries = batch?.entries.map((entry, at): Entry => {
         const { body } = entry;
-        if (run.replica !== ben || run.first + at !== seq || body.kind === "hollow") return entry;
-        const hash = suite.hash(labels.body, body.sealed);
-        return { ...entry, body: { kind: "hollow", hash, length: body.sealed.length } };
+        if (batch.replica !== ben || batch.first + at !== seq || body.kind === "erased")
+          return entry;
+        const hash = suite.hash(labels.body, body.encrypted);
+        return { ...entry, body: { kind: "erased", hash, length: body.encrypted.length } };
       });
-      return run && { ...run, entries: entries ?? [] };
+      return batch && { ...batch, entries: entries ?? [] };
     };
     const other = new Checkpointer(history, { log: { ...log, read: withoutIt } });
     expect(digestOf(await other.reach(history.vector))).toBe(digestOf(manifest));
@@ -130,7 +131,7 @@ describe("a local snapshot (checkpoint)", () => {
 
   it("equals the result of applying its entries", async () => {
     const { entries } = told();
-    const history = await SealedHistory.of(entries);
+    const history = await EncryptedHistory.of(entries);
     const device = new Checkpointer(history);
     const manifest = await device.reach(history.vector);
 
@@ -164,8 +165,8 @@ describe("a local snapshot (checkpoint)", () => {
       { kind: 0x10, timeMs: 1_000, deps: [], id: { replica: ana, seq: 1, index: 1 } },
       { kind: 0x13, timeMs: undefined, deps: [{ replica: ana, seq: 1 }] },
     ]);
-    const parked = decodeOperations(await contentOf(device, partOf(manifest, "parked")), writers);
-    expect(parked).toMatchObject([{ kind: 0x99, payload: filled(3, 1) }]);
+    const deferred = decodeOperations(await contentOf(device, partOf(manifest, "parked")), writers);
+    expect(deferred).toMatchObject([{ kind: 0x99, payload: filled(3, 1) }]);
     const sessions = decodeSessions(await contentOf(device, manifest.sessions));
     if (isMalformed(sessions)) throw sessions;
     expect([...sessions].map(([replica, nonces]) => [replica, [...nonces.keys()]])).toEqual(
@@ -190,7 +191,7 @@ describe("a local snapshot (checkpoint)", () => {
     await fc.assert(
       fc.property(storyOf(writers, { size: "max" }), fc.integer(), async (entries, seed) => {
         const roll = fairRoller(seed);
-        const history = await SealedHistory.of(entries);
+        const history = await EncryptedHistory.of(entries);
         const atOnce = await new Checkpointer(history).reach(history.vector);
         const device = new Checkpointer(history);
         for (let turn = 0; turn < 4; turn++) {
@@ -223,7 +224,7 @@ describe("a local snapshot (checkpoint)", () => {
       (entry) => withOperation(entry, 0x02, clock(1_001)),
     ];
     for (const variant of variants) {
-      const history = await SealedHistory.of(told().entries.map(variant));
+      const history = await EncryptedHistory.of(told().entries.map(variant));
       const manifest = await new Checkpointer(history).reach(history.vector);
       // The hashes of the logs alone would tell them apart.
       const sameLogs = manifest.logs.map((log) => ({ ...log, hash: filled(32, 1) }));
@@ -234,7 +235,7 @@ describe("a local snapshot (checkpoint)", () => {
 
   it("re-encrypts only the changed parts, and reuses the rest", async () => {
     const story = told();
-    const history = await SealedHistory.of(story.entries);
+    const history = await EncryptedHistory.of(story.entries);
     const device = new Checkpointer(history);
     const before = await device.reach(history.vector);
     await history.add(story.write(ben, documents.otherChannel, [post("elsewhere")]));
@@ -250,7 +251,7 @@ describe("a local snapshot (checkpoint)", () => {
 
   it("built one entry at a time never includes an entry without its dependencies", async () => {
     const { entries } = told();
-    const history = await SealedHistory.of(entries);
+    const history = await EncryptedHistory.of(entries);
     const device = new Checkpointer(history);
     for (let count = 1; count <= entries.length; count++) {
       const outcome = await device.step(history.vector, 1);
@@ -268,19 +269,19 @@ describe("a local snapshot (checkpoint)", () => {
 
   it("can be built from logs that were pruned up to the previous snapshot", async () => {
     const story = told();
-    const history = await SealedHistory.of(story.entries);
+    const history = await EncryptedHistory.of(story.entries);
     const device = new Checkpointer(history);
     const base = await device.reach(history.vector);
     await history.store.begin(space, base.logs);
     await history.add(story.write(ben, documents.note, [noteUpdate("on and on", 3)], [ana]));
     await history.add(story.write(ana, documents.channel, [post("late")], [ben]));
     const after = await device.reach(history.vector);
-    const whole = await SealedHistory.of(story.entries);
+    const whole = await EncryptedHistory.of(story.entries);
     expect(digestOf(after)).toBe(digestOf(await new Checkpointer(whole).reach(whole.vector)));
   });
 
   it("is empty if there are no entries", async () => {
-    const history = await SealedHistory.of([]);
+    const history = await EncryptedHistory.of([]);
     const manifest = await new Checkpointer(history).reach(new Map());
     expect(manifest).toMatchObject({ logs: [], parts: [], frontier: [], lamport: 0 });
     expect(decodeManifest(suite, space, encodeManifest(manifest))).toEqual(manifest);
@@ -299,7 +300,7 @@ const withOperation = (
 });
 
 describe("building a local snapshot stops", () => {
-  const stuck = async (device: Checkpointer, history: Pick<SealedHistory, "vector">) => {
+  const stuck = async (device: Checkpointer, history: Pick<EncryptedHistory, "vector">) => {
     let outcome = await device.step(history.vector);
     while (outcome.kind === "advanced" && outcome.manifest !== undefined) {
       const before = outcome.manifest;
@@ -311,7 +312,7 @@ describe("building a local snapshot stops", () => {
   };
 
   it("at a non-member's entries, and at all entries that depend on them", async () => {
-    const history = await SealedHistory.of(told().entries);
+    const history = await EncryptedHistory.of(told().entries);
     const device = new Checkpointer(history);
     device.admitted.delete(ben);
     expect(await stuck(device, history)).toEqual(
@@ -327,7 +328,7 @@ describe("building a local snapshot stops", () => {
 
   it("at an entry whose key has not arrived", async () => {
     const story = told();
-    const history = await SealedHistory.of(story.entries);
+    const history = await EncryptedHistory.of(story.entries);
     const rich = new Keyring(suite, space, filled(32, 0x77));
     const later = rich.add(filled(32, 0x78));
     rich.use(later);
@@ -340,7 +341,7 @@ describe("building a local snapshot stops", () => {
   });
 
   it("at entries that the device does not hold, or cannot read", async () => {
-    const history = await SealedHistory.of(told().entries);
+    const history = await EncryptedHistory.of(told().entries);
     const short = new Checkpointer(history);
     const beyond = { vector: new Map([...history.vector, [ben, 9]]) };
     expect((await stuck(short, beyond)).get(ben)).toEqual({
@@ -364,7 +365,7 @@ describe("building a local snapshot stops", () => {
 
   it("at a log that diverges from the previous snapshot", async () => {
     const story = told();
-    const history = await SealedHistory.of(story.entries);
+    const history = await EncryptedHistory.of(story.entries);
     const device = new Checkpointer(history);
     const base = await device.reach(history.vector);
     device.manifest = {
@@ -379,7 +380,7 @@ describe("building a local snapshot stops", () => {
 describe("building a local snapshot fails", () => {
   it("if blobs of the previous snapshot are missing, and lists them", async () => {
     const story = told();
-    const history = await SealedHistory.of(story.entries);
+    const history = await EncryptedHistory.of(story.entries);
     const device = new Checkpointer(history);
     const base = await device.reach(history.vector);
     const channel = partOf(base, "channel");
@@ -393,7 +394,7 @@ describe("building a local snapshot fails", () => {
 
   it("if an object of the previous snapshot has the wrong content", async () => {
     const story = told();
-    const history = await SealedHistory.of(story.entries);
+    const history = await EncryptedHistory.of(story.entries);
     const device = new Checkpointer(history);
     const base = await device.reach(history.vector);
     const { object } = partOf(base, "parked");
@@ -403,7 +404,7 @@ describe("building a local snapshot fails", () => {
   });
 
   it("entirely if a CRDT engine cannot build one document", async () => {
-    const history = await SealedHistory.of(told().entries);
+    const history = await EncryptedHistory.of(told().entries);
     const device = new Checkpointer(history, { engines: { advance: async () => undefined } });
     expect(await device.step(history.vector)).toEqual({
       kind: "damaged",

@@ -40,7 +40,7 @@ const sessionsMax = 4_194_304;
 
 // Segments
 
-/** A run of a channel's messages, and the operations on them, such as edits and reactions. */
+/** A batch of a channel's messages, and the operations on them, such as edits and reactions. */
 export interface SegmentContent {
   readonly messages: readonly SnapshotMessage[];
   readonly operations: readonly SnapshotOperation[];

@@ -6,14 +6,14 @@
 import type { VersionVector } from "../../clock/version-vector.ts";
 import type { OpId } from "../../crdt/crdt.ts";
 import type { Keyring } from "../../crypto/keyring.ts";
-import type { EntrySealer } from "../../crypto/seal.ts";
-import type { ObjectRef } from "../../crypto/sealed-object.ts";
+import type { EntryEncryptor } from "../../crypto/entry-cipher.ts";
+import type { ObjectRef } from "../../crypto/encrypted-object.ts";
 import type { Env } from "../../env.ts";
 import type { BlobId, DocumentId, RegisterName, ReplicaId } from "../../id/id.ts";
 import { DamagedEntries } from "../../log/damage.ts";
 import { catalogDocuments } from "../../log/known-document.ts";
 import type { LogHead, Split, StoredRegister } from "../../log/store.ts";
-import type { TruncationRow } from "../../log/truncation.ts";
+import type { PruneRow } from "../../log/prune-command.ts";
 import { codes } from "../../protocol/codes.ts";
 import type { BlobShelf } from "../../sync/blob-requests.ts";
 import type { Exchange } from "../../sync/exchange.ts";
@@ -35,7 +35,7 @@ import { PendingPartQueue } from "./pending-part-queue.ts";
 import type { Installation } from "./installation.ts";
 import type { Manifest } from "./manifest.ts";
 import type { MemberOf, Offer } from "./offers.ts";
-import type { LoadCompression } from "./open-part.ts";
+import type { LoadCompression } from "./decrypt-part.ts";
 import { type SnapshotPolicy, snapshotPolicy } from "./policy.ts";
 import type { RebaseRules } from "./rebase.ts";
 import { rewind } from "./rewind.ts";
@@ -90,7 +90,7 @@ export interface KeeperHost {
   /** The channel that a new device's user is waiting for. It is installed before the catalog. */
   firstChannel?(): DocumentId | undefined;
   /** Signs a prune order as an owner, and sends it to every connected relay. */
-  order(number: number, snapshot: Uint8Array, rows: readonly TruncationRow[]): Promise<boolean>;
+  command(number: number, snapshot: Uint8Array, rows: readonly PruneRow[]): Promise<boolean>;
   readonly deleteBlobs?: SnapshotMaintenanceHost["deleteBlobs"];
   /** A snapshot by `author`, confirmed by `witnesses` other members, was installed. */
   onArrived(author: ReplicaId, witnesses: number): void;
@@ -116,7 +116,7 @@ export interface KeeperOptions {
   readonly models: Pick<DocumentReads, "pending">;
   readonly shelf: SnapshotStore;
   readonly board: RegisterValues;
-  readonly desk: OwnRegisterStore;
+  readonly registerStore: OwnRegisterStore;
   /** The opaque name of the `snapshot` register in this space. */
   readonly noticeName: RegisterName;
   readonly replica: KeptReplica;
@@ -125,7 +125,7 @@ export interface KeeperOptions {
   /** How far a peer was known to store the own log at startup. */
   readonly ownStoredTo: number;
   /** Without it, unsent entries are never rebased (signed again on top of a snapshot). */
-  readonly sealer?: EntrySealer;
+  readonly encryptor?: EntryEncryptor;
   readonly policy?: SnapshotPolicy;
   /** Only a test whose devices all lack it may leave it out. */
   readonly compression?: LoadCompression;
@@ -153,7 +153,8 @@ export class SnapshotCoordinator implements SnapshotBootstrapHost, SnapshotMaint
 
   constructor(options: KeeperOptions) {
     this.#options = options;
-    const { env, self, keyring, shelf, board, desk, replica, noticeName, isPartial } = options;
+    const { env, self, keyring, shelf, board, registerStore, replica, noticeName, isPartial } =
+      options;
     const policy = options.policy ?? snapshotPolicy;
     this.#policy = policy;
     const { suite, space } = keyring;
@@ -175,7 +176,7 @@ export class SnapshotCoordinator implements SnapshotBootstrapHost, SnapshotMaint
       ...common,
       suite,
       space,
-      desk,
+      registerStore,
       shelf,
       documents: options.documents,
     });
@@ -346,10 +347,10 @@ export class SnapshotCoordinator implements SnapshotBootstrapHost, SnapshotMaint
   }
 
   wantSnapshot(wants: boolean): void {
-    const { desk } = this.#options;
+    const { registerStore } = this.#options;
     const wantsOne = wants || this.#foundations.isNeeded;
-    if (desk.notice.wants === wantsOne) return;
-    desk.setNotice({ ...desk.notice, wants: wantsOne });
+    if (registerStore.notice.wants === wantsOne) return;
+    registerStore.setNotice({ ...registerStore.notice, wants: wantsOne });
     this.#options.host.onChanged();
   }
 
@@ -384,8 +385,8 @@ export class SnapshotCoordinator implements SnapshotBootstrapHost, SnapshotMaint
     return this.#source.object(ref, false);
   }
 
-  order(number: number, snapshot: Uint8Array, rows: readonly TruncationRow[]): Promise<boolean> {
-    return this.#options.host.order(number, snapshot, rows);
+  command(number: number, snapshot: Uint8Array, rows: readonly PruneRow[]): Promise<boolean> {
+    return this.#options.host.command(number, snapshot, rows);
   }
 
   deleteBlobs(ids: readonly BlobId[]): Promise<boolean> | undefined {

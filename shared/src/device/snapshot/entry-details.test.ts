@@ -7,7 +7,13 @@ import { documents, filled, post, space, TestSpace } from "../ready-entries.cont
 import { decodeOperations } from "./contents.ts";
 import type { Manifest, PartRef } from "./manifest.ts";
 import { hasSameContent } from "./same-content.ts";
-import { Checkpointer, openAll, SealedHistory, suite, writers } from "./sealed-history.contract.ts";
+import {
+  Checkpointer,
+  openAll,
+  EncryptedHistory,
+  suite,
+  writers,
+} from "./encrypted-history.contract.ts";
 
 const [ana, ben] = writers;
 
@@ -16,7 +22,7 @@ async function built(kind: number, document: DocumentId) {
   const story = new TestSpace();
   story.write(ana, documents.otherChannel, [post("hello")]);
   story.write(ben, document, [{ kind, payload: filled(3, 1) }], [ana]);
-  const history = await SealedHistory.of(story.entries);
+  const history = await EncryptedHistory.of(story.entries);
   const device = new Checkpointer(history);
   const manifest = await device.reach(history.vector);
   const objects = await openAll(device, manifest);

@@ -28,7 +28,7 @@ async function replaceOwn(
   isStale: (manifest: Manifest) => boolean,
   canReplay: boolean,
 ): Promise<boolean> {
-  const { desk, shelf, suite, space, host, checkpoints } = options;
+  const { registerStore, shelf, suite, space, host, checkpoints } = options;
   const ifStale = (bytes: Uint8Array | undefined): Manifest | undefined => {
     const manifest = bytes && decodeManifest(suite, space, bytes);
     if (manifest === undefined || isMalformed(manifest)) return undefined;
@@ -41,7 +41,7 @@ async function replaceOwn(
   const held = options.isClosed() ? undefined : ifStale((await shelf.held())?.manifest);
   const stale = held ?? (await publishedButNotHeld(options));
   if (stale === undefined || !isStale(stale)) return true;
-  if (desk.notice.published !== undefined) {
+  if (registerStore.notice.published !== undefined) {
     if (host.mayWrite && canReplay) return options.publish();
     // The relay may have pruned the entries that it covers, so this device waits for a replacement.
     if (!(await isCovered(options, stale))) return false;
@@ -54,8 +54,8 @@ async function replaceOwn(
 
 /** This device's published snapshot, if it has installed another device's since. */
 async function publishedButNotHeld(options: StaleSnapshotsOptions): Promise<Manifest | undefined> {
-  const { desk, shelf, source, self } = options;
-  const [root] = desk.notice.published?.root.chunks ?? [];
+  const { registerStore, shelf, source, self } = options;
+  const [root] = registerStore.notice.published?.root.chunks ?? [];
   if (root === undefined || options.isClosed() || (await shelf.held())?.root.includes(root))
     return undefined;
   const own = options.offers().find(({ author }) => author === self);

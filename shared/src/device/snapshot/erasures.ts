@@ -30,7 +30,7 @@ export const isErasedWithin = (
 ): boolean =>
   erased?.get(document)?.some(({ replica, seq }) => covers(vector, replica, seq)) === true;
 
-/** Whether the snapshot has an erased document, or may have its title among parked operations. */
+/** Whether the snapshot has an erased document, or may have its title among deferred operations. */
 export function hasErasedPart(manifest: Manifest, erased: ErasedDocuments): boolean {
   const vector = vectorOf(manifest);
   const mayHaveTitle = [...erased.keys()].some((note) => !isErasedWithin(erased, vector, note));

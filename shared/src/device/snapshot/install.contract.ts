@@ -36,7 +36,7 @@ import {
   partDigest,
   type Stored,
 } from "./manifest.ts";
-import { Checkpointer, openAll, SealedHistory, writers } from "./sealed-history.contract.ts";
+import { Checkpointer, openAll, EncryptedHistory, writers } from "./encrypted-history.contract.ts";
 import { SnapshotStore } from "./stored-snapshots.ts";
 
 const [ana, ben, cleo] = writers;
@@ -68,13 +68,13 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
 
   describe(`${name} when installing a snapshot`, () => {
     let story: TestSpace;
-    let history: SealedHistory;
+    let history: EncryptedHistory;
     let manifest: Manifest;
     let objects: ReadonlyMap<Stored, Uint8Array>;
 
     const prepared = async () => {
       story = told();
-      history = await SealedHistory.of(story.entries);
+      history = await EncryptedHistory.of(story.entries);
       const checkpointer = new Checkpointer(history);
       manifest = await checkpointer.reach(history.vector);
       objects = await openAll(checkpointer, manifest);
@@ -201,8 +201,8 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
         upTo: 1,
         pending: false,
       });
-      const [parked] = await models.documents.parked(space);
-      expect(parked).toMatchObject({ kind: 0x99, payload: filled(2, 9), appliedAtMs: 60 });
+      const [deferred] = await models.documents.deferred(space);
+      expect(deferred).toMatchObject({ kind: 0x99, payload: filled(2, 9), appliedAtMs: 60 });
     });
 
     test("rejects bytes that do not match the manifest", async () => {
@@ -364,12 +364,12 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
         story.write(cleo, documents.channel, [post("a newcomer")]),
       ];
       for (const entry of more) await history.add(entry);
-      await store.append(space, history.runs);
+      await store.append(space, history.batches);
       const own = await store.writerBase(space, ana);
       await models.changeDraft(space, documents.channel, () => "half a sen");
       // Everything was applied here, and the note was open.
-      const applied = advanced(nothingApplied, sealed(story.entries));
-      await store.apply(space, epoch, nothingApplied, sealed(story.entries), applied);
+      const applied = advanced(nothingApplied, encrypted(story.entries));
+      await store.apply(space, epoch, nothingApplied, encrypted(story.entries), applied);
       const { upTo } = await models.documents.document(space, documents.note);
 
       expect(await store.install(space, epoch, applied, installation())).toBe("applied");
@@ -385,7 +385,7 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
       expect(await store.read(space, ana, 8, 1_000_000)).toMatchObject({ first: 8 });
       expect(await models.draft(space, documents.channel)).toBe("half a sen");
 
-      await store.apply(space, epoch, state, sealed(more), advanced(state, sealed(more)));
+      await store.apply(space, epoch, state, encrypted(more), advanced(state, encrypted(more)));
       expect(await models.channel(space, documents.channel)).toMatchObject({ count: 14 });
       // A tab with the note open is told to reload it, and then to wait for its snapshot.
       expect(await models.documents.updatesAfter(space, documents.note, upTo)).toBeUndefined();
@@ -401,11 +401,11 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
       const { store, models, epoch } = await prepared();
       const more = story.write(cleo, documents.catalog, [noteUpdate("beyond")]);
       await history.add(more);
-      const applied = advanced(nothingApplied, sealed(story.entries));
-      await store.apply(space, epoch, nothingApplied, sealed(story.entries), applied);
+      const applied = advanced(nothingApplied, encrypted(story.entries));
+      await store.apply(space, epoch, nothingApplied, encrypted(story.entries), applied);
       await store.install(space, epoch, applied, installation());
       const state = await store.applied(space);
-      await store.apply(space, epoch, state, sealed([more]), advanced(state, sealed([more])));
+      await store.apply(space, epoch, state, encrypted([more]), advanced(state, encrypted([more])));
       expect(await models.documents.updatesAfter(space, documents.catalog, 1)).toBeUndefined();
       const { snapshot, updates, upTo, pending } = await models.documents.document(
         space,
@@ -439,8 +439,8 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
       const { kv, store, epoch } = await prepared();
       const other = new TestSpace();
       for (let at = 0; at < 9; at++) other.write(ben, documents.channel, [post(`other ${at}`)]);
-      const fork = await SealedHistory.of(other.entries);
-      await store.append(space, fork.runs);
+      const fork = await EncryptedHistory.of(other.entries);
+      await store.append(space, fork.batches);
       const before = await dump(kv);
       expect(await store.install(space, epoch, nothingApplied, installation())).toBe("forked");
       expect(await dump(kv)).toEqual(before);
@@ -448,7 +448,7 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
 
     test("reports a fork and changes nothing if the snapshot includes entries that this device has split off into another log", async () => {
       const { kv, store, epoch } = await prepared();
-      await store.append(space, history.runs);
+      await store.append(space, history.batches);
       const [hash] = await store.hashes(space, ben, 1, 1);
       if (hash === undefined) throw new Error("ben has written");
       const branch = { signer: ben, seq: 1, hash };
@@ -460,7 +460,7 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
 
     test("refuses to split a forked log if that would discard entries that this device wrote", async () => {
       const { store, epoch } = await prepared();
-      await store.append(space, history.runs);
+      await store.append(space, history.batches);
       const own = (await store.heads(space)).find(({ replica }) => replica === ben);
       const [hash] = await store.hashes(space, ben, 1, 1);
       if (own === undefined || hash === undefined) throw new Error("ben has written");
@@ -478,8 +478,8 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
 
     test("applies a message and its edit that an older app put in the snapshot as unknown operations", async () => {
       const { kv, store, models, epoch } = await prepared();
-      const parked = manifest.parts.find(({ kind }) => kind === "parked");
-      if (parked?.kind !== "parked") throw new Error("something is parked");
+      const deferred = manifest.parts.find(({ kind }) => kind === "parked");
+      if (deferred?.kind !== "parked") throw new Error("something is deferred");
       // The snapshot as a version without posts would have built it.
       const operation = {
         id: { replica: cleo, seq: 1, index: 0 },
@@ -497,24 +497,24 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
         operation,
         { ...operation, ...later, ...encodeAmendment(edit) },
       ]);
-      const older = { ...parked, digest: partDigest(testSuite, bytes) };
-      const parts = manifest.parts.map((part) => (part === parked ? older : part));
+      const older = { ...deferred, digest: partDigest(testSuite, bytes) };
+      const parts = manifest.parts.map((part) => (part === deferred ? older : part));
       const from = { ...installation(), manifest: { ...manifest, parts } };
       expect(await store.install(space, epoch, nothingApplied, from)).toBe("applied");
       const part = (await models.documents.pending(space)).find(({ row }) => row.kind === "parked");
-      if (part === undefined) throw new Error("what was parked is pending");
+      if (part === undefined) throw new Error("what was deferred is pending");
       expect(await store.fill(space, epoch, part, bytes, 5)).toBe("applied");
-      expect(await models.documents.parked(space)).toEqual([]);
+      expect(await models.documents.deferred(space)).toEqual([]);
       const { messages } = await models.messagesFrom(space, part.document, "" as never, 9);
       expect(messages.map(({ text }) => text)).toEqual(["unknown once"]);
       expect(await models.amendments(space, part.document, 1, 1)).toEqual([{ ...later, op: edit }]);
-      const rows = await kv.read([stores.parked], (tx) =>
-        tx.range(stores.parked, { from: [space], before: [`${space}\0`] }),
+      const rows = await kv.read([stores.deferred], (tx) =>
+        tx.range(stores.deferred, { from: [space], before: [`${space}\0`] }),
       );
       expect(rows).toEqual([]);
     });
 
-    const sealed = (entries: readonly ReadyEntry[]) =>
-      entries.map((entry) => history.sealed(entry));
+    const encrypted = (entries: readonly ReadyEntry[]) =>
+      entries.map((entry) => history.encrypted(entry));
   });
 }

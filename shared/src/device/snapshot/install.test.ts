@@ -23,10 +23,10 @@ import {
   Checkpointer,
   lineOf,
   openAll,
-  SealedHistory,
+  EncryptedHistory,
   storedIn,
   writers,
-} from "./sealed-history.contract.ts";
+} from "./encrypted-history.contract.ts";
 
 class Device {
   readonly kv: Kv = new MemoryDisk(deviceStores).open();
@@ -68,7 +68,7 @@ async function readWhole(device: Device): Promise<Record<string, unknown>> {
   const { models } = device;
   const all: Record<string, unknown> = {
     channels: await models.channels(space),
-    parked: (await models.documents.parked(space)).map(withoutTime),
+    deferred: (await models.documents.deferred(space)).map(withoutTime),
     clocks: await models.documents.clocks(space),
     pending: await models.documents.pending(space),
   };
@@ -119,8 +119,8 @@ describe("a database initialised from a snapshot", () => {
     await fc.assert(
       fc.property(storyOf(writers, { size: "max" }), fc.integer(), async (told, seed) => {
         const roll = fairRoller(seed);
-        const history = await SealedHistory.of(told);
-        const entries = told.map((entry) => history.sealed(entry));
+        const history = await EncryptedHistory.of(told);
+        const entries = told.map((entry) => history.encrypted(entry));
         const checkpointer = new Checkpointer(history);
         const target = new Map(
           [...history.vector].map(([replica, seq]) => [replica, roll(seq + 1)] as const),
@@ -136,8 +136,8 @@ describe("a database initialised from a snapshot", () => {
           const known = shuffled(entries, roll).slice(0, roll(entries.length + 1));
           await device.store.append(
             space,
-            history.runs.filter((run) =>
-              known.some(({ replica, seq }) => run.replica === replica && run.first === seq),
+            history.batches.filter((batch) =>
+              known.some(({ replica, seq }) => batch.replica === replica && batch.first === seq),
             ),
           );
           if (known.length > 0) await device.apply(known);
@@ -187,7 +187,7 @@ describe("a database initialised from a snapshot", () => {
     await fc.assert(
       fc.property(storyOf(writers, { size: "max" }), fc.integer(), async (told, seed) => {
         const roll = fairRoller(seed);
-        const history = await SealedHistory.of(told);
+        const history = await EncryptedHistory.of(told);
         const checkpointer = new Checkpointer(history);
         const manifest = await checkpointer.reach(history.vector);
         const objects = await openAll(checkpointer, manifest);

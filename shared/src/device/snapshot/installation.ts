@@ -11,7 +11,7 @@ import type { BlobId, DocumentId, ReplicaId, SpaceTag } from "../../id/id.ts";
 import { branchesForkedFrom } from "../../log/branch.ts";
 import type { LogHead, Split } from "../../log/store.ts";
 import type { VerifyingSuite } from "../../log/suite.ts";
-import { appliedStores, applyOperations, applyParked, type Projection } from "../applying.ts";
+import { appliedStores, applyOperations, applyDeferred, type Projection } from "../applying.ts";
 import { stateForRedelivery } from "../redelivery.ts";
 import { putForkProof, readHead } from "../device-log.ts";
 import { beginningWith, partOf } from "../key.ts";
@@ -179,7 +179,7 @@ function messagesAt(
 
 // In the database
 
-/** The stores that `install` and `fill` change, those of `applyParked` among them. */
+/** The stores that `install` and `fill` change, those of `applyDeferred` among them. */
 export const installedStores = (projection: Projection): readonly string[] => [
   stores.sessions,
   ...appliedStores(projection),
@@ -305,7 +305,7 @@ export async function install(
         break;
     }
   }
-  await applyParked(projection, tx, space);
+  await applyDeferred(projection, tx, space);
   putInstalledSnapshot(tx, space, { manifest: encodeManifest(manifest), root }, unconfirmed);
   return appliedStateOf(manifest, version);
 }
@@ -323,7 +323,7 @@ const replacedStores = (projection: Projection): readonly string[] => [
   stores.clocks,
   ...projection.stores,
   stores.operations,
-  stores.parked,
+  stores.deferred,
   stores.pending,
 ];
 
@@ -421,7 +421,7 @@ export async function fill(
   if (isMalformed(content)) return "refused";
   tx.delete(stores.pending, [space, document, nameOfPending(row)]);
   await place(projection, tx, space, document, row, content, appliedAtMs);
-  if (row.kind === "parked") await applyParked(projection, tx, space);
+  if (row.kind === "parked") await applyDeferred(projection, tx, space);
   return "applied";
 }
 
@@ -447,7 +447,7 @@ async function place(
       await putSnapshot(tx, space, document, content.bytes, row.vector);
       break;
     case "operations":
-      putOperations(tx, stores.parked, space, document, content, appliedAtMs);
+      putOperations(tx, stores.deferred, space, document, content, appliedAtMs);
       break;
   }
 }

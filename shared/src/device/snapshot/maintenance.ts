@@ -10,7 +10,7 @@ import type { OpId } from "../../crdt/crdt.ts";
 import type { Suite } from "../../crypto/suite.ts";
 import type { Env } from "../../env.ts";
 import type { BlobId, ReplicaId, SpaceTag } from "../../id/id.ts";
-import type { TruncationRow } from "../../log/truncation.ts";
+import type { PruneRow } from "../../log/prune-command.ts";
 import type { Session } from "../../sync/session.ts";
 import type { RegisterValues } from "../register-topics.ts";
 import type { OwnRegisterStore } from "../own-register-store.ts";
@@ -55,7 +55,7 @@ export interface SnapshotMaintenanceHost {
   /** Loads the CRDT engines on first use. */
   checkpointPorts(): Promise<CheckpointPorts>;
   /** Signs a prune order and sends it to every connected relay. */
-  order(number: number, snapshot: Uint8Array, rows: readonly TruncationRow[]): Promise<boolean>;
+  command(number: number, snapshot: Uint8Array, rows: readonly PruneRow[]): Promise<boolean>;
   /** Has the relay delete blobs, as an owner. False if it has not. */
   deleteBlobs?(ids: readonly BlobId[]): Promise<boolean> | undefined;
   /** Called after publishing or renewing, so that related data can be published or renewed too. */
@@ -73,7 +73,7 @@ export interface SnapshotMaintenanceOptions {
   readonly space: SpaceTag;
   readonly self: ReplicaId;
   readonly board: RegisterValues;
-  readonly desk: OwnRegisterStore;
+  readonly registerStore: OwnRegisterStore;
   readonly shelf: SnapshotStore;
   readonly source: SnapshotSource;
   readonly policy: SnapshotPolicy;
@@ -82,7 +82,7 @@ export interface SnapshotMaintenanceOptions {
   readonly host: SnapshotMaintenanceHost;
 }
 
-type Job = "measure" | "check" | "publish" | "witness" | "renew" | "order" | "trim" | "reclaim";
+type Job = "measure" | "check" | "publish" | "witness" | "renew" | "command" | "trim" | "reclaim";
 
 export class SnapshotMaintenance {
   readonly #options: SnapshotMaintenanceOptions;
@@ -201,8 +201,8 @@ export class SnapshotMaintenance {
   }
 
   withdraw(): void {
-    const { desk, host } = this.#options;
-    desk.setNotice({ ...desk.notice, published: undefined });
+    const { registerStore, host } = this.#options;
+    registerStore.setNotice({ ...registerStore.notice, published: undefined });
     host.onChanged();
   }
 
@@ -299,7 +299,7 @@ export class SnapshotMaintenance {
         return this.#canReplay && this.#witnessing.toWitness() !== undefined;
       case "renew":
         return this.#leases.isDue(nowMs);
-      case "order":
+      case "command":
         return this.#pruning.isDue;
     }
   }
@@ -319,12 +319,12 @@ export class SnapshotMaintenance {
       case "witness":
         return this.#ifReplayable(() => this.#witnessing.witness());
       case "renew":
-        // A relay ignores an order while an earlier one is pending.
+        // A relay ignores a command while an earlier one is pending.
         this.#pruning.reconsider();
         this.#mayReclaim = true;
         return this.#leases.renew();
-      case "order":
-        return this.#pruning.order();
+      case "command":
+        return this.#pruning.command();
     }
   }
 
@@ -336,8 +336,8 @@ export class SnapshotMaintenance {
   // Current offers
 
   #notices(): ReadonlyMap<ReplicaId, SnapshotNotice> {
-    const { board, desk, self } = this.#options;
-    return new Map([...board.notices, [self, desk.notice]]);
+    const { board, registerStore, self } = this.#options;
+    return new Map([...board.notices, [self, registerStore.notice]]);
   }
 
   #offers(): Offer[] {
@@ -386,10 +386,10 @@ const pollIntervalMsMin = 1_000;
 /** Multiplies the retry delay for work that is done for other devices and is not urgent. */
 const slowRetryFactor = 10;
 
-const jobs: readonly Job[] = ["check", "renew", "witness", "publish", "order", "trim", "reclaim"];
+const jobs: readonly Job[] = ["check", "renew", "witness", "publish", "command", "trim", "reclaim"];
 
 /** The jobs that a program with connected documents finishes before it closes. */
-const hurriedJobs: readonly Job[] = ["measure", "renew", "publish", "order", "trim"];
+const hurriedJobs: readonly Job[] = ["measure", "renew", "publish", "command", "trim"];
 
 /** Visits to a document can last seconds. More devices need a longer delay to avoid duplicates. */
 const documentSpreadMsPerLog = 500;

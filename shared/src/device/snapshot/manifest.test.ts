@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { isMalformed } from "../../bytes/malformed.ts";
 import { orderKey } from "../../crdt/order-key.ts";
-import { objectBytesMax } from "../../crypto/sealed-object.ts";
+import { objectBytesMax } from "../../crypto/encrypted-object.ts";
 import { branchIdOf } from "../../log/branch.ts";
 import {
   clock,
@@ -23,7 +23,7 @@ import {
   type ManifestLog,
   type Part,
 } from "./manifest.ts";
-import { Checkpointer, SealedHistory, suite, writers } from "./sealed-history.contract.ts";
+import { Checkpointer, EncryptedHistory, suite, writers } from "./encrypted-history.contract.ts";
 
 const [ana, ben] = writers;
 
@@ -33,7 +33,7 @@ async function made(): Promise<Manifest> {
   for (let number = 0; number < 9; number++) {
     told.write(number % 2 === 0 ? ana : ben, documents.channel, [post(`${number}`)], [ana, ben]);
   }
-  const history = await SealedHistory.of(told.entries);
+  const history = await EncryptedHistory.of(told.entries);
   return new Checkpointer(history).reach(history.vector);
 }
 

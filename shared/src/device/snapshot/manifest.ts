@@ -21,7 +21,7 @@ import {
   type ObjectRef,
   readObjectRef,
   writeObjectRef,
-} from "../../crypto/sealed-object.ts";
+} from "../../crypto/encrypted-object.ts";
 import {
   type BlobId,
   bytesOfId,
@@ -85,7 +85,7 @@ export interface ChannelPart {
   /** Sorted and non-empty. Each segment extends to the start of the next. */
   readonly segments: readonly SegmentPart[];
   /**
-   * Its segments hold the operations on their messages. Otherwise they are *bare*, and the parked
+   * Its segments hold the operations on their messages. Otherwise they are *bare*, and the deferred
    * part has all of them. It is the same for all channels of a manifest.
    */
   readonly carriesOperations?: true;
@@ -99,7 +99,7 @@ export interface EnginePart extends Stored {
   readonly vector: VersionVector;
 }
 
-/** Raw operations, or parked ones of kinds that the manifest format does not know. */
+/** Raw operations, or deferred ones of kinds that the manifest format does not know. */
 export interface OperationsPart extends Stored {
   readonly kind: "operations" | "parked";
   readonly document: DocumentId;
@@ -533,7 +533,7 @@ function assertAscending<Item>(
 export const essentialsOf = ({ sessions, parts }: Manifest): readonly Stored[] => [
   sessions,
   ...parts.flatMap((part) => {
-    // Operation kinds newer than the manifest format are parked, including membership operations.
+    // Operation kinds newer than the manifest format are deferred, including membership operations.
     const isOfRecord = (): boolean =>
       parts.some(({ kind, document }) => kind === "operations" && document === part.document);
     return part.kind === "operations" || (part.kind === "parked" && isOfRecord()) ? [part] : [];

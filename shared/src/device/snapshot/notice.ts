@@ -7,7 +7,7 @@
 import { Malformed } from "../../bytes/malformed.ts";
 import { decode, type Reader } from "../../bytes/reader.ts";
 import { Writer } from "../../bytes/writer.ts";
-import { type ObjectRef, readObjectRef, writeObjectRef } from "../../crypto/sealed-object.ts";
+import { type ObjectRef, readObjectRef, writeObjectRef } from "../../crypto/encrypted-object.ts";
 import { hashBytes } from "../../log/entry.ts";
 
 const format = 1;

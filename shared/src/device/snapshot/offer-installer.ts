@@ -69,8 +69,8 @@ export class OfferInstaller {
     manifest: Manifest,
     best: () => Offer | undefined,
   ): Promise<Application | "unusable" | "unneeded" | "unsafe"> {
-    const { sealer, store, rules } = this.#options;
-    if (sealer === undefined) return "unneeded";
+    const { encryptor, store, rules } = this.#options;
+    if (encryptor === undefined) return "unneeded";
     // Few devices ever rebase. If the code fails to load, the offer is tried again later.
     const rebasing = await import("./rebase.ts").catch(() => undefined);
     if (rebasing === undefined) return "unusable";
@@ -80,7 +80,7 @@ export class OfferInstaller {
       const branches = this.#relays.flatMap((relay) => [...relay.branches()]);
       for (const { replica, branch } of this.#keeper.heads)
         if (branch) branches.push([replica, branch]);
-      const options = { ...this.#own, sealer, store, rules, branches, prunedTo: this.#prunedTo };
+      const options = { ...this.#own, encryptor, store, rules, branches, prunedTo: this.#prunedTo };
       const rebase = await rebasing.planRebase(options, loaded.installation, (parts) =>
         this.#parts.fetch(parts),
       );
@@ -109,9 +109,9 @@ export class OfferInstaller {
 
   /** Whether the relays have pruned positions at which this device may hold unsent entries. */
   get isOwnPruned(): boolean {
-    const { sealer, replica } = this.#options;
+    const { encryptor, replica } = this.#options;
     const head = replica.exchange.holdings.head(this.#keeper.ownLog);
-    if (sealer === undefined || head === undefined) return false;
+    if (encryptor === undefined || head === undefined) return false;
     const stored = this.#relays.map((relay) => relay.storedTo(this.#keeper.ownLog));
     return (
       this.#prunedTo >
@@ -164,7 +164,7 @@ export class OfferInstaller {
       const installation = { ...loaded, appliedAtMs: env.clock.now(), own: this.#own };
       const installing = await store.install(keyring.space, leaderEpoch, applied, installation);
       if (installing === "applied" && rebase !== undefined) {
-        host.onRebased?.({ moves: rebase.moves, to: rebase.runs.at(-1)?.first ?? 0 });
+        host.onRebased?.({ moves: rebase.moves, to: rebase.batches.at(-1)?.first ?? 0 });
       }
       return installing === "refused" || installing === "forked" ? "moved" : installing;
     });

@@ -52,10 +52,10 @@ export class PartLoader {
     if (!isAvailable || given === undefined || !needed.every((stored) => given.has(stored)))
       return undefined;
     // These are optional, so their absence does not block joining.
-    const amendments = (await this.fetch(newest.flatMap(([, ...parked]) => parked))) ?? [];
+    const amendments = (await this.fetch(newest.flatMap(([, ...deferred]) => deferred))) ?? [];
     for (const [stored, plain] of amendments) given.set(stored, plain);
-    for (const [segment, ...parked] of newest) {
-      if (!parked.every((stored) => given.has(stored))) given.delete(segment);
+    for (const [segment, ...deferred] of newest) {
+      if (!deferred.every((stored) => given.has(stored))) given.delete(segment);
     }
     for (const part of now) {
       const plain = part.kind === "engine" && given.get(part);
@@ -126,7 +126,7 @@ const catalogIn = (
     part.kind !== "channel" && catalog.includes(part.document) ? [part] : [],
   );
 
-/** The newest segment of each channel, with the parked part that must precede it. */
+/** The newest segment of each channel, with the deferred part that must precede it. */
 const newestIn = ({ parts }: Manifest, only?: DocumentId): (readonly [Stored, ...Stored[]])[] =>
   parts
     .filter(({ document }) => only === undefined || document === only)

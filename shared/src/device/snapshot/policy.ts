@@ -29,7 +29,7 @@ export interface SnapshotPolicy {
   /** How often to renew the leases that keep snapshots on relays, which expire after 30 days. */
   readonly renewEveryMs: number;
   /** An owner orders relays to prune once this many more entries can be pruned. */
-  readonly truncateEntries: number;
+  readonly pruneEntries: number;
   readonly againAfterMs: number;
 }
 
@@ -45,6 +45,6 @@ export const snapshotPolicy: SnapshotPolicy = {
   witnesses: 2,
   replayEntriesMax: 200_000,
   renewEveryMs: 24 * 3_600_000,
-  truncateEntries: 10_000,
+  pruneEntries: 10_000,
   againAfterMs: 60_000,
 };

@@ -1,7 +1,7 @@
 /**
  * Orders relays to prune the entries that an owner's snapshot covers.
  *
- * Invariant: an order cites only its author's own snapshot, refused by no device. Another device has
+ * Invariant: a command cites only its author's own snapshot, refused by no device. Another device has
  * confirmed it, unless the space has only connected documents and the author holds every entry.
  */
 import { ifBranch } from "../../log/branch.ts";
@@ -52,11 +52,11 @@ export class Pruning {
   }
 
   #isPruningDue(offer: Offer): boolean {
-    const { truncateEntries } = this.#options.policy;
-    return isConfirmed(offer) && offer.entries - this.#orderedTo >= truncateEntries;
+    const { pruneEntries } = this.#options.policy;
+    return isConfirmed(offer) && offer.entries - this.#orderedTo >= pruneEntries;
   }
 
-  async order(): Promise<boolean> {
+  async command(): Promise<boolean> {
     const { env, host, source, history, leases } = this.#options;
     const offer = this.#undisputed();
     const manifest = offer && (await source.manifest(offer));
@@ -79,7 +79,7 @@ export class Pruning {
       ...ifBranch(branch),
     }));
     // The entry count serves as the order's number, because one author's snapshots only grow.
-    if (!(await host.order(offer.entries, offer.digest, rows))) return false;
+    if (!(await host.command(offer.entries, offer.digest, rows))) return false;
     this.#orderedTo = offer.entries;
     this.#consideredEarly = stateOf(offer);
     return true;

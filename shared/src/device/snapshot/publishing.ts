@@ -7,8 +7,8 @@
 import { isMalformed } from "../../bytes/malformed.ts";
 import { covers, entriesWithin, type VersionVector } from "../../clock/version-vector.ts";
 import type { OpId } from "../../crdt/crdt.ts";
-import { objectKeyBytes } from "../../crypto/sealed-object.ts";
-import { sealObject } from "../../crypto/object-cipher.ts";
+import { objectKeyBytes } from "../../crypto/encrypted-object.ts";
+import { encryptObject } from "../../crypto/object-cipher.ts";
 import type { DocumentHistory } from "./document-history.ts";
 import type { Leases } from "./leases.ts";
 import type { LocalCheckpoints } from "./local-checkpoints.ts";
@@ -74,17 +74,17 @@ export class Publishing {
 
   /** Whether a member asks for a snapshot, and a new one would cover more than our last. */
   #isAskedForMore(nowMs: number): boolean {
-    const { board, desk, host } = this.#options;
+    const { board, registerStore, host } = this.#options;
     // Rate-limit this, because a device could ask forever.
     if (nowMs < this.#publishedAtMs + this.#options.requestIntervalMs) return false;
     const isAsked = [...board.notices].some(
       ([replica, { wants }]) => wants && host.memberOf(replica) !== undefined,
     );
-    return isAsked && entriesWithin(host.applied) > (desk.notice.published?.entries ?? 0);
+    return isAsked && entriesWithin(host.applied) > (registerStore.notice.published?.entries ?? 0);
   }
 
   async publish(): Promise<boolean> {
-    const { env, suite, desk, shelf, host, policy } = this.#options;
+    const { env, suite, registerStore, shelf, host, policy } = this.#options;
     const { checkpoints, history, leases, witnessing } = this.#options;
     const base = await checkpoints.base();
     const target = host.applied;
@@ -101,7 +101,7 @@ export class Publishing {
       checkpoints.cannot("its list of parts is too long");
       return false;
     }
-    const root = await sealObject(suite, env.random.bytes(objectKeyBytes), manifest);
+    const root = await encryptObject(suite, env.random.bytes(objectKeyBytes), manifest);
     await shelf.put(root.blobs);
     const held: HeldSnapshot = { manifest, root: root.ref.chunks };
     if (!(await leases.bring(made, held.root))) return false;
@@ -110,8 +110,8 @@ export class Publishing {
     await checkpoints.sweep(made);
     const digest = canonicalDigest(suite, made);
     const published = { digest, root: root.ref, entries: entriesIn(made) };
-    const notice = { ...desk.notice, published };
-    desk.setNotice(history.isLong ? withVerdict(notice, largeHistoryMark) : notice);
+    const notice = { ...registerStore.notice, published };
+    registerStore.setNotice(history.isLong ? withVerdict(notice, largeHistoryMark) : notice);
     witnessing.withdrawSuperseded();
     history.onOffersChanged();
     this.#publishedEntries = published.entries;

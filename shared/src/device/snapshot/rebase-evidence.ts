@@ -8,7 +8,7 @@ import { seqOf } from "../../clock/version-vector.ts";
 import { signerOf } from "../../log/branch.ts";
 import { clockKind } from "../../log/plain.ts";
 import { membershipKinds } from "../../space/membership-operation.ts";
-import type { OpenedEntry } from "../delivery.ts";
+import type { DecryptedEntry } from "../delivery.ts";
 import { placementOf } from "../placement.ts";
 import { messageKind } from "./channel-format.ts";
 import type { ForkPoint } from "./fork-point.ts";
@@ -18,7 +18,7 @@ import type { RebaseRules } from "./rebase.ts";
 
 /** The parts that may contain these entries, or changes that compete with them. */
 export function partsAbout(
-  entries: readonly OpenedEntry[],
+  entries: readonly DecryptedEntry[],
   { parts }: Manifest,
   { sharedTo }: ForkPoint,
   rules: RebaseRules | undefined,
@@ -47,7 +47,7 @@ const segmentsAt = ({ segments }: ChannelPart, lamport: number): Stored[] =>
 
 export function hasSharedEntries(
   snapshot: Prepared,
-  entries: readonly OpenedEntry[],
+  entries: readonly DecryptedEntry[],
   { log, sharedTo }: ForkPoint,
   rules: RebaseRules | undefined,
 ): boolean {
@@ -63,7 +63,7 @@ export function hasSharedEntries(
   const endsAlike =
     snapshot.sessions.get(log.replica)?.has(sharedTo + 1) === true &&
     (next === undefined || next.openedAt === next.seq);
-  const isInEngine = ({ seq, plain }: OpenedEntry): boolean =>
+  const isInEngine = ({ seq, plain }: DecryptedEntry): boolean =>
     snapshot.manifest.parts.some(
       (part) =>
         part.kind === "engine" &&
@@ -82,7 +82,7 @@ export function hasSharedEntries(
 function foundIn(
   { contents }: Prepared,
   rules: RebaseRules | undefined,
-): (entry: OpenedEntry) => boolean {
+): (entry: DecryptedEntry) => boolean {
   const all = [...contents.values()];
   const operations = all.flatMap((each) => (each.kind === "engine" ? [] : each.operations));
   const messages = all.flatMap((each) => (each.kind === "messages" ? each.messages : []));

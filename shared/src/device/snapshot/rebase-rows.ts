@@ -3,7 +3,7 @@ import type { SpaceTag } from "../../id/id.ts";
 import { signerOf } from "../../log/branch.ts";
 import { isSameHead } from "../../log/store.ts";
 import type { VerifyingSuite } from "../../log/suite.ts";
-import { appendRuns, readHead } from "../device-log.ts";
+import { appendBatches, readHead } from "../device-log.ts";
 import { deleteAlreadySentRange } from "../unsent-marker.ts";
 import { beginningWith } from "../key.ts";
 import type { Writing } from "../kv.ts";
@@ -34,11 +34,11 @@ export async function appendRebased(
   tx: Writing,
   suite: VerifyingSuite,
   space: SpaceTag,
-  { replaces, runs, lamport }: Rebase,
+  { replaces, batches, lamport }: Rebase,
 ): Promise<void> {
-  const outcomes = await appendRuns(tx, suite, space, runs);
+  const outcomes = await appendBatches(tx, suite, space, batches);
   if (outcomes.some(({ kind }) => kind !== "held")) throw new Error("rebased entries do not fit");
-  for (const run of runs) putSpare(tx, suite, space, signerOf(run), run);
+  for (const batch of batches) putSpare(tx, suite, space, signerOf(batch), batch);
   const row: WriterRow = { lamport, named: new Map() };
   tx.put(stores.writers, [space, replaces.replica], row);
 }

@@ -11,7 +11,7 @@ import { toHex } from "../../bytes/bytes.ts";
 import { isMalformed } from "../../bytes/malformed.ts";
 import { decode } from "../../bytes/reader.ts";
 import type { RawOperation } from "../../crdt/crdt.ts";
-import type { EntrySealer } from "../../crypto/seal.ts";
+import type { EntryEncryptor } from "../../crypto/entry-cipher.ts";
 import type { ReplicaId } from "../../id/id.ts";
 import type { Branch } from "../../log/branch.ts";
 import { DamagedEntries } from "../../log/damage.ts";
@@ -20,8 +20,8 @@ import type { LogHead } from "../../log/store.ts";
 import { limits } from "../../protocol/limits.ts";
 import { membershipKinds } from "../../space/membership-operation.ts";
 import { setKind, understandSetting } from "../../space/setting.ts";
-import type { OpenedEntry } from "../delivery.ts";
-import { openHeld } from "../open-held.ts";
+import type { DecryptedEntry } from "../delivery.ts";
+import { decryptHeld } from "../decrypt-held.ts";
 import { placementOf } from "../placement.ts";
 import type { DeviceStore, WriterNonces } from "../store.ts";
 import type { SnapshotMessage } from "./channel-format.ts";
@@ -48,7 +48,7 @@ export interface RebaseRules {
 
 export interface RebaseOptions extends OwnLogState {
   readonly rules: RebaseRules | undefined;
-  readonly sealer: EntrySealer;
+  readonly encryptor: EntryEncryptor;
   readonly store: DeviceStore;
   /** No connected relay has the log's entries up to here. */
   readonly prunedTo: number;
@@ -65,11 +65,11 @@ export async function planRebase(
   installation: Installation,
   fetch: (parts: Stored[]) => Promise<Installation["given"] | undefined>,
 ): Promise<Rebase | "unusable" | "unneeded" | "unsafe"> {
-  const { sealer, store, replica, storedTo, prunedTo, rules } = options;
+  const { encryptor, store, replica, storedTo, prunedTo, rules } = options;
   const { manifest } = installation;
-  const snapshot = prepare(sealer.keyring.suite, installation);
-  const { head } = await store.writerBase(sealer.space, replica);
-  const ours = await store.sessionNonces(sealer.space, replica);
+  const snapshot = prepare(encryptor.keyring.suite, installation);
+  const { head } = await store.writerBase(encryptor.space, replica);
+  const ours = await store.sessionNonces(encryptor.space, replica);
   const base = manifest.logs.find((log) => log.replica === replica);
   if (isMalformed(snapshot) || !head || !base) return "unneeded";
   const fork = forkPoint(head, ours, manifest.logs, snapshot.sessions);
@@ -79,7 +79,7 @@ export async function planRebase(
   // The relay may have these entries on a branch that the snapshot lacks, or has only the start of.
   const mayBeBranch = options.branches.some(
     ([id, { signer, seq }]) =>
-      signer === sealer.replica &&
+      signer === encryptor.replica &&
       seq === sharedTo + 1 &&
       !manifest.logs.some((each) => each.replica === id),
   );
@@ -96,14 +96,14 @@ export async function planRebase(
     (part) => !snapshot.given.has(part),
   );
   const given = new Map([...snapshot.given, ...((await fetch(missing)) ?? [])]);
-  const loaded = prepare(sealer.keyring.suite, { ...installation, given });
+  const loaded = prepare(encryptor.keyring.suite, { ...installation, given });
   if (isMalformed(loaded) || !missing.every((part) => given.has(part))) return "unusable";
   if (!hasSharedEntries(loaded, entries, fork, rules)) return "unsafe";
   const kept = withoutOutdated(unsent, loaded, fork, rules);
   const operations = kept.flatMap(({ plain }) => plain?.operations ?? []);
   if (!operations.every(({ kind }) => isRepeatable(kind, rules))) return "unsafe";
   try {
-    const reissued = await reissue(sealer, manifest, base, head, kept, rules);
+    const reissued = await reissue(encryptor, manifest, base, head, kept, rules);
     return { replaces: head, sharedTo, ...reissued };
   } catch (error) {
     // Larger numbers can push an entry over the size limit.
@@ -114,13 +114,13 @@ export async function planRebase(
 
 /** Undefined unless all entries from `first` on can be read. */
 async function openFrom(
-  { sealer: { keyring }, store }: RebaseOptions,
+  { encryptor: { keyring }, store }: RebaseOptions,
   { replica, to }: LogHead,
   first: number,
-): Promise<OpenedEntry[] | undefined> {
-  const entries: OpenedEntry[] = [];
+): Promise<DecryptedEntry[] | undefined> {
+  const entries: DecryptedEntry[] = [];
   for (let seq = first; seq <= to; seq = first + entries.length) {
-    const more = await openHeld({ keyring, store }, replica, seq, limits.runBytesMax).catch(
+    const more = await decryptHeld({ keyring, store }, replica, seq, limits.batchBytesMax).catch(
       (error: unknown) => {
         if (error instanceof DamagedEntries) return [];
         throw error;
@@ -132,7 +132,7 @@ async function openFrom(
   return entries;
 }
 
-function isLater({ plain }: OpenedEntry, thanMs = 0): boolean {
+function isLater({ plain }: DecryptedEntry, thanMs = 0): boolean {
   const clock = plain?.operations.find(({ kind }) => kind === clockKind);
   const timeMs = clock && decode(clock.payload, (reader) => reader.varint());
   return typeof timeMs === "number" && timeMs > thanMs;
@@ -140,7 +140,7 @@ function isLater({ plain }: OpenedEntry, thanMs = 0): boolean {
 
 /** Whether another copy has rebased one of these sessions. Nothing shows how much of it was sent. */
 function wasReissued(
-  entries: readonly OpenedEntry[],
+  entries: readonly DecryptedEntry[],
   ours: WriterNonces,
   theirs: Sessions,
 ): boolean {
@@ -155,11 +155,11 @@ function wasReissued(
 
 /** Drops operations that the log already has, and changes that a branch would have overridden. */
 function withoutOutdated(
-  entries: readonly OpenedEntry[],
+  entries: readonly DecryptedEntry[],
   { contents }: Prepared,
   fork: ForkPoint,
   rules: RebaseRules | undefined,
-): OpenedEntry[] {
+): DecryptedEntry[] {
   const keyOf = (operation: RawOperation): string | undefined =>
     settingKey(operation) ?? rules?.overwrittenKey(operation, fork);
   const setAt = new Map<string | undefined, number>();
@@ -188,5 +188,5 @@ function settingKey(operation: RawOperation): string | undefined {
 
 /** What a membership change means depends on its position, and an unknown kind's might too. */
 const isRepeatable = (kind: number, rules: RebaseRules | undefined): boolean =>
-  (placementOf(kind) !== "parked" || rules?.knows(kind) === true) &&
+  (placementOf(kind) !== "deferred" || rules?.knows(kind) === true) &&
   !Object.values<number>(membershipKinds).includes(kind);

@@ -17,7 +17,7 @@ import {
   type PartRef,
 } from "./manifest.ts";
 import type { Published } from "./notice.ts";
-import { type LoadCompression, openPart } from "./open-part.ts";
+import { type LoadCompression, decryptPart } from "./decrypt-part.ts";
 import type { SnapshotStore } from "./stored-snapshots.ts";
 
 export interface SourceOptions {
@@ -63,7 +63,7 @@ export class SnapshotSource {
   /** Undefined if a chunk is unavailable, and "void" if the object is invalid. */
   async object(ref: PartRef, shouldStore = true): Promise<Uint8Array | "void" | undefined> {
     const { suite, compression } = this.#options;
-    const opened = await openPart(suite, compression, ref, (id) => this.blob(id, shouldStore));
+    const opened = await decryptPart(suite, compression, ref, (id) => this.blob(id, shouldStore));
     return opened === "void" || opened instanceof Uint8Array ? opened : undefined;
   }
 

@@ -48,9 +48,9 @@ export class StaleSnapshots {
 
   /** Withdraws a snapshot whose logs were split since, and replaces those with erased content. */
   async check(): Promise<boolean> {
-    const { desk, shelf, suite, space, host, checkpoints } = this.#options;
+    const { registerStore, shelf, suite, space, host, checkpoints } = this.#options;
     const [splits, published] = [this.#splits, this.#published];
-    const held = desk.notice.published && (await shelf.held());
+    const held = registerStore.notice.published && (await shelf.held());
     const manifest = held && decodeManifest(suite, space, held.manifest);
     const isKnown = manifest !== undefined && !isMalformed(manifest);
     if (isKnown && !(await checkpoints.isOfOurLogs(manifest))) this.#options.withdraw();

@@ -4,7 +4,7 @@
  * durability, because lost data can be rebuilt or fetched.
  */
 import type { BlobId, ReplicaId, SpaceTag } from "../../id/id.ts";
-import type { Blob } from "../../crypto/sealed-object.ts";
+import type { Blob } from "../../crypto/encrypted-object.ts";
 import { beginningWith, partOf } from "../key.ts";
 import { keysIn, type Kv, type Writing } from "../kv.ts";
 import { stores } from "../stores.ts";

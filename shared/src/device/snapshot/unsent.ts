@@ -1,7 +1,7 @@
 /** Protects unsent entries from a snapshot that contains what another copy of the device wrote. */
 import type { Stamp } from "../../crdt/crdt.ts";
 import type { ReplicaId } from "../../id/id.ts";
-import type { LogHead, VerifiedRun } from "../../log/store.ts";
+import type { LogHead, VerifiedBatch } from "../../log/store.ts";
 import type { Manifest } from "./manifest.ts";
 import { ambiguousLogs } from "./ambiguous-logs.ts";
 
@@ -24,7 +24,7 @@ export interface Rebase {
   readonly replaces: LogHead;
   /** The snapshot has the replaced log up to here. */
   readonly sharedTo: number;
-  readonly runs: readonly VerifiedRun[];
+  readonly batches: readonly VerifiedBatch[];
   /** By the old seq. */
   readonly moves: ReadonlyMap<number, Move>;
   /** The Lamport time of the last entry. */

@@ -44,9 +44,9 @@ export class Witnessing {
   }
 
   toWitness(): Offer | undefined {
-    const { self, desk, policy, env } = this.#options;
+    const { self, registerStore, policy, env } = this.#options;
     const now = env.clock.now();
-    const judged = new Set(desk.notice.verdicts.map(({ digest }) => toHex(digest)));
+    const judged = new Set(registerStore.notice.verdicts.map(({ digest }) => toHex(digest)));
     return this.#options.offers().find(
       (offer) =>
         offer.author !== self &&
@@ -59,7 +59,7 @@ export class Witnessing {
   }
 
   async witness(): Promise<boolean> {
-    const { suite, desk, source, host, shelf, checkpoints } = this.#options;
+    const { suite, registerStore, source, host, shelf, checkpoints } = this.#options;
     this.#forgetOld();
     const offer = this.toWitness();
     if (offer === undefined) return true;
@@ -110,7 +110,7 @@ export class Witnessing {
       }
       await shelf.confirm();
     }
-    desk.setNotice(withVerdict(desk.notice, { digest: offer.digest, agrees }));
+    registerStore.setNotice(withVerdict(registerStore.notice, { digest: offer.digest, agrees }));
     host.onChanged();
     if (!agrees) host.onTrouble({ kind: "disputed", author: offer.author, digest: offer.digest });
     return true;
@@ -121,16 +121,17 @@ export class Witnessing {
    * a confirmed snapshot, and would download all history since its author's last visit.
    */
   withdrawSuperseded(): void {
-    const { desk } = this.#options;
+    const { registerStore } = this.#options;
     const old = this.#options.offers().filter((offer) => this.#isSuperseded(offer));
-    const verdicts = desk.notice.verdicts.filter(
+    const verdicts = registerStore.notice.verdicts.filter(
       ({ digest, agrees }) => !agrees || !old.some((offer) => equalBytes(offer.digest, digest)),
     );
-    if (verdicts.length < desk.notice.verdicts.length) desk.setNotice({ ...desk.notice, verdicts });
+    if (verdicts.length < registerStore.notice.verdicts.length)
+      registerStore.setNotice({ ...registerStore.notice, verdicts });
   }
 
   #isSuperseded({ entries }: Offer): boolean {
-    const own = this.#options.desk.notice.published?.entries ?? 0;
+    const own = this.#options.registerStore.notice.published?.entries ?? 0;
     return entries < own && this.#options.hasOnlyDocuments();
   }
 

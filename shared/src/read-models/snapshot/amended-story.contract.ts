@@ -4,7 +4,7 @@ import { encodeFile } from "../../chat/file.ts";
 import type { RawOperation, Stamp } from "../../crdt/crdt.ts";
 import type { Amendment } from "../../crdt/op/amendment.ts";
 import { clock, documents, filled, post, TestSpace } from "../../device/ready-entries.contract.ts";
-import { writers } from "../../device/snapshot/sealed-history.contract.ts";
+import { writers } from "../../device/snapshot/encrypted-history.contract.ts";
 import { fairRoller } from "../../device/stories.contract.ts";
 import { blobId, type ReplicaId } from "../../id/id.ts";
 

@@ -27,11 +27,11 @@ import { hasSameContent } from "../../device/snapshot/same-content.ts";
 import {
   Checkpointer,
   openAll,
-  SealedHistory,
+  EncryptedHistory,
   storedIn,
   suite,
   writers,
-} from "../../device/snapshot/sealed-history.contract.ts";
+} from "../../device/snapshot/encrypted-history.contract.ts";
 import { testSuite } from "../../device/store.contract.ts";
 import { deviceStores } from "../../device/stores.ts";
 import { fairRoller } from "../../device/stories.contract.ts";
@@ -48,11 +48,11 @@ const channelOf = ({ parts }: Manifest) =>
   parts.find((part) => part.kind === "channel") as ChannelPart;
 
 async function built(story: ChannelStory) {
-  const history = await SealedHistory.of(story.entries);
+  const history = await EncryptedHistory.of(story.entries);
   const device = new Checkpointer(history);
   const manifest = await device.reach(history.vector);
   const more = async (): Promise<Manifest> => {
-    for (const entry of story.entries.slice(history.runs.length)) await history.add(entry);
+    for (const entry of story.entries.slice(history.batches.length)) await history.add(entry);
     return device.reach(history.vector);
   };
   return { history, device, manifest, more };
@@ -139,7 +139,7 @@ describe("operations in a channel's segments", () => {
     },
   );
 
-  it("are parked on a device without chat, so that it knows that the space has files", async () => {
+  it("are deferred on a device without chat, so that it knows that the space has files", async () => {
     const story = new ChannelStory();
     story.say(ana, [post("a photo"), attachment("beans.jpg")]);
     const { device, manifest } = await built(story);
@@ -148,7 +148,7 @@ describe("operations in a channel's segments", () => {
     const given = await openAll(device, manifest);
     const installation = { manifest, given, appliedAtMs: 9, root: [], unconfirmed: undefined };
     await store.install(space, await store.takeLeadership(), nothingApplied, installation);
-    expect(await new ReadModels(kv).documents.parked(space)).toMatchObject([{ kind: 0x38 }]);
+    expect(await new ReadModels(kv).documents.deferred(space)).toMatchObject([{ kind: 0x38 }]);
   });
 
   it("cost one segment for a reaction to the oldest message", async () => {
@@ -221,7 +221,7 @@ describe("operations in a channel's segments", () => {
       channel: () => channel,
       put: (part) => (channel = part),
       open: async ({ object }, decode) => decode(objects.get(object) as Uint8Array) as never,
-      async seal(_, plain) {
+      async encrypt(_, plain) {
         const object = { key: filled(32, 0), size: plain.length, chunks: [] };
         objects.set(object, plain);
         return { digest: filled(32, 0), object };

@@ -26,5 +26,8 @@ export async function withoutErasedTexts(
   if (left.length === all.length) return parts;
   // A device that received only erased entries has no such part.
   if (left.length === 0) return parts.toSpliced(at, 1);
-  return parts.with(at, { ...part, ...(await step.seal(catalogFields, encodeOperations(left))) });
+  return parts.with(at, {
+    ...part,
+    ...(await step.encrypt(catalogFields, encodeOperations(left))),
+  });
 }

@@ -5,10 +5,10 @@ import { cutLimits } from "../../device/snapshot/channel-format.ts";
 import { canonicalDigest, type Manifest } from "../../device/snapshot/manifest.ts";
 import {
   Checkpointer,
-  SealedHistory,
+  EncryptedHistory,
   suite,
   writers,
-} from "../../device/snapshot/sealed-history.contract.ts";
+} from "../../device/snapshot/encrypted-history.contract.ts";
 import { amendedStory, ChannelStory } from "./amended-story.contract.ts";
 
 const [ana] = writers;
@@ -19,7 +19,7 @@ const segmentsOf = ({ parts }: Manifest) =>
 describe("the newest messages of a channel in a snapshot", () => {
   it("have a segment of 64 to 127, and the one before it is reused while they grow", async () => {
     const story = new ChannelStory();
-    const history = await SealedHistory.of([]);
+    const history = await EncryptedHistory.of([]);
     const device = new Checkpointer(history, { cutLimits });
     const add = async (count: number) => {
       story.say(
@@ -43,7 +43,7 @@ describe("the newest messages of a channel in a snapshot", () => {
       ana,
       Array.from({ length: 130 }, () => post("hello")),
     );
-    const history = await SealedHistory.of(story.entries);
+    const history = await EncryptedHistory.of(story.entries);
     const old = new Checkpointer(history, { cutLimits: { ...cutLimits, tailMessages: 0 } });
     const built = await old.reach(history.vector);
     const device = new Checkpointer(history, { cutLimits, blobs: old.ports.blobs });
@@ -56,7 +56,7 @@ describe("the newest messages of a channel in a snapshot", () => {
   it.each([0, 1, 2, 3, 4, 5, 6, 7])(
     "are cut alike in steps of any size (seed %i)",
     async (seed) => {
-      const history = await SealedHistory.of(amendedStory(seed, 90, false).entries);
+      const history = await EncryptedHistory.of(amendedStory(seed, 90, false).entries);
       const small = {
         ...cutLimits,
         messagesMin: 4,

@@ -112,7 +112,7 @@ export class ChannelChanges {
       {
         suite: keyring.suite,
         open: (group) => this.#messagesOf(group),
-        make: (messages) => this.#sealGroup(messages, newest),
+        make: (messages) => this.#encryptGroup(messages, newest),
         ...(cutLimits && { limits: cutLimits }),
       },
       groupsOf(held?.segments ?? []),
@@ -150,11 +150,14 @@ export class ChannelChanges {
     return messages;
   }
 
-  async #sealGroup(messages: readonly CarryingMessage[], newest: OrderKey): Promise<SegmentGroup> {
+  async #encryptGroup(
+    messages: readonly CarryingMessage[],
+    newest: OrderKey,
+  ): Promise<SegmentGroup> {
     const isLast = keyAt(messages, -1) === newest;
     const lists = isLast ? withTailApart(messages, this.#step.ports.cutLimits) : [messages];
     const parts: SegmentPart[] = [];
-    for (const list of lists) parts.push(this.#unchanged(list) ?? (await this.#seal(list)));
+    for (const list of lists) parts.push(this.#unchanged(list) ?? (await this.#encrypt(list)));
     return { first: keyAt(messages, 0), parts };
   }
 
@@ -167,9 +170,12 @@ export class ChannelChanges {
     );
   }
 
-  async #seal(messages: readonly CarryingMessage[]): Promise<SegmentPart> {
+  async #encrypt(messages: readonly CarryingMessage[]): Promise<SegmentPart> {
     const operations = distinctOperations(messages.flatMap((each) => each.operations));
-    const stored = await this.#step.seal(this.#document, encodeSegment({ messages, operations }));
+    const stored = await this.#step.encrypt(
+      this.#document,
+      encodeSegment({ messages, operations }),
+    );
     return { first: keyAt(messages, 0), count: messages.length, ...stored };
   }
 }

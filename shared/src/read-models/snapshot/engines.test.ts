@@ -27,10 +27,10 @@ import { canonicalDigest, type EnginePart, type Manifest } from "../../device/sn
 import {
   Checkpointer,
   openAll,
-  SealedHistory,
+  EncryptedHistory,
   suite,
   writers,
-} from "../../device/snapshot/sealed-history.contract.ts";
+} from "../../device/snapshot/encrypted-history.contract.ts";
 
 const { note, catalog } = documents;
 const general = documentId(filled(8, 0xfe));
@@ -175,7 +175,7 @@ describe("a snapshot of real Yjs and Automerge documents", () => {
       fc.property(fc.integer(), fc.integer({ min: 5, max: 60 }), async (seed, count) => {
         const roll = fairRoller(seed);
         const { entries, authors } = edited(roll, count);
-        const history = await SealedHistory.of(entries);
+        const history = await EncryptedHistory.of(entries);
         const atOnce = new Checkpointer(history, { engines });
         const manifest = await atOnce.reach(history.vector);
 

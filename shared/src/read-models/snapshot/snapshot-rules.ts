@@ -15,7 +15,7 @@ import type { CheckpointRules } from "../../device/snapshot/checkpoint-builder.t
 
 export const snapshotRules: CheckpointRules & RebaseRules = {
   ...checkpointRules,
-  knows: (kind) => modelOf(kind) !== "parked",
+  knows: (kind) => modelOf(kind) !== "deferred",
   overwrittenKey,
   moved: withMessagesMoved,
   amendedAt,

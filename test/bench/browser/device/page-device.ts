@@ -6,7 +6,7 @@ import { openApp } from "@skein/client/runtime/open-app.ts";
 import { browserPlatform } from "@skein/client/runtime/browser-platform.ts";
 import type { Space } from "@skein/client/engine/space.ts";
 import { countWork, type KvWork } from "../../../support/kv-work.ts";
-import { type DeviceActions, floorSealer, messageText } from "../../device/actions.ts";
+import { type DeviceActions, floorEncryptor, messageText } from "../../device/actions.ts";
 
 let channel: OpenChannel;
 let work: KvWork;
@@ -66,9 +66,9 @@ const device: DeviceActions = {
     opening.onupgradeneeded = () =>
       opening.result.createObjectStore("entries", { autoIncrement: true });
     await event(opening, "success");
-    const seal = await floorSealer();
+    const encrypt = await floorEncryptor();
     for (let at = 0; at < count; at++) {
-      const row = await seal(messageText(at));
+      const row = await encrypt(messageText(at));
       const tx = opening.result.transaction("entries", "readwrite", { durability: "strict" });
       tx.objectStore("entries").put(row);
       tx.commit();

@@ -1,7 +1,7 @@
 /** The app's note editor and a shape to drag, on the provider that `?provider=` names. */
 import { Awareness } from "y-protocols/awareness";
 import type * as Y from "yjs";
-import { noteEditor } from "@skein/client/features/notes/editor/note-editor.ts";
+import { noteEditor } from "@skein/client/views/notes/editor/note-editor.ts";
 import type { OpenNote } from "@skein/client/runtime/notes/api.ts";
 import { newDocument } from "@skein/shared/crdt/engine/yjs-document.ts";
 import { defineNote } from "@skein/shared/note/note-schema.ts";

@@ -3,7 +3,7 @@
  * benchmark drives this page.
  */
 import { Awareness } from "y-protocols/awareness";
-import { noteEditor } from "@skein/client/features/notes/editor/note-editor.ts";
+import { noteEditor } from "@skein/client/views/notes/editor/note-editor.ts";
 import type { OpenNote } from "@skein/client/runtime/notes/api.ts";
 import { Cell } from "@skein/client/platform/observable.ts";
 import { openIdbKv } from "@skein/client/storage/idb-kv.ts";
@@ -12,7 +12,7 @@ import { stores } from "@skein/shared/device/stores.ts";
 import { type DocumentId, documentId, spaceTag } from "@skein/shared/id/id.ts";
 import { noteContent } from "@skein/shared/note/note-schema.ts";
 import { NoteSession } from "@skein/shared/note/note-session.ts";
-import "../../../../client/src/features/notes/editor/editor.css";
+import "../../../../client/src/views/notes/editor/editor.css";
 import { stockNotes } from "./stock-notes.ts";
 
 export interface Notes {

@@ -1,5 +1,5 @@
 /** Attaching files to messages and notes, and pasting them into notes of other audiences. */
-import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
+import { nameOfObject } from "@skein/shared/crypto/encrypted-object.ts";
 import { nameOfFile } from "../model/marks.ts";
 import type { Audience } from "../model/model.ts";
 import { all } from "../model/verdict.ts";

@@ -1,7 +1,7 @@
 /** Creating notes, typing in them, and moving them to the trash and back. */
 import { Element, Text } from "@skein/client/model/content/content.ts";
 import { guestNoteId } from "@skein/client/model/note/derived-ids.ts";
-import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
+import { nameOfObject } from "@skein/shared/crypto/encrypted-object.ts";
 import { fieldsByNote } from "../model/lists.ts";
 import { type Audience, type Line, type Link, Note } from "../model/model.ts";
 import { counts } from "../model/rules.ts";

@@ -2,7 +2,7 @@
 import { isLive } from "@skein/client/engine/api/passkeys.ts";
 import type { NewPasskey } from "@skein/client/platform/webauthn.ts";
 import { parseCarried } from "@skein/shared/space/linking-secret.ts";
-import { openSeed, vaultOf } from "@skein/shared/space/passkey-vault.ts";
+import { decryptSeed, vaultOf } from "@skein/shared/space/passkey-vault.ts";
 import { asText, textIn } from "../../../support/recoverable.ts";
 import { Violation } from "../simulation.ts";
 import { type Feature, skipUnless, type Turn } from "../turn.ts";
@@ -22,7 +22,7 @@ async function opensAtRelay({ sim, app, person }: Turn, secret: Uint8Array): Pro
   const words = parseCarried(person.recoveryWords);
   if (words.kind !== "recovery" || textIn(registers).includes(asText(words.seed)))
     throw new Violation(`the relay holds a seed\n    of ${person.name}`);
-  const seeds = await Promise.all(registers.map(({ bytes }) => openSeed(suite, vault, bytes)));
+  const seeds = await Promise.all(registers.map(({ bytes }) => decryptSeed(suite, vault, bytes)));
   return seeds.some((seed) => seed !== undefined);
 }
 

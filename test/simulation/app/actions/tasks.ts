@@ -1,5 +1,5 @@
 /** Adding a task for another member, as the task form does. */
-import { taskLine } from "@skein/client/features/tasks/message-task.ts";
+import { taskLine } from "@skein/client/views/tasks/message-task.ts";
 import { announceTask } from "@skein/client/runtime/api/announce-task.ts";
 import { rosterOf } from "@skein/client/runtime/api/roster.ts";
 import { type Feature, Refused, type Turn } from "../turn.ts";

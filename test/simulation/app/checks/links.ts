@@ -1,5 +1,5 @@
 /** A link that is offered admits, and one that is shown as ended does not. */
-import { openInvites } from "@skein/client/features/invites/invite-text.ts";
+import { openInvites } from "@skein/client/views/invites/invite-text.ts";
 import { guestNoteId } from "@skein/client/model/note/derived-ids.ts";
 import type { Engine } from "@skein/client/engine/engine.ts";
 import type { InviteRow } from "@skein/client/engine/api/invites.ts";

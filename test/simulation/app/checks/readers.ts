@@ -2,7 +2,7 @@
  * The readers that the app names are exactly those who can decrypt. A fresh token is written in each
  * audience, and every device's keys are tried on the relay's store.
  */
-import { outsidersOf } from "@skein/client/features/notes/sharing/audience-text.ts";
+import { outsidersOf } from "@skein/client/views/notes/sharing/audience-text.ts";
 import type { Space } from "@skein/client/engine/space.ts";
 import type { MemberId } from "@skein/shared/id/id.ts";
 import { Prng } from "@skein/shared/simulated/prng.ts";
