@@ -48,6 +48,7 @@ const tools = {
   systemd: { find: () => findProgram("systemd-analyze"), apt: ["systemd"] },
   iproute2: { find: () => findProgram("ip"), apt: ["iproute2"] },
   compose: { find: () => findProgram("docker-compose"), conda: ["docker-compose"] },
+  actionlint: { find: () => findProgram("actionlint"), conda: ["actionlint"] },
   seaweedfs: { find: () => findProgram("weed"), conda: ["seaweedfs"] },
   reftableGit: { find: findReftableGit, conda: ["git>=2.45"], isOffPath: true },
 } satisfies Record<string, Tool>;
