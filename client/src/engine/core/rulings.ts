@@ -29,8 +29,11 @@ export async function appendAndApply(
  * A ruling needs a later Lamport time than the operations that it overrides. If one of them has the
  * highest time allowed so far, this writes empty entries, each of which raises that limit.
  */
-export const prepareRuling = (core: SpaceCore): Promise<void> =>
-  passBound(
+export async function prepareRuling(core: SpaceCore): Promise<void> {
+  // Until then the space has no members, so a ruling would pass every check and grant no keys.
+  await core.ready;
+  await passBound(
     () => core.membership.get(),
     (filler) => appendAndApply(core, filler),
   );
+}

@@ -230,6 +230,7 @@ async function acceptLastEntries({ core }: Space, isOverdue: boolean): Promise<b
  */
 export async function dismissGuests(space: Space): Promise<boolean> {
   const { core } = space;
+  await core.ready;
   const hadInvites = await revokeInvites(space);
   const [last, ...others] = space.members.get().filter(({ isMe }) => !isMe);
   for (const { id } of others) await core.appendMembership({ kind: "remove", member: id, cut: [] });
