@@ -26,6 +26,11 @@ export interface WriteOptions {
   readonly movesLines?: boolean;
   /** Replace a changed word, number or front matter property as a whole. */
   readonly wholeWords?: boolean;
+  /**
+   * Do so only for properties, so that two concurrent values of a cell do not mix. The front matter
+   * can gain an empty first line, so this does not suit a merge base.
+   */
+  readonly wholeProperties?: boolean;
   /** Mark the edit as a program's, so that one that crosses it is settled (model/crossings). */
   readonly isProgram?: boolean;
 }
@@ -33,6 +38,7 @@ export interface WriteOptions {
 interface Writer {
   readonly partsOf: (type: Y.XmlFragment) => readonly Part[];
   readonly wholeWords: boolean;
+  readonly wholeProperties: boolean;
 }
 
 /** @param partsOf Returns a type's current children, in order. Any that it omits stay unchanged. */
@@ -40,9 +46,9 @@ export function writeContent(
   parent: Y.XmlFragment,
   content: Content,
   partsOf: (type: Y.XmlFragment) => readonly Part[],
-  { movesLines = false, wholeWords = false }: WriteOptions = {},
+  { movesLines = false, wholeWords = false, wholeProperties = wholeWords }: WriteOptions = {},
 ): void {
-  const writer = { partsOf, wholeWords };
+  const writer = { partsOf, wholeWords, wholeProperties };
   // Only a note can move blocks.
   if (arrangementOf(parent) === undefined) return writeChildren(parent, content, writer);
   const tasks = movesLines
@@ -106,7 +112,7 @@ function change(
     const block = texts[0]?.parent;
     const isProperties =
       block instanceof Y.XmlElement && block.getAttribute("language") === propertiesLanguage;
-    return writer.wholeWords && isProperties && now.runs.length > 0
+    return writer.wholeProperties && isProperties && now.runs.length > 0
       ? writeProperties(texts, plainText([piece]), plainText([now]))
       : writeText(texts, piece, now, writer.wholeWords);
   }

@@ -73,6 +73,7 @@ export async function syncGuestCopy(
         note.text.put(
           restoreCells(redaction.restore(merged), note.text.content, removed),
           copyOrigin,
+          { wholeProperties: true },
         );
         countMerge(space.core, target.note, note);
         // Commit the note first. After a crash, a merge base that is ahead of the note would undo

@@ -215,7 +215,8 @@ export const mergeLateText = (
       );
     const mine = copy.text.content;
     const merged = merge(redacted(before), mine, theirs);
-    copy.text.put(new NoteSchemaFilter().allow(merged, mine, theirs), copyOrigin);
+    const allowed = new NoteSchemaFilter().allow(merged, mine, theirs);
+    copy.text.put(allowed, copyOrigin, { wholeProperties: true });
     countMerge(from.space.core, to.note, copy);
     await copy.commit();
     base.put(after, copyOrigin);

@@ -6,7 +6,7 @@ import StarterKit from "@tiptap/starter-kit";
 import { ySyncPluginKey, yXmlFragmentToProseMirrorRootNode } from "@tiptap/y-tiptap";
 import * as Y from "yjs";
 import { newDocument } from "@skein/shared/crdt/engine/yjs-document.ts";
-import { defineNote } from "@skein/shared/note/note-schema.ts";
+import { defineNote, noteContent } from "@skein/shared/note/note-schema.ts";
 import { Author, type Edit, edit, sorted, wordsIn } from "../../model/content/author.contract.ts";
 import { RoomMerger } from "./room-merger.ts";
 import {
@@ -19,6 +19,8 @@ import {
   Text,
 } from "../../model/content/content.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
+import { rowContent } from "../../model/lists/list-content.ts";
+import { cellsOfContent } from "../../model/lists/removed-values.ts";
 import { contentOf } from "./room.ts";
 
 /** Connects two documents with delayed, in-order delivery in each direction. */
@@ -469,4 +471,21 @@ it("a one-megabyte paste syncs between a note and its published copy for externa
   inRoom.put([p("one, changed"), ...inRoom.content.slice(1)], "typed");
   bridge.join();
   expect(keyOf(inNote.content)).toBe(keyOf(inRoom.content));
+});
+
+it("keeps a property's value from the room whole if a member changes it concurrently", () => {
+  const [note, members, room] = [newDocument(), newDocument(), newDocument()];
+  const [text, theirs] = [note, members].map((doc) => new LiveContent(noteContent(doc)));
+  const hours = (value: string) => rowContent({ "note.Hours": value });
+  text.put(hours("10"), "typed");
+  Y.applyUpdate(members, Y.encodeStateAsUpdate(note));
+  const bridge = new RoomMerger(noteContent(note), room);
+  bridge.join();
+
+  new LiveContent(contentOf(room)).put(hours("15"), "typed");
+  bridge.join();
+  theirs.put(hours("20"), "typed", { wholeWords: true });
+  Y.applyUpdate(note, Y.encodeStateAsUpdate(members));
+  const [[, ...values]] = cellsOfContent(text.content);
+  expect(values.toSorted()).toEqual(["15", "20"]);
 });

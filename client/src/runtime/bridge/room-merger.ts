@@ -114,7 +114,7 @@ export class RoomMerger {
     const [note, room] = [hideCells(whole, removed), this.#room.content];
     const allowed = this.#form.allow(merge(common, note, theirs), note, room);
     const held = this.#isLocked() ? note : this.#form.hold(allowed, note);
-    this.#note.put(restoreCells(held, whole, removed), bridgeOrigin);
+    this.#note.put(restoreCells(held, whole, removed), bridgeOrigin, { wholeProperties: true });
     this.#doc.transact(() => {
       this.#room.put(this.#isLocked() ? allowed : hideCells(allowed, removed), bridgeOrigin);
       this.#common.put(hideCells(held, removed), bridgeOrigin);

@@ -17,7 +17,7 @@ import {
 } from "@skein/shared/note/named-version.ts";
 import { t } from "../../language/t.ts";
 import { withCurrentEvent } from "../../model/events/event-content.ts";
-import { changeNote } from "../notes/change-note.ts";
+import { type Changed, changeNote } from "../notes/change-note.ts";
 import type { Content } from "../../model/content/content.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
 import { merge } from "../../model/content/merge.ts";
@@ -113,15 +113,15 @@ export class NoteHistory {
   async restore(key: string): Promise<Restored> {
     const version = await this.read(key);
     if (version === undefined) throw new Error("the version cannot be read");
-    const changed = await changeNote(this.#options, restoringOrigin, (now) =>
-      withCurrentEvent(version.content, now),
-    );
+    const change = (transform: (now: Content) => Content): Promise<Changed> =>
+      changeNote(this.#options, restoringOrigin, transform, { wholeProperties: true });
+    const changed = await change((now) => withCurrentEvent(version.content, now));
     if (changed.kind !== "changed") return changed;
     const { before, after } = changed;
     return {
       kind: "restored",
       takeBack: async () => {
-        await changeNote(this.#options, restoringOrigin, (now) => merge(after, now, before));
+        await change((now) => merge(after, now, before));
       },
     };
   }
