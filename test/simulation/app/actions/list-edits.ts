@@ -1,5 +1,6 @@
 /** Editing cells and renaming columns and choices, also on two devices that cannot reach each other. */
 import type { DefinitionChange } from "@skein/client/model/lists/list.ts";
+import type { ShownView } from "@skein/client/runtime/lists/api.ts";
 import type { Act } from "../model/history.ts";
 import {
   choices,
@@ -34,14 +35,26 @@ function record(
   return act;
 }
 
+async function shownRows(turn: Turn, { note }: PlannedList): Promise<ShownView["rows"]> {
+  const view = await (await listsOf(turn, note)).read({ note: note.place.note });
+  return view.kind === "shown" ? view.rows : [];
+}
+
 const setCell =
   (name: (typeof editedColumns)[number]): Edit =>
-  async (turn, { columns }, { note, cells }, rival) => {
+  async (turn, list, { note, cells }, rival) => {
     const value = name === "state" ? turn.pick(choices) : turn.sim.token("cell");
+    const column = list.columns[name];
+    const shown = (await shownRows(turn, list)).find(({ id }) => id === note.place.note);
+    // Choosing a cell's only value again is no write, so a concurrent change must replace it.
+    const isUnchanged = shown?.cells.get(column) === value && !shown.conflicts.has(column);
+    // On a connected device, that change could arrive first and turn this into a write.
+    skipUnless(!isUnchanged || !turn.sim.isConnected(turn.device));
     const [lists, isAllowed] = [await listsOf(turn, note), mayChange(turn, note)];
-    const edit = { row: note.place.note, cells: { [columns[name]]: value } };
+    const edit = { row: note.place.note, cells: { [column]: value } };
     const result = await turn.attempt(lists.setCells([edit]), isAllowed);
     if (result !== "saved") throw new Refused(result, isAllowed);
+    if (isUnchanged) return turn.did(`sets ${name} of ${note.title} to ${value} again`);
     return record(turn, note, cells[name], value, name, rival);
   };
 
@@ -63,11 +76,9 @@ const columnRenames = [rename("size"), rename("state")];
 const allEdits = [...cellEdits, ...columnRenames, rename("choice")];
 
 /** Skips the step if only a row's title has arrived. */
-async function pickRow(turn: Turn, { note, rows, columns }: PlannedList): Promise<PlannedRow> {
-  const view = await (await listsOf(turn, note)).read({ note: note.place.note });
-  const shown =
-    view.kind === "shown" ? view.rows.filter(({ cells }) => cells.has(columns.fixed)) : [];
-  return turn.pick(rows.filter((row) => shown.some(({ id }) => id === row.note.place.note)));
+async function pickRow(turn: Turn, list: PlannedList): Promise<PlannedRow> {
+  const shown = (await shownRows(turn, list)).filter(({ cells }) => cells.has(list.columns.fixed));
+  return turn.pick(list.rows.filter((row) => shown.some(({ id }) => id === row.note.place.note)));
 }
 
 async function editOnce(turn: Turn, edits: readonly Edit[]): Promise<void> {
