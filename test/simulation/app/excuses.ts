@@ -6,7 +6,6 @@
 export const excuseLimits = {
   "a deletion depends on a race": 11,
   "a device ended while it showed a file as unsent": 0,
-  "a guest link's host may have received a void ruling before the one that voids it": 1,
   "a guest link may have closed": 9,
   "a message's edit was concurrent with its author's demotion": 0,
   "a person may or may not have a conversation, private notes or a guest copy": 22,

@@ -9,6 +9,7 @@ import { hostsGuests } from "../../engine/core/space-kind.ts";
 import type { LeaderStatus } from "../../engine/core/status.ts";
 import { startCopyJob, hasSentAll } from "./copy-job.ts";
 import { closeLink, dismissGuests, endExposedInvites } from "./guest-links.ts";
+import { LostRights } from "./lost-rights.ts";
 import { findOriginal, type NoteRef, parentOf } from "./note-ref.ts";
 import type { Space } from "../../engine/space.ts";
 import type { OpenSpaces } from "../../engine/open-spaces.ts";
@@ -178,6 +179,7 @@ export class LeaderCopies {
    * copy stays, so that a device with the record can save the guests' work.
    */
   #dismissIfRemoved(parent: Space, target: Space): Stop {
+    const lost = new LostRights();
     return startCopyJob({
       status: this.#status,
       source: parent,
@@ -188,8 +190,9 @@ export class LeaderCopies {
       ],
       run: async () => {
         const isHosted = target.core.record.get().left === undefined && target.core.mayWrite;
-        if (isHosted && parent.isRemoved.get()) await dismissGuests(target);
-        return true;
+        const rights = lost.judge(isHosted && parent.isRemoved.get() ? [parent] : []);
+        if (rights === "lost") await dismissGuests(target);
+        return rights !== "in doubt" || "poll";
       },
     });
   }
@@ -198,6 +201,7 @@ export class LeaderCopies {
     const parent = parentOf(this.#held, space);
     /** When this tab first saw the note in the trash. The clock of whoever trashed it may be wrong. */
     let trashedAtMs: number | undefined;
+    const lost = new LostRights();
     const isCloser = new Cell(false);
     const readClaim = (): void => {
       // The job reports a database that cannot be read.
@@ -237,10 +241,15 @@ export class LeaderCopies {
       ],
       run: async () => {
         if (target.core.record.get().left !== undefined || !target.core.mayWrite) return true;
-        if (grant === undefined || !space.core.mayWrite)
+        const rights = lost.judge([
+          ...(space.core.mayWrite ? [] : [space]),
+          ...(parent.isRemoved.get() ? [parent] : []),
+        ]);
+        if (grant === undefined || (rights === "lost" && !space.core.mayWrite))
           return closeLink(this.#held, space, target);
         await endExposedInvites(space, target);
         await dismissRemovedMembers([space, parent], target);
+        if (rights === "in doubt") return "poll";
         await space.catalog.catchUp();
         const tree = space.catalog.tree.get();
         const nowMs = space.core.device.env.clock.now();
@@ -248,7 +257,7 @@ export class LeaderCopies {
         if (
           nowMs - (trashedAtMs ?? nowMs) >= undoMs ||
           space.catalog.deleted.get().has(grant.note) ||
-          parent.isRemoved.get()
+          rights === "lost"
         ) {
           await recordLink(space.core, target.tag, undefined);
           return true;

@@ -30,17 +30,6 @@ function mayLoseGroups(model: Model, person: Person, act: Act): void {
   }
 }
 
-/** A host's device that receives a ruling before the one that voids it closes their guest links. */
-function mayHaveApplied({ model, sim }: Turn, { target, role }: Ruling, act: Act): void {
-  if (role === "editor") return;
-  model.voidRulings.push(act);
-  for (const { created, isRevoked } of model.links) {
-    if (created.device.person !== target) continue;
-    sim.excuse("a guest link's host may have received a void ruling before the one that voids it");
-    isRevoked.write(act, true, () => "maybe");
-  }
-}
-
 async function readmit(turn: Turn): Promise<void> {
   const { model, sim } = turn;
   skipUnless(sim.isConnected(turn.device));
@@ -141,8 +130,8 @@ async function ruleConcurrently(turn: Turn): Promise<void> {
   } else {
     model.rule(ourAct, workspace, ours.target, ours.role);
     // Losing the owner role voids a concurrent ruling.
-    if (ours.target === other.person) mayHaveApplied(turn, theirs, theirAct);
-    else model.rule(theirAct, workspace, theirs.target, theirs.role);
+    if (ours.target !== other.person) model.rule(theirAct, workspace, theirs.target, theirs.role);
+    else if (theirs.role !== "editor") model.voidRulings.push(theirAct);
   }
   for (const { device } of turn.random.chance(0.5) ? [turn, other] : [other, turn]) {
     device.network.restore();
