@@ -22,6 +22,7 @@ const deviceOf = ({ space }: Person) => space.core.identity().deviceId;
 async function reopenSlowly({ browser, tab, space }: Person): Promise<Space> {
   tab.close();
   browser.online.set(false);
+  // oxlint-disable-next-line typescript/unbound-method -- It is applied to its instance below.
   const { load } = SpaceRegisters.prototype;
   const slow = vi.spyOn(SpaceRegisters.prototype, "load");
   slow.mockImplementation(async function (this: SpaceRegisters, ...options) {

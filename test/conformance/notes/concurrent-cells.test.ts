@@ -33,9 +33,11 @@ async function setCells({ tab }: Person, { space, note }: NotePlace, cells: Cell
 }
 
 /** Each column's values, sorted, because the one that applies depends on random ids. */
-async function valuesOf(person: Person, row: NotePlace): Promise<Record<string, unknown[]>> {
+async function valuesOf(person: Person, row: NotePlace): Promise<Record<string, string[]>> {
   const cells = cellsOfContent(await edit(person, row));
-  return Object.fromEntries(cells.map(([column, ...values]) => [column, values.toSorted()]));
+  return Object.fromEntries(
+    cells.map(([column, ...values]) => [column, values.map(String).toSorted()]),
+  );
 }
 
 async function talk({ tab, space }: Person, ...people: Person[]): Promise<Space> {

@@ -486,6 +486,6 @@ it("keeps a property's value from the room whole if a member changes it concurre
   bridge.join();
   theirs.put(hours("20"), "typed", { wholeWords: true });
   Y.applyUpdate(note, Y.encodeStateAsUpdate(members));
-  const [[, ...values]] = cellsOfContent(text.content);
+  const values = cellsOfContent(text.content).flatMap(([, ...each]) => each.map(String));
   expect(values.toSorted()).toEqual(["15", "20"]);
 });
