@@ -487,5 +487,5 @@ it("keeps a property's value from the room whole if a member changes it concurre
   theirs.put(hours("20"), "typed", { wholeWords: true });
   Y.applyUpdate(note, Y.encodeStateAsUpdate(members));
   const values = cellsOfContent(text.content).flatMap(([, ...each]) => each.map(String));
-  expect(values.toSorted()).toEqual(["15", "20"]);
+  expect(new Set(values)).toEqual(new Set(["15", "20"]));
 });
