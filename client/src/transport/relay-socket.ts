@@ -13,27 +13,34 @@ export interface SocketEvents {
   onClosed(code: number, reason: string): void;
 }
 
+/** Each method stops all events immediately. */
+export interface RelaySocket {
+  close(afterMs?: number): void;
+  /**
+   * Closes the socket when its handshake ends, because browsers log a warning for one that is closed
+   * earlier. The wait is limited, since they open only one socket to a host at a time.
+   */
+  closeOnceOpen(withinMs: number): void;
+}
+
 /** The handshake timeout. A host that drops packets never replies at all. */
 const openWithinMs = 10_000;
 
 const abnormal = 1006;
 
-/**
- * Opens the socket. Frames sent after it closes are dropped. Returns a function that stops all
- * events immediately and closes the socket, optionally after a delay.
- */
+/** Opens the socket. Frames sent after it closes are dropped. */
 export function openRelaySocket(
   address: string,
   newSocket: (address: string) => WebSocket,
   events: SocketEvents,
-): (afterMs?: number) => void {
+): RelaySocket {
   let socket: WebSocket;
   try {
     socket = newSocket(address);
   } catch (error) {
     // A content security policy or malformed address is treated like a refused connection.
     queueMicrotask(() => events.onClosed(abnormal, String(error)));
-    return () => {};
+    return { close() {}, closeOnceOpen() {} };
   }
   socket.binaryType = "arraybuffer";
   const listeners = new AbortController();
@@ -84,10 +91,18 @@ export function openRelaySocket(
     { signal },
   );
   socket.addEventListener("close", ({ code, reason }) => finish(code, reason), { signal });
-  return (afterMs = 0) => {
-    detach();
-    if (afterMs === 0) socket.close();
-    else setTimeout(() => socket.close(), afterMs);
+  return {
+    close(afterMs = 0) {
+      detach();
+      if (afterMs === 0) socket.close();
+      else setTimeout(() => socket.close(), afterMs);
+    },
+    closeOnceOpen(withinMs) {
+      detach();
+      const limit = setTimeout(() => socket.close(), withinMs);
+      socket.addEventListener("open", () => socket.close());
+      socket.addEventListener("close", () => clearTimeout(limit));
+    },
   };
 }
 

@@ -38,6 +38,8 @@ class ScriptedSocket extends EventTarget {
   readyState = 0;
   binaryType = "";
   answersPings = false;
+  /** Browsers log a warning for such a socket. */
+  wasClosedBeforeOpening = false;
   #hellosLeft: number = limits.unprovenHellosMax;
   readonly host: string;
   readonly #relays: Relays;
@@ -95,6 +97,7 @@ class ScriptedSocket extends EventTarget {
   }
 
   close(): void {
+    this.wasClosedBeforeOpening ||= this.readyState === 0;
     queueMicrotask(() => this.end(1000));
   }
 
@@ -401,20 +404,25 @@ describe("the relay transport", () => {
       relay.answersPings = true;
       wait();
       wait();
-      await vi.waitFor(() => expect(sockets.map(({ readyState }) => readyState)).toEqual([1, 3]));
+      // The failover connection never opens, and is closed after two seconds.
+      await vi.waitFor(() => expect(sockets.map(({ readyState }) => readyState)).toEqual([1, 3]), {
+        timeout: 10_000,
+      });
       expect(transport.wakeAtMs()).toBeGreaterThan(clock.ms + 10_000);
       transport.close();
     });
 
-    it("keeps the relay if its heartbeat was only late", async () => {
-      const never = new Promise<void>(() => {});
-      const answers = [Promise.resolve(), never];
-      const world = await amongWriters(() => answers.shift() ?? never);
+    it("keeps the relay if its heartbeat was only late, and closes the failover connection once it has opened", async () => {
+      const next = Promise.withResolvers<void>();
+      const answers = [Promise.resolve(), next.promise];
+      const world = await amongWriters(() => answers.shift() ?? next.promise);
       const { transport, sockets, relay, wait } = world;
       wait();
       wait();
       relay.answer({ type: "pong", token: 0 });
+      next.resolve();
       await vi.waitFor(() => expect(sockets.map(({ readyState }) => readyState)).toEqual([1, 3]));
+      expect(sockets.map((socket) => socket.wasClosedBeforeOpening)).toEqual([false, false]);
       expect(transport.stateOf(tag)).toMatchObject({ kind: "connected" });
       transport.close();
     });

@@ -35,7 +35,7 @@ import { failoverAddress, type RelayOrigin, relayName, socketAddress } from "./a
 import type { Sleeper } from "./alarm.ts";
 import { blobsOverHttp, type Fetch } from "./blobs-over-http.ts";
 import { isHeartbeat, Pulse } from "./pulse.ts";
-import { openRelaySocket } from "./relay-socket.ts";
+import { openRelaySocket, type RelaySocket } from "./relay-socket.ts";
 
 /** The state of a space's relay connection, which the leader tab holds for all tabs. */
 export type RelayState =
@@ -84,15 +84,13 @@ export interface RelayTransportOptions {
 
 type Phase =
   | { readonly kind: "idle" }
-  | { readonly kind: "opening"; readonly quit: Cancel }
+  | { readonly kind: "opening"; readonly socket: RelaySocket }
   | {
       readonly kind: "linked";
       readonly link: RelayLink;
-      /** Cancels the failover connections that are being opened in parallel. */
-      readonly beside: Cancel[];
+      /** The failover connections that are being opened in parallel. */
+      readonly beside: RelaySocket[];
     };
-
-type Cancel = (afterMs?: number) => void;
 
 /**
  * How long losing failover connections stay open. If they closed at once, a least-connections
@@ -345,11 +343,11 @@ export class RelayTransport implements Sleeper {
 
   #open(relay: Relay): void {
     const shared = this.#options.sharedAt?.(relay.origin) ?? [];
-    const quit = this.#dial(relay, socketAddress(relay.origin, shared), (code) => {
+    const socket = this.#dial(relay, socketAddress(relay.origin, shared), (code) => {
       const end = isCode(code) ? code : codes.goingAway;
       this.#ended(relay, { code: end, retryAfterMs: 0, detail: "no connection" });
     });
-    relay.phase = { kind: "opening", quit };
+    relay.phase = { kind: "opening", socket };
     this.#options.host.onChanged();
   }
 
@@ -360,11 +358,11 @@ export class RelayTransport implements Sleeper {
   }
 
   /** Opens a socket. The first one to open becomes the relay's connection. */
-  #dial(relay: Relay, address: string, onFailed: (code: number) => void): Cancel {
+  #dial(relay: Relay, address: string, onFailed: (code: number) => void): RelaySocket {
     const { newSocket, host, env } = this.#options;
     const dialledAtMs = env.clock.now();
     let link: RelayLink | undefined;
-    const quit = openRelaySocket(address, newSocket, {
+    const socket = openRelaySocket(address, newSocket, {
       onOpen: (wire) => {
         const { phase } = relay;
         relay.openingMs = env.clock.now() - dialledAtMs;
@@ -372,7 +370,7 @@ export class RelayTransport implements Sleeper {
         link = this.#link(relay, wire);
         relay.phase = { kind: "linked", link, beside: [] };
         if (phase.kind === "linked") {
-          for (const other of phase.beside) if (other !== quit) other(failoverLingerMs);
+          for (const other of phase.beside) if (other !== socket) other.close(failoverLingerMs);
           phase.link.connection.end(codes.closed, "another relay was sooner");
         }
         // A relay allows few failed proofs before a valid one, so the likeliest go first.
@@ -395,14 +393,14 @@ export class RelayTransport implements Sleeper {
         link.connection.wireClosed(code, reason === "" ? "the connection was lost" : reason);
       },
     });
-    return quit;
+    return socket;
   }
 
   #onFrame(relay: Relay, frame: Uint8Array): void {
     // Extend the deadline: the reply may be behind this frame, which may also predate an outage.
     if (relay.check) relay.check.untilMs = this.#options.env.clock.now() + checkMs;
     relay.pulse.heard(frame);
-    cancelFailovers(relay);
+    for (const socket of takeFailovers(relay)) socket.closeOnceOpen(failoverLingerMs);
   }
 
   #link(relay: Relay, wire: Wire): RelayLink {
@@ -444,7 +442,7 @@ export class RelayTransport implements Sleeper {
   }
 
   #ended(relay: Relay, end: Omit<Ending, "by">): void {
-    cancelFailovers(relay);
+    for (const socket of takeFailovers(relay)) socket.close();
     relay.phase = { kind: "idle" };
     if (this.#closed) return;
     // Too many failed proofs end the connection, but say nothing about the other spaces.
@@ -506,9 +504,9 @@ export class RelayTransport implements Sleeper {
   /** Closes the relay's socket or pending attempt, without reconnecting. */
   #drop(relay: Relay, code: Code, detail: string): void {
     const { phase } = relay;
-    cancelFailovers(relay);
+    for (const socket of takeFailovers(relay)) socket.close();
     relay.phase = { kind: "idle" };
-    if (phase.kind === "opening") phase.quit();
+    if (phase.kind === "opening") phase.socket.close();
     if (phase.kind === "linked") phase.link.connection.end(code, detail);
     // A close by the user or the system starts the usual backoff, unless the caller resets it.
     if (phase.kind !== "idle" && !this.#closed)
@@ -554,10 +552,9 @@ const checkDeadlineMs = ({ check, phase, openingMs }: Relay): number =>
 const linkOf = ({ phase }: Relay): RelayLink | undefined =>
   phase.kind === "linked" ? phase.link : undefined;
 
-/** Cancels the failover attempts, because the relay responded or its connection ended. */
-function cancelFailovers({ phase }: Relay): void {
-  if (phase.kind === "linked") for (const quit of phase.beside.splice(0)) quit();
-}
+/** Removes the failover attempts, because the relay responded or its connection ended. */
+const takeFailovers = ({ phase }: Relay): RelaySocket[] =>
+  phase.kind === "linked" ? phase.beside.splice(0) : [];
 
 function stateOfRetry(state: RetryState, relay: string): RelayState {
   switch (state.kind) {
