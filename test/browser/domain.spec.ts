@@ -5,7 +5,6 @@ import { join } from "node:path";
 import { chromium, expect } from "@playwright/test";
 import { UserCommand } from "../support/command.ts";
 import { freePort } from "../support/free-port.ts";
-import { findProgram } from "../support/local-server.ts";
 import { npmInstall } from "../support/npm-install.ts";
 import { npmPack } from "../support/npm-pack.ts";
 import { startPebble } from "../support/pebble.ts";
@@ -16,8 +15,6 @@ import { test } from "./harness/test.ts";
 import { postponeWordsIn } from "./harness/words-reminder.ts";
 
 test("a host gets a certificate, opens the printed link and invites a phone; a stranger cannot create a space", async () => {
-  const hasTools = ["pebble", "certutil"].every(findProgram);
-  test.skip(!hasTools && !process.env["CI"], "needs pebble and certutil");
   // Packing may have to build the package.
   test.setTimeout(900_000);
   await using stack = new AsyncDisposableStack();

@@ -11,7 +11,7 @@ import { arrive, keepsApp, pairUp } from "./harness/people.ts";
 import { pushWorker, subscribeToPush, subscribingTo, untilPublished } from "./harness/push.ts";
 import { RelayProcess } from "./harness/relay-process.ts";
 import { test } from "./harness/test.ts";
-import { atSecondRelay, hasClusterPrograms, startTwoRelays } from "./harness/two-relays.ts";
+import { atSecondRelay, startTwoRelays } from "./harness/two-relays.ts";
 import { chooseInMemberMenu } from "./harness/menus.ts";
 
 // The headless shell has no notifications.
@@ -174,7 +174,6 @@ test("two relays send only one push, and an open tab does not repeat the notific
   browser,
   sdk,
 }) => {
-  test.skip(!hasClusterPrograms() && !process.env["CI"], "needs postgres and redis-server");
   using service = await PushService.start();
   await using relays = await startTwoRelays({ SKEIN_PUSH_SERVICES: service.origin });
   const ana = await (await sdk.open(relays, "Ana")).createSpace("Garden");

@@ -6,7 +6,7 @@ import { attentionOf, clickNotification, notificationsOf } from "./harness/notif
 import { alsoOn, arrive, keepsApp, pairUp } from "./harness/people.ts";
 import { expectOnce } from "./harness/sdk-devices.ts";
 import { test } from "./harness/test.ts";
-import { atSecondRelay, hasClusterPrograms, startTwoRelays } from "./harness/two-relays.ts";
+import { atSecondRelay, startTwoRelays } from "./harness/two-relays.ts";
 
 // The headless shell has neither background tabs nor notifications.
 test.use({ launchOptions: fullBrowser() });
@@ -131,7 +131,6 @@ test("a message shows as sent, delivered and read only once each is true", async
 test("receipts are accurate across two relays, with linked devices, offline members and read receipts turned off", async ({
   browser,
 }) => {
-  test.skip(!hasClusterPrograms(), "relays of a cluster need PostgreSQL and Redis");
   test.slow();
   await using relays = await startTwoRelays();
   const pair = await pairUp(browser, relays, { ofBen: atSecondRelay });

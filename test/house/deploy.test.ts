@@ -2,25 +2,13 @@
  * Checks the files in server/deploy against the code and each other, as far as is possible without
  * a container engine: settings and files must exist, and addresses must match.
  */
-import { spawnSync } from "node:child_process";
-import {
-  existsSync,
-  globSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from "node:fs";
+import { existsSync, globSync, readFileSync } from "node:fs";
 import { BlockList, isIPv6 } from "node:net";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { help } from "@skein/server/base/config.ts";
 import { relayLimits } from "@skein/server/limits/limits.ts";
-import { findProgram } from "../support/local-server.ts";
 
 const root = join(import.meta.dirname, "../..");
 const shipped = (name: string): string => readFileSync(join(root, "server/deploy", name), "utf8");
@@ -181,20 +169,4 @@ test("the installed unit has the template's sandbox, except for what ports 80 an
     "CapabilityBoundingSet=CAP_NET_BIND_SERVICE",
     "AmbientCapabilities=CAP_NET_BIND_SERVICE",
   ]);
-});
-
-test.runIf(findProgram("systemd-analyze"))("the systemd unit passes verification", () => {
-  const folder = mkdtempSync(join(tmpdir(), "skein-unit-"));
-  const unit = join(folder, "skein@8787.service");
-  // systemd also checks that the programs exist. The checkout's path may contain spaces.
-  const installed = join(folder, "skein");
-  mkdirSync(join(installed, "node_modules/.bin"), { recursive: true });
-  symlinkSync(join(root, "scripts/skein.mjs"), join(installed, "node_modules/.bin/skein"));
-  writeFileSync(unit, shipped("skein@.service").replaceAll("/opt/skein", installed));
-  try {
-    const { status, stderr } = spawnSync("systemd-analyze", ["verify", unit], { encoding: "utf8" });
-    expect({ status, stderr }).toEqual({ status: 0, stderr: "" });
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
 });

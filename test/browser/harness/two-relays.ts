@@ -6,7 +6,6 @@ import { once } from "node:events";
 import { connect, createServer, type Socket } from "node:net";
 import type { BrowserContextOptions } from "@playwright/test";
 import { freePort } from "../../support/free-port.ts";
-import { findProgram } from "../../support/local-server.ts";
 import { PostgresServer } from "../../support/postgres.ts";
 import { RedisServer } from "../../support/redis.ts";
 import { RelayProcess } from "./relay-process.ts";
@@ -16,9 +15,6 @@ export interface TwoRelays extends AsyncDisposable {
   readonly first: RelayProcess;
   readonly second: RelayProcess;
 }
-
-export const hasClusterPrograms = (): boolean =>
-  ["postgres", "redis-server"].every((name) => findProgram(name) !== undefined);
 
 /** Context options for a device that connects to the second relay. */
 export const atSecondRelay: BrowserContextOptions = {

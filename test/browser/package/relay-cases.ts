@@ -8,7 +8,6 @@ import { freePort } from "../../support/free-port.ts";
 import { PostgresServer } from "../../support/postgres.ts";
 import { RedisServer } from "../../support/redis.ts";
 import { test } from "../harness/test.ts";
-import { hasClusterPrograms } from "../harness/two-relays.ts";
 import { editorExamples } from "./doc-examples.ts";
 import type { Installed } from "./installed.ts";
 
@@ -30,7 +29,6 @@ async function startBucket(objects: Map<string, Buffer>) {
 
 export function relayCases(installed: Installed): void {
   test("the relay runs with PostgreSQL, Redis, S3, push and metrics", async ({ sdk }) => {
-    test.skip(!hasClusterPrograms() && !process.env["CI"], "needs postgres and redis-server");
     await using services = new AsyncDisposableStack();
     const postgres = services.adopt(await PostgresServer.start(), (server) => server.dispose());
     const redis = services.adopt(await RedisServer.start(), (server) => server.stop());
