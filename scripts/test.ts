@@ -3,8 +3,8 @@
  * of its own counts as one. The exit code is 0 only if something ran and nothing failed.
  *
  *   npm test                                    the quick run, which needs only a browser
+ *   npm test -- --gate                          what the gate adds to the last quick run, with the total of both
  *   npm run test:full                           everything
- *   npm run test:full -- --rest                 what the last quick run left out, with the total of both
  *   npm test -- --only unit,house               some suites, in full
  *   npm test -- --only unit shared/src/log      some files of them
  *   npm test -- --only firefox,firefox-app      the browser tests in Firefox
@@ -22,17 +22,17 @@ import { suites } from "./test/suites.ts";
 import { installAhead, provide, type ToolName } from "./test/tools.ts";
 import { root } from "./workspace.ts";
 
-/** The timeout for the quick run and the rest together. */
-const totalMsMax = 89 * 60_000;
 const onCi = !["", "0", "false"].includes(process.env["CI"] ?? "");
 const quickReport = join(root, "build/quick-run.json");
 
 const { values, positionals: filters } = parseArgs({
-  options: { only: { type: "string" }, full: { type: "boolean" }, rest: { type: "boolean" } },
+  options: { only: { type: "string" }, full: { type: "boolean" }, gate: { type: "boolean" } },
   allowPositionals: true,
 });
+/** The timeout of the whole run. That of the gate includes the quick run. */
+const totalMsMax = (values.gate ? 89 : 180) * 60_000;
 const isQuick = Object.keys(values).length === 0 && filters.length === 0;
-const earlier = values.rest ? readQuickRun() : { ms: 0, results: [] };
+const earlier = values.gate ? readQuickRun() : { ms: 0, results: [] };
 
 process.exitCode = await main();
 
@@ -48,7 +48,7 @@ async function main(): Promise<number> {
   const results = [...earlier.results];
   const companionsOf = (name: string) => chosen.filter(({ beside }) => beside === name);
   const companions = new Set(chosen.flatMap(({ name }) => companionsOf(name)));
-  const isLong = values.full === true || values.rest === true;
+  const isLong = values.full === true || values.gate === true;
   const fillers = chosen.filter((each) => isLong && each.fillsIdleTime && supportsIdleTime());
   const installing = installAhead(chosen.flatMap(toolsOf));
   const filling = fillers.map(runOnIdleTime);
@@ -67,13 +67,13 @@ async function main(): Promise<number> {
   const leftovers = await endLeftovers();
   if (leftovers.length > 0) {
     const failures = leftovers.map((what) => `left running: ${what}`);
-    const outcome = { passed: 0, failed: 1, skipped: 0, failures };
+    const outcome = { passed: 0, failed: 1, skipped: [], failures };
     results.push({ name: "leftovers", ms: 0, outcome, note: "" });
   }
   const ms = earlier.ms + performance.now();
   if (isQuick) writeFileSync(quickReport, JSON.stringify({ ms, results }));
   keepFileTimes(results, ms);
-  if (isLong && values.only === undefined && filters.length === 0) compareWithBaseline(ms);
+  if (values.full && values.only === undefined && filters.length === 0) compareWithBaseline(ms);
   const code = report(results, ms);
   if (code === 0) rmSync(runFolder, { recursive: true, force: true });
   return code;

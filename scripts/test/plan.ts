@@ -9,14 +9,15 @@ export interface Step extends Suite {
 interface Choice {
   readonly only?: string;
   readonly full?: boolean;
-  readonly rest?: boolean;
+  /** Selects what the gate adds to the quick run. */
+  readonly gate?: boolean;
   readonly filters: readonly string[];
 }
 
 /** Returns the steps, or an error message. */
 export function plan(
   suites: readonly Suite[],
-  { only, full, rest, filters }: Choice,
+  { only, full, gate, filters }: Choice,
 ): Step[] | string {
   const known = suites.map(({ name }) => name);
   const wanted = only?.split(",");
@@ -28,7 +29,7 @@ export function plan(
     .flatMap((suite): Step | [] => {
       const { quick } = suite;
       const step = { ...suite, filters, excluded: [] };
-      if (rest) return quick === "all" ? [] : { ...step, excluded: quick ?? [] };
+      if (gate) return gateStep(suite);
       if (full || wanted) return step;
       if (quick === undefined) return [];
       const needs = (suite.needs ?? []).filter((tool) => tool === "chromium");
@@ -39,4 +40,15 @@ export function plan(
         filters: quick === "all" || filters.length > 0 ? filters : quick,
       };
     });
+}
+
+function gateStep(suite: Suite): Step | [] {
+  const { quick, gate } = suite;
+  if (gate === undefined || quick === "all") return [];
+  return {
+    ...suite,
+    ...(gate.needs && { needs: gate.needs, prefers: [] }),
+    filters: gate.files === "all" ? [] : gate.files,
+    excluded: quick ?? [],
+  };
 }

@@ -13,17 +13,18 @@ export interface Result {
 export interface Outcome {
   readonly passed: number;
   readonly failed: number;
-  readonly skipped: number;
+  /** One entry per test that does not apply to this system or browser. */
+  readonly skipped: readonly string[];
   /** One entry per failure, repeated in the summary. */
   readonly failures: readonly string[];
   /** The elapsed time of each file's tests, without loading the file. */
   readonly files?: readonly { readonly path: string; readonly ms: number }[];
 }
 
-export const nothing: Outcome = { passed: 0, failed: 0, skipped: 0, failures: [] };
+export const nothing: Outcome = { passed: 0, failed: 0, skipped: [], failures: [] };
 
 export function failure(line: string): Outcome {
-  return { passed: 0, failed: 1, skipped: 0, failures: [line] };
+  return { passed: 0, failed: 1, skipped: [], failures: [line] };
 }
 
 /** Adds the start of an error and of its stack, because CI services may keep only a log's end. */
@@ -43,14 +44,16 @@ export function report(results: readonly Result[], totalMs: number): number {
   for (const { name, ms, busyShare, outcome, note } of results) {
     passed += outcome.passed;
     failed += outcome.failed;
-    const skipped = outcome.skipped > 0 ? `, ${outcome.skipped} skipped` : "";
-    const figures = note || `${outcome.passed} passed, ${outcome.failed} failed${skipped}`;
+    const others = outcome.skipped.length > 0 ? `, ${outcome.skipped.length} skipped` : "";
+    const figures = note || `${outcome.passed} passed, ${outcome.failed} failed${others}`;
     const time = ms > 0 ? seconds(ms).padStart(8) : "".padStart(8);
     const busy = busyShare === undefined ? "" : `${Math.round(busyShare * 100)}% CPU`;
     say(
       `${outcome.failed > 0 ? "✗" : " "} ${name.padEnd(20)}${time}${busy.padStart(10)}   ${figures}`,
     );
   }
+  const skipped = results.flatMap(({ outcome }) => outcome.skipped);
+  if (skipped.length > 0) say(`\nSkipped:\n${skipped.map((line) => `  - ${line}`).join("\n")}`);
   const failures = results.flatMap(({ outcome }) => outcome.failures);
   if (failures.length > 0) say(`\nFailed:\n${failures.map((line) => `  ✗ ${line}`).join("\n")}`);
   say(`\n${seconds(totalMs)} in all`);

@@ -152,7 +152,7 @@ export function vitest(projects: readonly string[], workers?: number): Runner {
       say(output);
     }
     let passed = 0;
-    let skipped = 0;
+    const skipped: string[] = [];
     const failures: string[] = [];
     const found = readReport<VitestReport>(file);
     for (const result of found?.testResults ?? []) {
@@ -160,7 +160,7 @@ export function vitest(projects: readonly string[], workers?: number): Runner {
       let failedHere = 0;
       for (const test of result.assertionResults) {
         if (test.status === "passed") passed++;
-        else if (test.status !== "failed") skipped++;
+        else if (test.status !== "failed") skipped.push(`${path}: ${test.fullName}`);
         else
           failedHere = failures.push(
             withCause(`${path}: ${test.fullName}`, test.failureMessages[0]),
@@ -188,7 +188,7 @@ export function vitest(projects: readonly string[], workers?: number): Runner {
 
 /** The fields used from Playwright's `json` reporter. */
 interface PlaywrightReport {
-  readonly stats: { readonly expected: number; readonly skipped: number };
+  readonly stats: { readonly expected: number };
   readonly suites: readonly PlaywrightSuite[];
 }
 
@@ -229,14 +229,23 @@ export function playwright(config: string, projects: readonly string[] = []): Ru
       say(ran.output);
     }
     const found = readReport<PlaywrightReport>(file);
-    const failures = (found?.suites ?? []).flatMap((inner) => failedSpecs(inner, "test/browser"));
+    const tests = (found?.suites ?? []).flatMap((inner) => testsOf(inner, "test/browser"));
+    const skipped = tests.filter(({ status }) => status === "skipped").map(({ title }) => title);
+    const failures = tests
+      .filter(({ status }) => status !== "expected" && status !== "skipped")
+      .map(({ title, stack }) => withCause(title, stack));
     failures.push(...runFailures(suite, failures.length, ran.code, found, ran.late));
-    const { expected = 0, skipped = 0 } = found?.stats ?? {};
     const files = (found?.suites ?? []).map((inner) => ({
       path: `test/browser/${inner.title}`,
       ms: durationMs(inner),
     }));
-    return { passed: expected, failed: failures.length, skipped, failures, files };
+    return {
+      passed: found?.stats.expected ?? 0,
+      failed: failures.length,
+      skipped,
+      failures,
+      files,
+    };
   };
 }
 
@@ -246,15 +255,19 @@ function durationMs({ specs, suites = [] }: PlaywrightSuite): number {
   return parts.reduce((sum, ms) => sum + ms, 0);
 }
 
-function failedSpecs(suite: PlaywrightSuite, path: string): string[] {
+function testsOf(
+  suite: PlaywrightSuite,
+  path: string,
+): { title: string; status: string; stack: string | undefined }[] {
   const here = `${path}${path === "test/browser" ? "/" : " › "}${suite.title}`;
-  const inner = (suite.suites ?? []).flatMap((child) => failedSpecs(child, here));
-  const failed = suite.specs.flatMap((spec) =>
-    spec.tests
-      .filter(({ status }) => status !== "expected" && status !== "skipped")
-      .map(({ results }) => withCause(`${here}: ${spec.title}`, results[0]?.error?.stack)),
+  const own = suite.specs.flatMap((spec) =>
+    spec.tests.map(({ status, results }) => ({
+      title: `${here}: ${spec.title}`,
+      status,
+      stack: results[0]?.error?.stack,
+    })),
   );
-  return [...failed, ...inner];
+  return [...own, ...(suite.suites ?? []).flatMap((child) => testsOf(child, here))];
 }
 
 /**

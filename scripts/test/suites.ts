@@ -10,6 +10,12 @@ export interface Suite {
   readonly name: string;
   /** The files that `npm test` runs. They must not need any external program but Chromium. */
   readonly quick?: "all" | readonly string[];
+  /** What the gate runs after the quick run. */
+  readonly gate?: {
+    readonly files: "all" | readonly string[];
+    /** Replaces the tools of the whole suite. */
+    readonly needs?: readonly ToolName[];
+  };
   readonly needs?: readonly ToolName[];
   /** Installed if possible; the suite also runs without them. */
   readonly prefers?: readonly ToolName[];
@@ -20,7 +26,7 @@ export interface Suite {
   /** Runs at the same time as that suite, which leaves processors idle. */
   readonly beside?: string;
   /**
-   * In a full run, it starts first and uses only the processor time that the others leave idle. Its
+   * In the gate and the full run, it starts first and uses only the processor time that the others leave idle. Its
    * tests must not depend on real time, and only the limit of the whole run applies to it.
    */
   readonly fillsIdleTime?: boolean;
@@ -55,6 +61,12 @@ const quickRealTimeTests: readonly string[] = globSync(
 
 const journeys = "test/browser/playwright.config.ts";
 
+/** The core's journeys, then the installed package and every release's browser data. */
+const gateJourneys: readonly string[] = [
+  ...["readme-tour", "offline", "ticks", "tabs", "peers", "hosting"],
+  ...["package", "upgrade"],
+].map((name) => `test/browser/${name}.spec.ts`);
+
 export const suites: readonly Suite[] = [
   { name: "types", quick: "all", limitMinutes: 12, run: types },
   { name: "lint", quick: "all", limitMinutes: 12, run: check("oxlint") },
@@ -65,7 +77,13 @@ export const suites: readonly Suite[] = [
     beside: "lint",
     run: check("oxfmt", "--check", "."),
   },
-  { name: "knip", limitMinutes: 9, beside: "lint", run: check("knip", "--no-progress") },
+  {
+    name: "knip",
+    gate: { files: "all" },
+    limitMinutes: 9,
+    beside: "lint",
+    run: check("knip", "--no-progress"),
+  },
   {
     name: "unit",
     quick: "all",
@@ -83,6 +101,7 @@ export const suites: readonly Suite[] = [
     name: "conformance",
     startsPrograms: true,
     quick: quickRealTimeTests,
+    gate: { files: globSync("test/conformance/upgrade/*.test.ts", { cwd: root }), needs: [] },
     // Without it the reftable tests fail, and the others still run.
     prefers: ["reftableGit"],
     limitMinutes: 36,
@@ -93,6 +112,7 @@ export const suites: readonly Suite[] = [
   {
     name: "conformance-virtual",
     quick: quickVirtualTests,
+    gate: { files: "all" },
     limitMinutes: 36,
     beside: "conformance",
     // These tests never wait, so more workers than processors would only load the app more often.
@@ -101,6 +121,10 @@ export const suites: readonly Suite[] = [
   {
     name: "cluster",
     startsPrograms: true,
+    gate: {
+      files: ["cluster", "released-stores"].map((name) => `test/cluster/${name}.test.ts`),
+      needs: ["postgres", "redis", "haproxy"],
+    },
     needs: [
       "postgres",
       "redis",
@@ -130,6 +154,7 @@ export const suites: readonly Suite[] = [
   {
     name: "simulation",
     quick: ["test/simulation/quick.test.ts"],
+    gate: { files: globSync("test/simulation/app/*.test.ts", { cwd: root }) },
     limitMinutes: 24,
     fillsIdleTime: true,
     // A further worker would slow down the longest file, which would then finish alone.
@@ -139,6 +164,7 @@ export const suites: readonly Suite[] = [
     name: "browser",
     startsPrograms: true,
     quick: ["test/browser/journey.spec.ts"],
+    gate: { files: gateJourneys },
     needs: ["chromium"],
     prefers: ["headlessShell", "postgres", "redis", "pebble", "certutil"],
     limitMinutes: 60,
