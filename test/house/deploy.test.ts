@@ -21,7 +21,7 @@ interface Service {
   readonly image?: string;
   readonly build?: { readonly context: string; readonly dockerfile: string };
   readonly environment?: Readonly<Record<string, string>>;
-  readonly networks: { readonly cluster: { readonly ipv4_address: string } };
+  readonly networks: { readonly fleet: { readonly ipv4_address: string } };
   readonly volumes?: readonly string[];
 }
 
@@ -36,7 +36,7 @@ function service(name: string): Service {
   if (found === undefined) throw new Error(`compose.yaml has no ${name}`);
   return found;
 }
-const addressOf = (name: string): string => service(name).networks.cluster.ipv4_address;
+const addressOf = (name: string): string => service(name).networks.fleet.ipv4_address;
 
 test("the deployment files use only relay settings that exist", () => {
   const known = settingsIn(help());

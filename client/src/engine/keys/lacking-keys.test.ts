@@ -92,9 +92,9 @@ async function givenOfAside(
     membership: { get: () => ({ members, owners, memberByReplica: new Map([[ben, bens]]) }) },
   } as unknown as SpaceCore;
   const said: KeyContent[] = [];
-  const ephemeral = (_to: ReplicaId | undefined, content: KeyContent) => said.push(content);
+  const sendEphemeral = (_to: ReplicaId | undefined, content: KeyContent) => said.push(content);
   const lacking = new LackingKeys({
-    ...{ core, ephemeral },
+    ...{ core, sendEphemeral },
     ...{ locked: () => new Map(), isLevel: () => isLevel, othersHere: () => 1 },
   });
   const logs = [before, aside].map(({ contentKey }) => {
@@ -188,14 +188,14 @@ it("a device that cannot decrypt 150 logs requests the keys of all of them, at m
   const logs = Array.from({ length: 150 }, (_, at) => String(at).padStart(32, "0") as ReplicaId);
   const locked = new Map(logs.map((log, at) => [log, epochIdOf(suite, Uint8Array.of(at))]));
   const asked = new Set<ReplicaId>();
-  const ephemeral = (_to: ReplicaId | undefined, content: KeyContent) => {
+  const sendEphemeral = (_to: ReplicaId | undefined, content: KeyContent) => {
     if (content.kind !== "lack") throw new Error("no question");
     expect(content.logs.length).toBeLessThanOrEqual(64);
     // Only authors answer the first request.
     if (content.attempt > 1) for (const { replica } of content.logs) asked.add(replica);
   };
   const lacking = new LackingKeys({
-    ...{ core, locked: () => locked, ephemeral },
+    ...{ core, locked: () => locked, sendEphemeral },
     ...{ isLevel: () => true, othersHere: () => 1 },
   });
   for (; nowMs < 60_000; nowMs += 1_000) await lacking.tick(undefined);
