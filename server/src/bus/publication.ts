@@ -1,5 +1,5 @@
 /**
- * Encodes the messages that relays exchange on the bus: committed runs, stored registers, ephemeral
+ * Encodes the messages that relays exchange on the bus: committed batches, stored registers, ephemeral
  * messages and changes to logs. They are trusted like the store, but decoded with bounds checks
  * because a cluster may run two versions at once.
  */

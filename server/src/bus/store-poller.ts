@@ -1,7 +1,7 @@
 /**
  * Updates a room (a space's state on this relay) with changes that other relays stored but the
  * message bus lost. It polls the store periodically, and whenever the bus reports a loss. A few new
- * runs (batches of log entries) are read once and sent to all sessions. If there are many, or a log
+ * batches of log entries are read once and sent to all sessions. If there are many, or a log
  * was pruned, each session reads the store at its own pace.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
@@ -17,7 +17,7 @@ import type { RelayLimits } from "../limits/limits.ts";
 import type { RelayStore } from "../store/store.ts";
 import type { TaskSemaphore } from "../limits/task-semaphore.ts";
 
-/** The most runs that one poll reads from a log (3 MB in total), one at a time. */
+/** The most batches that one poll reads from a log (3 MB in total), one at a time. */
 const batchesMax = 16;
 
 /** The delay until a room's next unprompted poll of the store. */
@@ -123,7 +123,7 @@ export class StorePoller {
   }
 
   /**
-   * Reads a log's new runs. Returns "apart" if they do not continue the known log (a fork), and
+   * Reads a log's new batches. Returns "apart" if they do not continue the known log (a fork), and
    * "moved" if the log changed during the read.
    */
   async #follow(head: LogHead): Promise<"whole" | "apart" | "moved"> {

@@ -1,5 +1,5 @@
 /**
- * Authorizes HTTP requests for a space. A request needs an access token: an access token signed with a key
+ * Authorizes HTTP requests for a space. A request needs an access token signed with a key
  * from the space's newest access certificate (`shared/src/protocol/access-token.ts`). One access token
  * accompanies hundreds of requests, so a valid one is cached, but only briefly because the
  * certificate may change.
@@ -18,7 +18,7 @@ import type { Mode } from "@skein/shared/protocol/messages.ts";
 import type { RelayStore } from "../store/store.ts";
 
 const rememberMs = 10_000;
-/** The cache size. Requests with an uncached pass each cost a signature check. */
+/** The cache size. Requests with an uncached token each cost a signature check. */
 const accessTokensMax = 10_000;
 
 export type Admission =

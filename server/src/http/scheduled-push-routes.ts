@@ -1,6 +1,6 @@
 /**
- * Answers `/push/<space>/scheduled`, after `push-routes.ts` has checked the pass. Every member has
- * a pass, so a request also needs the subscription's schedule secret or an admin key.
+ * Answers `/push/<space>/scheduled`, after `push-routes.ts` has checked the access token. Every member has
+ * one, so a request also needs the subscription's schedule secret or an admin key.
  */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";

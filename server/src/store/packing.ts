@@ -1,5 +1,5 @@
 /**
- * Converts runs (signed batches of log entries) to and from database rows. Entries use the wire
+ * Converts batches of log entries to and from database rows. Entries use the wire
  * format's `list(item)` encoding with every key epoch explicit, and hashes are concatenated. The
  * SQLite worker stores most of these bytes without decoding them.
  */

@@ -1,6 +1,6 @@
 /**
  * The relay's storage interface. Per space it holds logs and registers (as devices do, through
- * `LogStore`), the access certificate, key rotations, usage counters, the newest pruning order,
+ * `LogStore`), the access certificate, key rotations, usage counters, the newest pruning command,
  * blobs and encrypted invites. It holds no personal data. `sqlite/store.ts` serves one process and
  * `postgres/store.ts` a cluster. `store.contract.ts` tests every implementation.
  */
@@ -34,12 +34,12 @@ export interface KeyChange extends StoredRotation {
   readonly certificate: StoredCertificate;
 }
 
-/** A command: an owner's signed command to prune a space's logs. `bytes` is opaque to the store. */
+/** An owner's signed command to prune a space's logs. `bytes` is opaque to the store. */
 export interface StoredCommand {
   /** A greater number supersedes a smaller one. */
   readonly number: number;
   readonly bytes: Uint8Array;
-  /** When the order is to be executed, in milliseconds since 1970. */
+  /** When the command is to be executed, in milliseconds since 1970. */
   readonly dueMs: number;
 }
 
@@ -236,9 +236,9 @@ export interface RelayStore extends LogStore {
   reclaimBlobs(scope: ReclaimScope, endedByMs: number, countMax: number): Promise<number>;
 
   /**
-   * Stores the order as pending if there is none, or if the stored one is older and already
-   * executed. A pending order is never replaced, or frequent orders would postpone pruning forever.
-   * Returns the order that is stored afterwards. Orders are outside the quota, since a full space
+   * Stores the command as pending if there is none, or if the stored one is older and already
+   * executed. A pending command is never replaced, or frequent commands would postpone pruning forever.
+   * Returns the command that is stored afterwards. Commands are outside the quota, since a full space
    * needs them most.
    */
   putCommand(space: SpaceTag, command: StoredCommand): Promise<StoredCommand>;
@@ -247,7 +247,7 @@ export interface RelayStore extends LogStore {
   command(space: SpaceTag): Promise<StoredCommand | undefined>;
 
   /**
-   * Pending orders of all spaces that are due by `nowMs`, earliest first, starting after `after`.
+   * Pending commands of all spaces that are due by `nowMs`, earliest first, starting after `after`.
    * Ties have a stable order.
    */
   dueCommands(nowMs: number, countMax: number, after?: OrderPlace): Promise<readonly DueCommand[]>;
@@ -272,7 +272,7 @@ export interface RelayStore extends LogStore {
    */
   restoreBodies(space: SpaceTag, log: ReplicaId, bodies: readonly RestoredBody[]): Promise<void>;
 
-  /** Marks the order as executed, unless a newer one has replaced it. */
+  /** Marks the command as executed, unless a newer one has replaced it. */
   commandDone(space: SpaceTag, number: number): Promise<void>;
 
   /** Also deletes the space's invites that expired at least `inviteMemoryMs` ago. */

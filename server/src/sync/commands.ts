@@ -1,5 +1,5 @@
 /**
- * Handles pruning orders: an owner's signed commands to delete log entries that a snapshot covers.
+ * Handles pruning commands: an owner's signed commands to delete log entries that a snapshot covers.
  * A command is stored on receipt and executed after the retention period, which leaves time to
  * recover from a mistake or a stolen key.
  */
@@ -26,7 +26,7 @@ export interface CommandContext {
 
 /**
  * Stores a command if an owner signed it and it may replace the stored one. Returns its new log
- * bases, so that logs not stored here can adopt them immediately. Returns none if another order
+ * bases, so that logs not stored here can adopt them immediately. Returns none if another command
  * stays in place, even one with the same number, unless this one continues it.
  */
 export async function takeCommand(
@@ -130,12 +130,12 @@ export interface CommandSweepOptions extends CommandContext {
 }
 
 /**
- * Executes due commands, earliest first. A failed order is skipped so that it does not block other
+ * Executes due commands, earliest first. A failed command is skipped so that it does not block other
  * spaces, and is retried in the next pass.
  */
 export class CommandSweep {
   readonly #options: CommandSweepOptions;
-  /** The last order attempted in this pass, or undefined at its start. */
+  /** The last command attempted in this pass, or undefined at its start. */
   #after: OrderPlace | undefined;
 
   constructor(options: CommandSweepOptions) {
@@ -143,7 +143,7 @@ export class CommandSweep {
   }
 
   /**
-   * Attempts up to `countMax` orders and returns their number. Fewer means that no more are due.
+   * Attempts up to `countMax` commands and returns their number. Fewer means that no more are due.
    */
   async slice(nowMs: number, countMax: number): Promise<number> {
     const { store, onFailed } = this.#options;
@@ -163,7 +163,7 @@ export class CommandSweep {
   async #execute({ space, command }: DueCommand): Promise<void> {
     const { store, suite, began } = this.#options;
     const parsed = parsePruneCommand(command.bytes);
-    // Orders are validated before they are stored. One in an unsupported format has no effect.
+    // Commands are validated before they are stored. One in an unsupported format has no effect.
     const rows = isMalformed(parsed) ? [] : parsed.rows;
     const bases = rows.map((row) => baseOfRow(suite, row));
     // No device remains to list the logs for which the final command had no room.

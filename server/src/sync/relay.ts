@@ -151,8 +151,8 @@ export class Relay implements ConnectionHost {
   }
 
   /**
-   * Executes pruning orders whose retention period has ended, and returns how many it attempted. A
-   * failed order is retried after all others.
+   * Executes pruning commands whose retention period has ended, and returns how many it attempted. A
+   * failed command is retried after all others.
    */
   carryOutCommands(countMax: number): Promise<number> {
     return this.#commands.slice(this.#options.env.clock.now(), countMax);

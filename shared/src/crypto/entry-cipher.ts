@@ -1,5 +1,5 @@
 /**
- * Encrypts and decrypts log entries (docs/protocol.md section 4). "Encrypting" an entry encrypts it,
+ * Encrypts and decrypts log entries (docs/protocol.md section 4). Encrypting an entry also
  * adds it to the hash chain and signs it. Reading only decrypts, because the whole batch
  * of entries under one signature was already verified. A decryption failure is returned as a
  * value, and is the same on every device.

@@ -26,7 +26,7 @@ import type {
   ReadyEntry,
 } from "./store.ts";
 
-/** Longer runs are not shown before they are stored, as users would not notice single entries. */
+/** Longer batches are not shown before they are stored, as users would not notice single entries. */
 const arrivingMax = 8;
 /** Limits the wait of invariant 8, because a relay may list entries that it cannot send. */
 const removalsWithinMs = 30_000;

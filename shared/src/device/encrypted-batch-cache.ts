@@ -1,5 +1,5 @@
 /**
- * Caches runs (batches of log entries) until they are decrypted. They arrive faster than they are
+ * Caches batches of log entries until they are decrypted. They arrive faster than they are
  * applied, and reading them back costs more than writing did. Those that do not fit are read later.
  */
 import type { ReplicaId } from "../id/id.ts";
@@ -23,7 +23,7 @@ export class EncryptedBatchCache {
     return this.#bytes;
   }
 
-  /** A log's runs must be added in order. Gaps between them are allowed. */
+  /** A log's batches must be added in order. Gaps between them are allowed. */
   add(batch: HashedBatch): void {
     const bytes = bytesOf(batch.entries);
     if (this.#bytes + bytes > this.#bytesMax) return;
@@ -31,7 +31,7 @@ export class EncryptedBatchCache {
     getOrInsert(this.#batches, batch.replica, () => []).push(batch);
   }
 
-  /** Removes and returns the cached run that starts at `seq`. Earlier runs are discarded. */
+  /** Removes and returns the cached batch that starts at `seq`. Earlier batches are discarded. */
   take(replica: ReplicaId, seq: number): HashedBatch | undefined {
     const queue = this.#batches.get(replica);
     for (let batch = queue?.[0]; queue !== undefined && batch !== undefined; batch = queue[0]) {

@@ -79,7 +79,7 @@ export class JointCommits implements OwnAppends {
     this.#options = options;
   }
 
-  /** Appends received runs. */
+  /** Appends received batches. */
   async append(batches: readonly VerifiedBatch[]): Promise<readonly Appended[]> {
     const { store, tag, onShown } = this.#options;
     const plan = this.#mayPlan(batches) ? await this.#plan(batches, false) : undefined;

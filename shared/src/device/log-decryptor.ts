@@ -1,11 +1,11 @@
 /**
  * Feeds entries from a device's logs into causal delivery. It reads them in batches
- * or takes recent runs from memory, decrypts ("opens") them and shows them to the gate, which
+ * or takes recent batches from memory, decrypts them and shows them to the gate, which
  * checks membership. Installing a snapshot closes this instance, which discards its pending work.
  *
  * Invariants:
  * 1. Entries decrypted ahead of delivery are limited to `aheadMax` and `aheadBytesMax` per log, and
- *    `waitingBytesMax` in total. Each log may exceed that by one batch. Runs that wait in memory for
+ *    `waitingBytesMax` in total. Each log may exceed that by one batch. Batches that wait in memory for
  *    decryption are limited to `undecryptedBytesMax`.
  * 2. When idle, the gate has examined every log that it has keys for, regardless of those limits.
  */
@@ -32,12 +32,12 @@ import {
 import type { DeviceStore } from "./store.ts";
 import { EncryptedBatchCache } from "./encrypted-batch-cache.ts";
 
-/** Entries that may wait per log: a full run, so the next is decrypted while one is applied. */
+/** Entries that may wait per log: a full batch, so the next is decrypted while one is applied. */
 const aheadMax = batchEntriesMax;
-/** The same limit in bytes, per log and in total. One more run may exceed it. */
+/** The same limit in bytes, per log and in total. One more batch may exceed it. */
 const aheadBytesMax = 2 * 1024 * 1024;
 const waitingBytesMax = 32 * 1024 * 1024;
-/** Received runs that wait in memory for decryption: a few seconds of a fast connection. */
+/** Received batches that wait in memory for decryption: a few seconds of a fast connection. */
 const undecryptedBytesMax = 32 * 1024 * 1024;
 
 export interface LogDecryptorOptions {
@@ -126,8 +126,8 @@ export class LogDecryptor {
   }
 
   /**
-   * Decrypts an unstored run without side effects, and only once. Resolves with no entries after an
-   * error, which recurs when the batch is processed, or if it needs an earlier unstored run.
+   * Decrypts an unstored batch without side effects, and only once. Resolves with no entries after an
+   * error, which recurs when the batch is processed, or if it needs an earlier unstored batch.
    */
   peek(batch: VerifiedBatch): Promise<readonly DecryptedEntry[]> {
     return getOrInsert(this.#peeked, batch, () => this.#peek(batch).catch(() => []));

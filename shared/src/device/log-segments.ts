@@ -3,7 +3,7 @@
  * IndexedDB writes only ten thousand rows a second, and grouping is ten times faster. The newest
  * segment (the tail) is rewritten on each append until it is full.
  *
- * A segment is (list(item) ‖ signature 64)*, with one group per appended run. Each group's first
+ * A segment is (list(item) ‖ signature 64)*, with one group per appended batch. Each group's first
  * item includes its epoch. Appending is thus concatenation, and every read ends at a signed head. A
  * checksum chained over the groups detects corruption on every read and before each append. The
  * entries' hash chain would not cover the signatures.
@@ -36,11 +36,11 @@ const checkLabel = "skein/segment/1";
 export const segmentLimits = {
   entriesMax: 100,
   /**
-   * Every commit rewrites the tail, so a stored one with this many runs is left as it is. They fit
+   * Every commit rewrites the tail, so a stored one with this many batches is left as it is. They fit
    * into one database page of 4 KiB if each is a short message.
    */
   redecryptedBatchesMax: 20,
-  /** A single run may be larger. Chromium moves values of 64 KiB or more to a separate file. */
+  /** A single batch may be larger. Chromium moves values of 64 KiB or more to a separate file. */
   bytesMax: 60 * 1024,
 } as const;
 
@@ -126,7 +126,7 @@ export function isWhole(suite: Hashing, segment: Segment): boolean {
 export const isSameSegment = (one: Segment, other: Segment): boolean =>
   equalBytes(one.check, other.check) && equalBytes(one.bytes, other.bytes);
 
-/** Decodes a segment's runs, with views of its bytes. Returns `Malformed` if it is corrupted. */
+/** Decodes a segment's batches, with views of its bytes. Returns `Malformed` if it is corrupted. */
 export function unpackSegment(
   suite: Hashing,
   first: number,

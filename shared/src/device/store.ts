@@ -150,7 +150,7 @@ export interface DeviceStore extends LogStore, RepairableStore {
     named: ReadonlyMap<ReplicaId, number>,
     step?: ApplyStep,
   ): Promise<OwnAppend>;
-  /** Appends received runs and applies their entries in one strict commit. */
+  /** Appends received batches and applies their entries in one strict commit. */
   appendAndApply(
     space: SpaceTag,
     batches: readonly VerifiedBatch[],

@@ -1,7 +1,7 @@
 /**
  * An owner's signed command to a relay to delete blobs permanently (docs/protocol.md section 8.4). It
  * is used for files of deleted messages, which other devices would otherwise upload again. Anyone
- * may present the order, and it is idempotent.
+ * may present the command, and it is idempotent.
  *
  *     version ‖ suite ‖ space 16 ‖ list(blob id 32), ascending ‖ signature 64 by the admin key of the
  *     newest access certificate
@@ -49,7 +49,7 @@ export const parseBlobDrop = (bytes: Uint8Array): BlobDrop | Malformed =>
     return { suite, space, blobs, signature: reader.raw(signatureBytes) };
   });
 
-/** Verifies that `adminKey` signed the order for `space`, and returns its blobs. */
+/** Verifies that `adminKey` signed the command for `space`, and returns its blobs. */
 export async function verifyBlobDrop(
   suite: VerifyingSuite,
   space: SpaceTag,

@@ -11,7 +11,7 @@ import type { VerifyingSuite } from "./suite.ts";
 export const blobBytesMax = 262_144 + 16;
 /** The largest blob that fits in a frame: 192 KiB plus the tag. */
 export const framedBlobBytesMax = 196_608 + 16;
-/** The most blob ids in one request or order. */
+/** The most blob ids in one request or command. */
 export const blobListMax = 4_096;
 /** 131 KB, including two bytes for the count. */
 export const blobListBytesMax = 2 + blobListMax * idBytes.blob;

@@ -21,7 +21,7 @@ import { hashBytes, signatureBytes } from "./entry.ts";
 import { type Refusal, refused } from "./refusal.ts";
 import { readSuiteId, type SuiteId, type VerifyingSuite } from "./suite.ts";
 
-/** Versions 1 and 2 are truncation orders, which use the same frame. */
+/** Versions 1 and 2 are prune commands, which use the same frame. */
 export const bodyDropVersion = 3;
 export const bodyDropLabel = "skein/body-drop/1";
 /** The most entries that a relay erases in one step. */

@@ -86,7 +86,7 @@ export function containsForkEntry(
   return hash !== undefined && equalBytes(hash, branch.hash);
 }
 
-/** For spreading into rows and runs: `{ branch }`, or an empty object. */
+/** For spreading into rows and batches: `{ branch }`, or an empty object. */
 export const ifBranch = (branch: Branch | undefined): { readonly branch?: Branch } => {
   if (branch === undefined) return {};
   const { signer, seq, hash } = branch;

@@ -45,7 +45,7 @@ function headerFields(
   };
 }
 
-/** One header buffer for all batches, since most runs have only one entry. */
+/** One header buffer for all batches, since most batches have only one entry. */
 const scratch = new Uint8Array(headerAadBytes);
 
 function entryHash(
@@ -93,7 +93,7 @@ export function verifyHead(
   return suite.verify(publicKey, labels.head, message, batch.signature);
 }
 
-/** Shorter runs are checked faster here than by a round trip to a worker. */
+/** Shorter batches are checked faster here than by a round trip to a worker. */
 export const bulkEntriesMin = 32;
 
 /** Hashes a batch and verifies its signature. A long batch goes to a worker if the suite has one. */

@@ -33,6 +33,6 @@ export type Repaired =
 
 /** A store whose corrupted records can be repaired from peers' copies. */
 export interface RepairableStore {
-  /** Replaces corrupted entries with those of `batch`, a batch that is already verified. */
+  /** Replaces corrupted entries with those of `batch`, which is already verified. */
   repair(space: SpaceTag, batch: VerifiedBatch): Promise<Repaired>;
 }

@@ -1,5 +1,5 @@
 /**
- * Log entries and runs: consecutive entries under one signature (docs/protocol.md section 4). The
+ * Log entries and batches: consecutive entries under one signature (docs/protocol.md section 4). The
  * header is never sent. Both sides compute it from the batch and the previous hash, so any wrong byte
  * invalidates the signature.
  */

@@ -112,7 +112,7 @@ export class MemoryLogStore implements LogStore {
     return length;
   }
 
-  /** Undoes `dropBody`, unless the entry's run would get too large. Returns the bytes added. */
+  /** Undoes `dropBody`, unless the entry's batch would get too large. Returns the bytes added. */
   restoreBody(
     space: SpaceTag,
     replica: ReplicaId,
@@ -282,7 +282,7 @@ function isSameWhereBoth(log: Log, branch: Log): boolean {
   return common >= log.from - 1 && equalBytes(hashAt(log, common), hashAt(branch, common));
 }
 
-/** The longest run from `first` that ends at a head and stays within the limits; never empty. */
+/** The longest batch from `first` that ends at a head and stays within the limits; never empty. */
 function readBatch(replica: ReplicaId, log: Log, first: number, bytesMax: number): Batch {
   const entries: Entry[] = [];
   let bytes = 0;

@@ -22,7 +22,7 @@ import { readSuiteId, type SuiteId, type VerifyingSuite } from "./suite.ts";
 
 /** A command without branches must use version 1, so the encoding is unique. */
 const versions = { plain: 1, branched: 2 } as const;
-/** A space with more logs takes several orders. */
+/** A space with more logs takes several commands. */
 const rowsMax = 3_000;
 export const pruneCommandBytesMax = 245_760;
 
@@ -108,7 +108,7 @@ export const parsePruneCommand = (bytes: Uint8Array): PruneCommand | Malformed =
     return command;
   });
 
-/** Verifies that `adminKey` signed the order. The returned bases are views of `bytes`. */
+/** Verifies that `adminKey` signed the command. The returned bases are views of `bytes`. */
 export async function verifyPruneCommand(
   suite: VerifyingSuite,
   space: SpaceTag,

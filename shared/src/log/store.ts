@@ -111,7 +111,7 @@ export interface LogStore {
   heads(space: SpaceTag): Promise<readonly LogHead[]>;
 
   /**
-   * Appends runs, each atomically and idempotently. Resolves when every `held` run is durable.
+   * Appends batches, each atomically and idempotently. Resolves when every `held` batch is durable.
    * Rejects only if the store failed; the state of the batches is then unknown. Entries below `from`
    * are neither compared nor written. A branch that is not stored yet starts with the batch, if the
    * batch starts at or before `branch.seq`.

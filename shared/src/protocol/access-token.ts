@@ -1,5 +1,5 @@
 /**
- * An access token is a signed token for HTTP access to a space's blobs (docs/protocol.md section 7.2). A
+ * An access token is signed, and grants HTTP access to a space's blobs (docs/protocol.md section 7.2). A
  * client creates it with an access key and sends it with each request. It is valid for one origin
  * and up to an hour. Any relay there can verify it with the space's newest access certificate.
  */
@@ -45,7 +45,7 @@ export const accessTokenMessage = (
 ): Uint8Array<ArrayBuffer> =>
   writeStatement(new Writer().text(origin).raw(bytesOfId(space)), statement).finish();
 
-/** Encodes the access token for the header `Authorization: Skein <pass>`. */
+/** Encodes the access token for the header `Authorization: Skein <token>`. */
 export const encodeAccessToken = (accessToken: AccessToken): string =>
   toBase64Url(
     writeStatement(new Writer(), accessToken).fixed(accessToken.signature, signatureBytes).finish(),

@@ -1,6 +1,6 @@
 /**
  * Encodes and decodes frames (docs/protocol.md section 8), and converts entries between frames,
- * database rows and runs (signed batches). Decoded values share the input buffer. A caller that
+ * database rows and batches. Decoded values share the input buffer. A caller that
  * retains a part must copy it, or the whole buffer stays in memory.
  */
 import { Malformed } from "../bytes/malformed.ts";

@@ -28,7 +28,7 @@ import type { Arrival, BatchSource } from "./batch-source.ts";
 /** The initial buffer size, enough for a second of typing. */
 const packedBytes = 2_048;
 
-/** Several received runs, merged into one. */
+/** Several received batches, merged into one. */
 interface Taken {
   readonly batch: VerifiedBatch;
   readonly arrivals: readonly Arrival[];
@@ -85,7 +85,7 @@ export class Ahead {
     this.hash = hashes[hashes.length - 1] ?? this.hash;
   }
 
-  /** Removes as many of the oldest runs as fit in one. Returns them merged and as received. */
+  /** Removes as many of the oldest batches as fit in one. Returns them merged and as received. */
   take(): Taken {
     const packed = this.#packed?.finish() ?? new Uint8Array(0);
     const reader = new Reader(packed);
@@ -118,7 +118,7 @@ export class Ahead {
     return { batch: { replica, first, entries, signature, publicKey, previous, hashes }, arrivals };
   }
 
-  /** Removes and returns the remaining runs as they were received. */
+  /** Removes and returns the remaining batches as they were received. */
   giveUp(): readonly Arrival[] {
     const arrivals: Arrival[] = [];
     while (!this.isEmpty) arrivals.push(...this.take().arrivals);

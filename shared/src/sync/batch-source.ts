@@ -1,6 +1,6 @@
 /**
- * The interface between the intake, which verifies and stores received runs (signed batches of log
- * entries), and their source, usually a session. The source is told each batch's outcome. If a key
+ * The interface between the intake, which verifies and stores received batches of log
+ * entries, and their source, usually a session. The source is told each batch's outcome. If a key
  * signs two entries at one position (a fork), one side becomes a separate log, a branch.
  */
 import type { ReplicaId } from "../id/id.ts";
@@ -50,7 +50,7 @@ export interface BatchSource {
   batchRepeated(replica: ReplicaId, seq: number): void;
 }
 
-/** A received run that is not verified yet. */
+/** A received batch that is not verified yet. */
 export interface Arrival {
   readonly source: BatchSource;
   readonly batch: Batch;

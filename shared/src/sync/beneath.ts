@@ -4,7 +4,7 @@
  * winning entry. So this asks the peer that offers the branch for the entries from the fork up to
  * the base. They are authentic if their hash chain ends in the base's hash, and are then discarded.
  *
- *   asked ──runs that chain──▶ asked (further on) ──the last one ends in our base──▶ proven
+ *   asked ──batches that chain──▶ asked (further on) ──the last one ends in our base──▶ proven
  *     └──another hash, too much data, or three timeouts──▶ this peer is not asked again
  */
 import { SparseMap } from "../bytes/sparse.ts";

@@ -1,5 +1,5 @@
 /**
- * Handles a peer whose copy of a log differs from ours. When a received run (batch of entries) does
+ * Handles a peer whose copy of a log differs from ours. When a received batch of entries does
  * not continue the local log, the peer's hash at our last entry tells invalid data from a fork: two
  * validly signed continuations, or branches. A forked log is reported and suspended here, and
  * forks.ts searches for where it forked.
@@ -55,7 +55,7 @@ export class Divergence {
   readonly #options: DivergenceOptions;
   /** For each log with a pending hash request, the requested sequence number. */
   readonly #hashRequests = new SparseMap<ReplicaId, number>();
-  /** For each log, how many of the peer's runs failed to continue an entry that both sides have. */
+  /** For each log, how many of the peer's batches failed to continue an entry that both sides have. */
   readonly #contradictions = new SparseMap<ReplicaId, number>();
   /** The number of the peer's hash requests that are being read from the store. */
   #pendingHashReads = 0;
@@ -71,7 +71,7 @@ export class Divergence {
     this.#contradictions.clear();
   }
 
-  /** A received run does not continue entry `heldTo`, so this requests the peer's hash of it. */
+  /** A received batch does not continue entry `heldTo`, so this requests the peer's hash of it. */
   diverges(replica: ReplicaId, heldTo: number): void {
     if (this.#hashRequests.has(replica) || this.#hashRequests.size >= limits.wantsMax) return;
     this.#hashRequests.set(replica, heldTo);

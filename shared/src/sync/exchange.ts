@@ -8,7 +8,7 @@
  * 2. A batch is forwarded after verification (`forwards: "verified"`, a relay) or after the commit
  *    (`"held"`, a device). As an exception, a relay forwards a batch before checking its signature if
  *    it continues the hash chain and its sender has proven the log's key. It does so only to peers
- *    that accept unverified runs (`ahead.ts`).
+ *    that accept unverified batches (`ahead.ts`).
  * 3. A register is stored and forwarded only if its signature is valid and it is newer.
  * 4. A log is requested from at most one session at a time.
  */

@@ -11,7 +11,7 @@ import { limits } from "../protocol/limits.ts";
 export const flowBytes = (batch: Batch): number => bodyBytes(batch) + 64 * batch.entries.length;
 export const batchFlowBytesMax = limits.batchBytesMax + 64 * batchEntriesMax;
 
-/** Allows for one window, a second that is resent after a comparison, and a further run. */
+/** Allows for one window, a second that is resent after a comparison, and a further batch. */
 const receivedBytesMax = 3 * limits.windowBytes;
 /** How long a device may delay its acknowledgement to a relay while the window is mostly free. */
 const confirmRelayAfterMs = 1_000;
@@ -46,7 +46,7 @@ export class InFlightBatches {
     this.#bytes += batch.bytes;
   }
 
-  /** Removes the log's runs up to `seq`, and returns the number of bytes freed. */
+  /** Removes the log's batches up to `seq`, and returns the number of bytes freed. */
   end(replica: ReplicaId, seq: number): number {
     const batches = this.#batches;
     let freed = 0;
@@ -67,7 +67,7 @@ export class InFlightBatches {
   }
 }
 
-/** The receiver's state: uncommitted runs and pending acknowledgements. */
+/** The receiver's state: uncommitted batches and pending acknowledgements. */
 export class Received {
   readonly #inFlight = new InFlightBatches();
   /** The bytes released since the last `stored` frame was sent. */
@@ -99,7 +99,7 @@ export class Received {
     return true;
   }
 
-  /** Removes runs from the window, whether they were stored or dropped. */
+  /** Removes batches from the window, whether they were stored or dropped. */
   release(replica: ReplicaId, seq: number): void {
     this.#freedBytes += this.#inFlight.end(replica, seq);
   }
@@ -120,7 +120,7 @@ export class Received {
     return due;
   }
 
-  /** Treats the uncommitted runs as never received. */
+  /** Treats the uncommitted batches as never received. */
   forget(): void {
     this.#inFlight.clear();
   }

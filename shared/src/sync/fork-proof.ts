@@ -1,6 +1,6 @@
 /**
- * A log forks when its key signs two entries at one position. The proof is the winning run (signed
- * batch of entries). This extends it back to the last signed position ("head") before the fork.
+ * A log forks when its key signs two entries at one position. The proof is the winning batch
+ * . This extends it back to the last signed position ("head") before the fork.
  */
 import { zeroHash } from "../log/chain.ts";
 import type { ReplicaId } from "../id/id.ts";
@@ -50,7 +50,7 @@ async function entriesSinceLastHead(
   for (let back = 16; ; back *= 4) {
     const start = Math.max(earliest, end - back);
     for (let next = start; next < end;) {
-      // Each read ends at a head. The first may start mid-run, so it counts only at `earliest`.
+      // Each read ends at a head. The first may start mid-batch, so it counts only at `earliest`.
       const batch = await logs.read(replica, next, 1);
       if (batch === undefined) return undefined;
       const last = lastSeq(batch);

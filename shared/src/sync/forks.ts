@@ -1,6 +1,6 @@
 /**
  * Resolves forks, where one key signed two continuations (branches) of a log. It finds the fork
- * point by checking the peer's runs (signed batches) against the local log. If the peer's entry has
+ * point by checking the peer's batches against the local log. If the peer's entry has
  * the smaller hash, ours is split off as a new log. Otherwise the peer does the same on its side.
  *
  *   suspected ──ask──▶ asked ──does not chain──▶ asked (further back)
@@ -51,15 +51,15 @@ export interface Suspect extends Holder {
 
 interface Search {
   readonly suspect: Suspect;
-  /** The first entry of the requested run. */
+  /** The first entry of the requested batch. */
   seq: number;
   /** The start of a batch that did not chain onto the local log, once one was found. */
   wrongAt: number | undefined;
-  /** The last entry known to be shared. Undefined until one of the peer's runs chains onto ours. */
+  /** The last entry known to be shared. Undefined until one of the peer's batches chains onto ours. */
   commonTo: number | undefined;
   /** How far to go back next. */
   step: number;
-  /** Whether a received run is being checked. */
+  /** Whether a received batch is being checked. */
   isLooking: boolean;
 }
 
@@ -131,7 +131,7 @@ export class Forks {
     const end = Math.min(head.to, suspect.holdsTo(replica));
     switch (verdict.kind) {
       case "wrong":
-        // None of the peer's runs chains onto ours, so the fork stays reported but unresolved.
+        // None of the peer's batches chains onto ours, so the fork stays reported but unresolved.
         if (search.seq <= Math.max(from, (search.commonTo ?? 0) + 1)) return;
         search.wrongAt = search.seq;
         return this.#ask(replica, next(search, from, end));

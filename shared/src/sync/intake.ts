@@ -6,7 +6,7 @@
  *
  * Invariants:
  * 1. A batch is persisted only after it was verified against the preceding entry.
- * 2. A log's runs are persisted in order, and `holdings` advances only after the commit.
+ * 2. A log's batches are persisted in order, and `holdings` advances only after the commit.
  * 3. A source is blamed only if its batch must be invalid, because it has reported the same preceding
  *    entry as ours. Having sent that entry is not enough, since a relay forwards before its commit,
  *    which may fail. Otherwise the log may have forked, which never ends a session. If a fork is
@@ -44,7 +44,7 @@ export interface IntakeHost {
   splitElsewhere(signer: ReplicaId): void;
   /** A commit failed. The batch is discarded, and none of it is acknowledged. */
   onStoreFailed(error: unknown): void;
-  /** Called when every received run of this log has been committed or dropped. */
+  /** Called when every received batch of this log has been committed or dropped. */
   onLogIdle(replica: ReplicaId): void;
   /** Called when nothing is being verified or committed any more. */
   onIdle(): void;
@@ -70,9 +70,9 @@ interface LogIntake {
   readonly queue: Arrival[];
   /** A change to apply once no batch of the log is being verified or committed. */
   pause: (() => Promise<void>) | undefined;
-  /** Runs that duplicate entries being committed. They are compared after the commit. */
+  /** Batches that duplicate entries being committed. They are compared after the commit. */
   repeats: Arrival[];
-  /** Runs that were forwarded and still await their signature check. */
+  /** Batches that were forwarded and still await their signature check. */
   ahead: Ahead | undefined;
   /** The source of the entry at `to`. */
   by: BatchSource | undefined;
@@ -85,12 +85,12 @@ export interface IntakeOptions {
   readonly effects: Effects;
   readonly host: IntakeHost;
   /**
-   * Resolves when the signature of already forwarded runs may be checked; undefined means now.
+   * Resolves when the signature of already forwarded batches may be checked; undefined means now.
    * Without this option, no batch is forwarded unverified.
    */
   readonly turnToCheck?: (() => Promise<void> | undefined) | undefined;
   /**
-   * Resolves when the next batch may be committed; undefined means now. Runs that arrive meanwhile
+   * Resolves when the next batch may be committed; undefined means now. Batches that arrive meanwhile
    * join the batch.
    */
   readonly turnToStore?: (() => Promise<void> | undefined) | undefined;
@@ -232,7 +232,7 @@ export class Intake {
     return source.vouchesFor(entryBatch.replica, log.by === source ? 0 : log.to, listings);
   }
 
-  /** Whether to check the forwarded runs' signature now. If not, `#next` is called in time. */
+  /** Whether to check the forwarded batches' signature now. If not, `#next` is called in time. */
   #mayCheckNow(replica: ReplicaId, log: LogIntake, ahead: Ahead): boolean {
     if (ahead.isFull || ahead.turn === "come") return true;
     if (ahead.turn === "awaited") return false;
@@ -246,7 +246,7 @@ export class Intake {
     return false;
   }
 
-  /** Checks one signature for all forwarded runs. On failure they are verified one by one. */
+  /** Checks one signature for all forwarded batches. On failure they are verified one by one. */
   #checkAhead(replica: ReplicaId, log: LogIntake, ahead: Ahead): void {
     const { suite, space, host } = this.#options;
     const { batch: entryBatch, arrivals } = ahead.take();

@@ -10,7 +10,7 @@
  * 2. Only holes that a read has hit are known. Further reads find the others.
  * 3. For each log, one hole is requested from one session at a time. Every session is asked once
  *    before any is asked again, and each gets time to reply.
- * 4. A log's replacement runs are applied in arrival order, because each needs the preceding hash.
+ * 4. A log's replacement batches are applied in arrival order, because each needs the preceding hash.
  */
 import { SparseMap } from "../bytes/sparse.ts";
 import type { ReplicaId, SpaceTag } from "../id/id.ts";

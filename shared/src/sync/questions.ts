@@ -9,7 +9,7 @@ import { limits } from "../protocol/limits.ts";
 
 /** The request timeout, after which digests are compared again. */
 const requestTimeoutMs = 10_000;
-/** After this many invalid runs in a row, the sender must have stored, not just forwarded them. */
+/** After this many invalid batches in a row, the sender must have stored, not just forwarded them. */
 const refusedMax = 3;
 
 export class PendingEntryRequests {
@@ -53,7 +53,7 @@ export class PendingEntryRequests {
     return true;
   }
 
-  /** Counts an invalid run. Returns true if there were too many in a row. */
+  /** Counts an invalid batch. Returns true if there were too many in a row. */
   isRefusedAgain(replica: ReplicaId): boolean {
     const times = (this.#refused.get(replica) ?? 0) + 1;
     this.#refused.set(replica, times);

@@ -1,5 +1,5 @@
 /**
- * Sends the entries of one session. New runs are sent directly while the flow-control window is
+ * Sends the entries of one session. New batches are sent directly while the flow-control window is
  * open. The rest is read from the store, one read at a time, taking the logs in turn. It also
  * resends entries that are corrupted on the peer.
  */

@@ -502,7 +502,7 @@ export class Session implements BatchSource, Suspect {
     return this.#requests.isBorrowed(replica);
   }
 
-  /** Called when the peer's run that ends at `seq` has replaced corrupted entries. */
+  /** Called when the peer's batch that ends at `seq` has replaced corrupted entries. */
   batchMended(replica: ReplicaId, seq: number): void {
     this.#requests.mended(replica, seq);
   }
@@ -632,8 +632,8 @@ export class Session implements BatchSource, Suspect {
   }
 
   batchRefused(replica: ReplicaId, heldTo: number, detail: string): void {
-    // A relay forwards unverified runs, so ask once more. By then it has verified or dropped the
-    // run.
+    // A relay forwards unverified batches, so ask once more. By then it has verified or dropped the
+    // batch.
     const isFinal = !this.withRelay || this.#requests.isRefusedAgain(replica);
     if (isFinal) this.connection.end(codes.entryRefused, detail);
     else this.batchMissing(replica, heldTo + 1);

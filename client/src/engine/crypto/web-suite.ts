@@ -54,7 +54,7 @@ const privateKeyPrefix: Record<CurveName, Uint8Array<ArrayBuffer>> = {
 
 /**
  * @param platform the page's `crypto`. Its `subtle` exists only on HTTPS and localhost.
- * @param newBulk creates the handler for long runs of entries, given the suite without it.
+ * @param newBulk creates the handler for long batches of entries, given the suite without it.
  */
 export async function webSuite(
   platform: Crypto = crypto,

@@ -8,7 +8,7 @@ import type { SpaceCore } from "../core/space-core.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 
 /**
- * Revokes the invites and truncates all logs. The relay deletes the data when its retention period
+ * Revokes the invites and prunes all logs. The relay deletes the data when its retention period
  * ends.
  */
 export async function deleteSpaceAtRelay(

@@ -13,7 +13,7 @@ import type { Session } from "@skein/shared/sync/session.ts";
 
 type Relays = readonly Pick<Session, "holdsFrom" | "holdsTo">[];
 
-/** Send the orders in sequence. A relay prunes by the first, and starts missing logs by all. */
+/** Send the commands in sequence. A relay prunes by the first, and starts missing logs by all. */
 export async function signPruning(
   suite: Suite,
   adminSeed: Uint8Array,

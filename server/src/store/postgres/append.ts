@@ -1,5 +1,5 @@
 /**
- * The general path for appending runs (batches of entries) to many logs in one transaction. It
+ * The general path for appending batches of entries to many logs in one transaction. It
  * handles new logs, duplicates, overlaps and conflicts (forks). It locks and reads the logs, checks
  * each batch in call order, and then writes the new entries together.
  */
@@ -22,7 +22,7 @@ interface PendingLog {
   log: HeadRow | undefined;
   isStored: boolean;
   readonly added: BatchRow[];
-  /** The stored hashes that runs are compared with, by seq. */
+  /** The stored hashes that batches are compared with, by seq. */
   readonly hashes: Map<number, Uint8Array>;
 }
 
@@ -77,7 +77,7 @@ export class LogAppendBatch {
     }
   }
 
-  /** Reads the hashes needed to check resent runs that end inside a stored log. These are rare. */
+  /** Reads the hashes needed to check resent batches that end inside a stored log. These are rare. */
   async readHashes(session: Session): Promise<void> {
     const compared = this.#expected.filter(
       ({ hand: { log }, batch: { last } }) =>

@@ -1,4 +1,4 @@
-/** Stores in PostgreSQL each space's newest command (an owner's command to prune) and its status. */
+/** Stores in PostgreSQL each space's newest command to prune logs, and its status. */
 import { bytesOfId, type SpaceTag, spaceTag } from "@skein/shared/id/id.ts";
 import { type Database, statement } from "./database.ts";
 import type { DueCommand, OrderPlace, StoredCommand } from "../store.ts";

@@ -1,7 +1,7 @@
 /**
  * The fast path for appends, where a batch of entries starts exactly at the end of its log.
  * The statement checks that itself, so the whole transaction is sent at once and a crashed or
- * frozen relay holds no locks. `postgres/append.ts` handles all other runs.
+ * frozen relay holds no locks. `postgres/append.ts` handles all other batches.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import type { ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
@@ -17,7 +17,7 @@ export interface GivenBatch {
   readonly row: BatchRow;
 }
 
-/** Consecutive runs of one log. They are stored together or not at all. */
+/** Consecutive batches of one log. They are stored together or not at all. */
 export interface Chain<Batch> {
   readonly batches: Batch[];
   readonly first: Batch;
@@ -53,7 +53,7 @@ const append = statement<readonly [updated: Uint8Array]>(`
   )
   SELECT coalesce(string_agg(float8send(n) || float8send(first), ''), '') FROM updated`);
 
-/** Groups runs by log, in lock order. Omits new logs, and logs whose runs are not consecutive. */
+/** Groups batches by log, in lock order. Omits new logs, and logs whose batches are not consecutive. */
 export function chainsToContinue<Batch extends GivenBatch>(
   batches: readonly Batch[],
 ): Chain<Batch>[] {

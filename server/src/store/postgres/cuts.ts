@@ -16,7 +16,7 @@ import { insertLogs, lockLogs } from "./log-rows.ts";
 import type { Quotas } from "./usage.ts";
 import type { BodyChange } from "../store.ts";
 
-/** The most runs deleted in one transaction, during which appends to the log wait. */
+/** The most batches deleted in one transaction, during which appends to the log wait. */
 const droppedBatchesMax = 5_000;
 
 interface Place {

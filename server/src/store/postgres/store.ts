@@ -2,7 +2,7 @@
  * The `RelayStore` for a PostgreSQL database that many relays share. Any relay may write to any log
  * at any time, so the database is the only source of truth.
  *
- * Frequent writes (runs and registers) are batched by `group-commit.ts`. Other writes get their own
+ * Frequent writes (batches and registers) are batched by `group-commit.ts`. Other writes get their own
  * transaction, and are ordered with the batched writes of the same space. Everything runs on the
  * event loop, since encoding costs no more than posting to a worker would.
  */

@@ -1,5 +1,5 @@
 /**
- * Commits runs (batches of log entries) and registers (signed values) of many spaces together.
+ * Commits batches of log entries and registers (signed values) of many spaces together.
  * Nearly all batches continue their log and fit the quota, and take one round trip. The rest go into a
  * second transaction that reads before it writes.
  */
@@ -52,7 +52,7 @@ export async function writeAll(
   });
 }
 
-/** Writes registers, and runs that continue their log, for spaces where all fit the quota. */
+/** Writes registers, and batches that continue their log, for spaces where all fit the quota. */
 async function writeFastPath(
   database: Database,
   calls: readonly Call[],

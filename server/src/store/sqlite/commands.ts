@@ -1,4 +1,4 @@
-/** Stores in SQLite each space's newest command (an owner's command to prune logs) and its status. */
+/** Stores in SQLite each space's newest command to prune logs, and its status. */
 import { blob, integer, type Row, type Rows } from "./rows.ts";
 import { makeSpace } from "./spaces.ts";
 import type { StoredCommand } from "../store.ts";

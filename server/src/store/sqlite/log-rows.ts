@@ -66,7 +66,7 @@ export function hashAt(rows: Rows, log: Log, seq: number): Uint8Array {
   return hashIn(blob(row, "hashes"), seq - integer(row, "first"));
 }
 
-/** The stored run that holds `seq`. */
+/** The stored batch that holds `seq`. */
 export function batchFrom(rows: Rows, log: Log, seq: number): Row {
   const row = rows.get(
     `SELECT * FROM runs WHERE log = ? AND last >= ? ORDER BY last LIMIT 1`,

@@ -35,7 +35,7 @@ export function readHeads(rows: Rows, space: Uint8Array): HeadRow[] {
     .map((row) => headOf(logOf(row)));
 }
 
-/** Stops at the first batch that exceeds the quota. Earlier runs stay stored. */
+/** Stops at the first batch that exceeds the quota. Earlier batches stay stored. */
 export function appendBatches(
   rows: Rows,
   bounds: SpaceBounds,

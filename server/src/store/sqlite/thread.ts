@@ -17,7 +17,7 @@ export interface ThreadOptions {
   /** Limits on pending calls and their bytes. Above them, calls reject as "busy". */
   readonly waitingCallsMax?: number;
   readonly waitingBytesMax?: number;
-  /** The minimum interval between batches of runs and registers. */
+  /** The minimum interval between commits of batches and registers. */
   readonly paceMs?: number;
 }
 
@@ -44,7 +44,7 @@ export class StoreThread {
   #calls: Call[] = [];
   #isPosting = false;
   #pausing: NodeJS.Timeout | undefined;
-  /** When runs or registers were last posted. */
+  /** When batches or registers were last posted. */
   #writtenAtMs = Number.NEGATIVE_INFINITY;
   /** The only log of the last paced call, if it had one. */
   #lastLog: string | undefined;

@@ -194,7 +194,7 @@ export type Advance =
   /** The document's data exceeds the size limit of an object. */
   | { readonly kind: "too large"; readonly document: DocumentId | undefined };
 
-/** The bytes read at a time. One such run per log may wait in memory. */
+/** The bytes read at a time. One such batch per log may wait in memory. */
 const batchBytes = 65_536;
 /** A step also ends once it has read this much, because entries can be large. */
 const stepBytes = 16 * 1_048_576;

@@ -89,7 +89,7 @@ export interface KeeperHost {
   isPaused?(): boolean;
   /** The channel that a new device's user is waiting for. It is installed before the catalog. */
   firstChannel?(): DocumentId | undefined;
-  /** Signs a prune order as an owner, and sends it to every connected relay. */
+  /** Signs a prune command as an owner, and sends it to every connected relay. */
   command(number: number, snapshot: Uint8Array, rows: readonly PruneRow[]): Promise<boolean>;
   readonly deleteBlobs?: SnapshotMaintenanceHost["deleteBlobs"];
   /** A snapshot by `author`, confirmed by `witnesses` other members, was installed. */

@@ -1,7 +1,7 @@
 /**
  * Runs a space's snapshot maintenance while the device is idle, one job at a time. It publishes a
  * snapshot if no other device has, verifies (witnesses) others' snapshots by replay, and renews the
- * leases that keep them on relays. An owner's device also orders relays to prune old entries.
+ * leases that keep them on relays. An owner's device also commands relays to prune old entries.
  *
  *     idle ──due──▶ publishing | witnessing | renewing | ordering ──done or failed──▶ idle
  */
@@ -54,7 +54,7 @@ export interface SnapshotMaintenanceHost {
   canReplay?(): Promise<boolean> | undefined;
   /** Loads the CRDT engines on first use. */
   checkpointPorts(): Promise<CheckpointPorts>;
-  /** Signs a prune order and sends it to every connected relay. */
+  /** Signs a prune command and sends it to every connected relay. */
   command(number: number, snapshot: Uint8Array, rows: readonly PruneRow[]): Promise<boolean>;
   /** Has the relay delete blobs, as an owner. False if it has not. */
   deleteBlobs?(ids: readonly BlobId[]): Promise<boolean> | undefined;

@@ -1,5 +1,5 @@
 /**
- * Orders relays to prune the entries that an owner's snapshot covers.
+ * Commands relays to prune the entries that an owner's snapshot covers.
  *
  * Invariant: a command cites only its author's own snapshot, refused by no device. Another device has
  * confirmed it, unless the space has only connected documents and the author holds every entry.
@@ -21,9 +21,9 @@ interface PruningOptions extends SnapshotMaintenanceOptions {
 
 export class Pruning {
   readonly #options: PruningOptions;
-  /** The number of entries that the last order covered. */
+  /** The number of entries that the last command covered. */
   #orderedTo = 0;
-  /** The offer for which an early order was last considered. */
+  /** The offer for which an early command was last considered. */
   #consideredEarly: string | undefined;
 
   constructor(options: PruningOptions) {
@@ -38,7 +38,7 @@ export class Pruning {
     return isNew || this.#isPruningDue(offer);
   }
 
-  /** Makes an early order due again. */
+  /** Makes an early command due again. */
   reconsider(): void {
     this.#consideredEarly = undefined;
   }
@@ -78,7 +78,7 @@ export class Pruning {
       hash,
       ...ifBranch(branch),
     }));
-    // The entry count serves as the order's number, because one author's snapshots only grow.
+    // The entry count serves as the command's number, because one author's snapshots only grow.
     if (!(await host.command(offer.entries, offer.digest, rows))) return false;
     this.#orderedTo = offer.entries;
     this.#consideredEarly = stateOf(offer);
