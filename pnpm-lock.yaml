@@ -350,6 +350,9 @@ importers:
       acme-client:
         specifier: 5.4.0
         version: 5.4.0(supports-color@7.2.0)
+      commander:
+        specifier: 15.1.0
+        version: 15.1.0
       lib0:
         specifier: 0.2.121
         version: 0.2.121

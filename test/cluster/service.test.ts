@@ -37,7 +37,7 @@ test("bad arguments get a reason and change nothing", async () => {
     [[...install, join(root, "a b")], "only letters"],
     [["upgrade", "skein.tgz"], "not installed"],
     [["rollback"], "no upgrade to undo"],
-    [["rollback", "--domain", "skein.test"], "Usage"],
+    [["rollback", "--domain", "skein.test"], "unknown option '--domain'"],
   ] as const) {
     expect((await service(...args, "--yes")).stderr).toContain(reason);
   }

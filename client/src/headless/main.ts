@@ -3,6 +3,7 @@
  * in Node, with its database in a folder. It logs one line per event and shuts down cleanly on a
  * signal.
  */
+import { CommanderError } from "commander";
 import type { Kv } from "@skein/shared/device/kv.ts";
 import { nameFault } from "@skein/shared/space/name.ts";
 import { parseInviteLink } from "@skein/shared/space/invite-link.ts";
@@ -19,7 +20,7 @@ import { importSpace } from "./import-space.ts";
 import { moveSpaces } from "./move-spaces.ts";
 import { joinedBy, UsedLinks } from "../engine/invites/used-links.ts";
 import { join } from "../node/joining.ts";
-import { help, type PeerOptions, type PeerTask, readOptions } from "./options.ts";
+import { type PeerOptions, type PeerTask, readOptions } from "./options.ts";
 import { machineName } from "../sdk/names.ts";
 import { FolderRefused, openFolder, type PeerFolder, readFolder } from "../node/peer-folder.ts";
 import { watchDevice, watchSpaces } from "./watch.ts";
@@ -46,16 +47,8 @@ process.on("unhandledRejection", (error) => printError(describeError(error)));
 process.exit(await main(process.argv.slice(2)));
 
 async function main(args: readonly string[]): Promise<number> {
-  const options = readOptions(args);
-  if (options === "help") {
-    process.stdout.write(help);
-    return 0;
-  }
-  if (typeof options === "string") {
-    printError(options);
-    return usageError;
-  }
   try {
+    const options = readOptions(args);
     if (options.name !== undefined && nameFault(options.name) !== undefined) {
       throw new Refused(
         `--name is ${nameFault(options.name)}. For example --name "Backup at home"`,
@@ -64,6 +57,7 @@ async function main(args: readonly string[]): Promise<number> {
     await run(options);
     return 0;
   } catch (error) {
+    if (error instanceof CommanderError) return error.exitCode && usageError;
     const isExplained = [Refused, FolderRefused, ExportRefused, SkeinError].some(
       (each) => error instanceof each,
     );
@@ -78,7 +72,7 @@ function run(options: PeerOptions): Promise<void> {
     case "stay":
       return runUntilStopped(options, task.link);
     case "export":
-      return exportAll(options, task.folder, task.withPrivate === true);
+      return exportAll(options, task.folder, task.withPrivate);
     case "import":
       return importAll(options, task);
     case "move":

@@ -9,13 +9,6 @@ export interface Terminal {
   readonly stderr: { write(text: string): unknown; readonly isTTY?: boolean };
 }
 
-/** With `--json`, standard output is JSON on failure too. */
-export function reportFailure(terminal: Terminal, args: readonly string[], error: unknown): void {
-  const message = error instanceof Error ? error.message : String(error);
-  terminal.stderr.write(`${message}\n`);
-  if (args.includes("--json")) terminal.stdout.write(`${JSON.stringify({ error: message })}\n`);
-}
-
 /** Rejects unless the operator agrees. */
 export async function confirm({ stdin, stderr }: Terminal, warning: string): Promise<void> {
   if (stdin.isTTY !== true) {

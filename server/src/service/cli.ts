@@ -2,95 +2,73 @@
 import { existsSync } from "node:fs";
 import { findPackageJSON } from "node:module";
 import { dirname, join } from "node:path";
-import { parseArgs } from "node:util";
 import { AdminError } from "../admin/admin-store.ts";
-import { confirm, reportFailure, type Terminal } from "../admin/terminal.ts";
-import { InvalidSetting } from "../base/setting-values.ts";
-import { settings } from "../base/settings.ts";
+import { newCommand, parseSetting, requireValue, runCommand } from "../admin/command-line.ts";
+import { confirm, type Terminal } from "../admin/terminal.ts";
+import { type Setting, settings } from "../base/settings.ts";
 import { install } from "./install.ts";
 import { type Machine, pathsBelow, runner, type ServiceContext } from "./machine.ts";
 import { rollback, upgrade } from "./upgrade.ts";
 
-const usage = `Usage: skein service <command> [options]
-
-  install        Run the relay as an unprivileged systemd service, or change the options below
-  upgrade FILE   Switch to the package in FILE, and back if it does not start
-  rollback       Undo the last upgrade
-
-Options:
-  --domain NAME      install: the domain name to get a certificate for
-  --backups FOLDER   install: the folder for daily backups, best on another disk, or off
-  --dry-run          Show what would change, and stop
-  -y, --yes          Do not ask first
-
-Run it as root. Other settings go in /etc/skein/skein.env.
-`;
-
-const options = {
-  domain: { type: "string" },
-  backups: { type: "string" },
-  "dry-run": { type: "boolean", default: false },
-  yes: { type: "boolean", short: "y", default: false },
-  help: { type: "boolean", short: "h", default: false },
-} as const;
-
-const operandCounts: Readonly<Record<string, number>> = { install: 0, upgrade: 1, rollback: 0 };
+interface Flags {
+  readonly dryRun?: true;
+  readonly yes?: true;
+}
 
 /** Returns the exit code: 0 on success, 1 on failure, 2 for wrong arguments. */
-export async function serviceMain(
+export function serviceMain(
   args: readonly string[],
   terminal: Terminal = process,
   machine?: Machine,
 ): Promise<number> {
-  let failureCode = 2;
-  try {
-    const { values: flags, positionals } = parseArgs({ args, options, allowPositionals: true });
-    const [name = "", ...operands] = positionals;
-    if (flags.help) {
-      terminal.stdout.write(usage);
-      return 0;
-    }
-    const changes = settingsOf(flags);
-    const hasStrayFlags = name !== "install" && Object.keys(changes).length > 0;
-    if (operandCounts[name] !== operands.length || hasStrayFlags)
-      throw new AdminError(usage.trim());
-    failureCode = 1;
-    const { root, packageFolder } = machine ?? thisMachine(flags["dry-run"]);
-    const print = (text: string): void => void terminal.stdout.write(`${text}\n`);
-    const context: ServiceContext = {
-      root,
-      packageFolder,
-      paths: pathsBelow(root),
-      run: runner(terminal.env),
-      print,
-      async approve(plan) {
-        print(plan);
-        if (!flags["dry-run"] && !flags.yes) await confirm(terminal, "");
-        return !flags["dry-run"];
-      },
-    };
-    if (name === "install") await install(context, changes, terminal.stdout.isTTY === true);
-    else if (name === "upgrade") await upgrade(context, operands[0] ?? "");
-    else await rollback(context);
-    return 0;
-  } catch (error) {
-    reportFailure(terminal, args, error);
-    return failureCode;
-  }
+  const program = newCommand("skein service", terminal)
+    .description("Run it as root. Other settings go in /etc/skein/skein.env.")
+    .option("--dry-run", "show what would change, and stop")
+    .option("-y, --yes", "do not ask first")
+    .helpCommand(false);
+  const context = (): ServiceContext => contextOf(program.opts<Flags>(), terminal, machine);
+
+  // The settings that options change, by variable name.
+  const changes: Record<string, string> = {};
+  const change = (setting: Setting<unknown>) => (text: string) =>
+    (changes[setting.name] = String(parseSetting(setting, text)));
+  program
+    .command("install")
+    .description("run the relay as an unprivileged systemd service, or change its options")
+    .option("--domain <name>", "the domain name to get a certificate for", change(settings.domain))
+    .option(
+      "--backups <folder>",
+      "the folder for daily backups, best on another disk, or off",
+      change(settings.backups),
+    )
+    .action(() => install(context(), changes, terminal.stdout.isTTY === true));
+  program
+    .command("upgrade")
+    .description("switch to another package, and back if it does not start")
+    .argument("<file>", "the package, as `npm pack` makes it", requireValue)
+    .action((file: string) => upgrade(context(), file));
+  program
+    .command("rollback")
+    .description("undo the last upgrade")
+    .action(() => rollback(context()));
+  return runCommand(program, args, terminal);
 }
 
-/** The flags as settings, by variable name. */
-function settingsOf(flags: Partial<Record<"domain" | "backups", string>>): Record<string, string> {
-  const changes: Record<string, string> = {};
-  for (const flag of ["domain", "backups"] as const) {
-    const [text, { name, parse }] = [flags[flag], settings[flag]];
-    if (text === undefined) continue;
-    const value = text === "" ? new InvalidSetting("needs a value") : parse(text);
-    if (value instanceof InvalidSetting)
-      throw new AdminError(`--${flag} ${text} ${value.because}.`);
-    changes[name] = String(value);
-  }
-  return changes;
+function contextOf({ dryRun, yes }: Flags, terminal: Terminal, machine?: Machine): ServiceContext {
+  const { root, packageFolder } = machine ?? thisMachine(dryRun === true);
+  const print = (text: string): void => void terminal.stdout.write(`${text}\n`);
+  return {
+    root,
+    packageFolder,
+    paths: pathsBelow(root),
+    run: runner(terminal.env),
+    print,
+    async approve(plan) {
+      print(plan);
+      if (!dryRun && !yes) await confirm(terminal, "");
+      return !dryRun;
+    },
+  };
 }
 
 function thisMachine(isDryRun: boolean): Machine {

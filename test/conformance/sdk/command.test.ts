@@ -55,6 +55,14 @@ test("--env-file replaces .env, and killing the command stops the relay", async 
   await expect(fetch(address)).rejects.toThrow("fetch failed");
 });
 
+test("the last --env-file takes precedence, wherever a subcommand's arguments have it", async () => {
+  writeFileSync(join(folder, "first"), "SKEIN_DATA=of-first\nSKEIN_PROT=1");
+  writeFileSync(join(folder, "last"), "SKEIN_DATA=of-last");
+  const command = skein("admin --env-file first spaces --env-file=last");
+  expect(await command.closed).toBe(1);
+  expect(command.stderr).toMatch(/SKEIN_PROT[^]*of-last/);
+});
+
 test("starting the relay directly from server/src/main.ts warns that .env is ignored", async () => {
   writeFileSync(join(folder, ".env"), "SKEIN_SPACE_TOKEN=0123456789abcdef");
   const main = join(executable, "../../server/src/main.ts");
@@ -68,6 +76,10 @@ test("starting the relay directly from server/src/main.ts warns that .env is ign
 test.each([
   ["serve --help", 0, /--env-file[^]*SKEIN_SPACE_TOKEN/],
   ["peer --help", 0, /--link/],
+  ["admin --help", 0, /--env-file[^]*While the relay runs[^]*With the relay stopped/],
+  ["admin restore --help", 0, /--keep-links[^]*--yes/],
+  ["peer --authors", 2, /require --import/],
+  ["check-turn --systemd-env-file=", 2, /--systemd-env-file.*needs a value/],
   ["serve --version", 0, /^\d+\.\d+\.\d+\n$/],
   ["serv", 2, /Did you mean serve/],
   ["serve --port x", 2, /--port.*65535/],
