@@ -1,6 +1,6 @@
 /**
- * A log forks when its key signs two entries at one position. The proof is the winning batch
- * . This extends it back to the last signed position ("head") before the fork.
+ * A log forks when its key signs two entries at one position. The proof is the winning batch.
+ * This extends it back to the last signed position ("head") before the fork.
  */
 import { zeroHash } from "../log/chain.ts";
 import type { ReplicaId } from "../id/id.ts";
