@@ -122,8 +122,10 @@ export const suites: readonly Suite[] = [
     name: "cluster",
     startsPrograms: true,
     gate: {
-      files: ["cluster", "released-stores"].map((name) => `test/cluster/${name}.test.ts`),
-      needs: ["postgres", "redis", "haproxy"],
+      files: ["cluster", "released-stores", "workflow"].map(
+        (name) => `test/cluster/${name}.test.ts`,
+      ),
+      needs: ["postgres", "redis", "haproxy", "actionlint"],
     },
     needs: [
       "postgres",
@@ -137,8 +139,8 @@ export const suites: readonly Suite[] = [
       "pebble",
       "systemd",
     ],
-    // Without it the S3 tests fail, and the others still run.
-    prefers: ["seaweedfs", "compose"],
+    // Without one of them its tests fail, and the others still run.
+    prefers: ["seaweedfs", "compose", "actionlint"],
     limitMinutes: 24,
     // Runs alone: its clients write for as long as a trial takes, so any slowdown makes more work.
     // These tests wait for their servers about half of the time.
