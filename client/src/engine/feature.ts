@@ -32,6 +32,8 @@ export interface Feature {
   space?(space: Space): Partial<Space>;
   /** Runs before the user leaves a space, or before its deletion for everyone is carried out. */
   beforeParting?(engine: Engine, space: SpaceTag, reason: "leaving" | "deletion"): Promise<void>;
+  /** Runs when a space that this device gives up has sent its changes, and still has its keys. */
+  beforeDeletingKeys?(engine: Engine, space: SpaceTag): Promise<void>;
   /** Loads its code for the leader, the one tab of a device that syncs. */
   loadLeader?(): Promise<LeaderPart>;
 }

@@ -60,6 +60,21 @@ const regressions: Record<string, Regression> = {
     steps: [...guestLinks, ["ruleConcurrently", 2, 0]],
     story: /Ben.* creates link[^]*removes Cleo\n.*Cleo.* makes Ben reader/,
   },
+  "a channel that its founder left offline reaches a member who has recovered meanwhile": {
+    seed: 62_578,
+    people: 2,
+    diskMsMax: 0,
+    cryptoMsMax: 0,
+    steps: [
+      ["startPrivateChannel", 9862, "sync"],
+      ["goOffline", 5418, 0],
+      ["startPrivateChannel", 8484, "sync"],
+      ["recoverFromWords", 6830, 20],
+      ["startPrivateChannel", 9869, 0],
+      ["leaveChannel", 2172, "sync"],
+    ],
+    story: /Ana.* goes offline[^]*replaced by Ben[^]*Ana.* leaves private 2/,
+  },
 };
 
 it.each(Object.entries(regressions))("%s", async (_, { story, ...options }) => {

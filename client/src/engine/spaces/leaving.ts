@@ -30,6 +30,7 @@ export interface LeavingContext {
   readonly status: Observable<LeaderStatus>;
   readonly personal: Observable<PersonalSettings | undefined>;
   isClosed(): boolean;
+  beforeDeletingKeys(): Promise<void>;
 }
 
 /**
@@ -118,6 +119,8 @@ async function sendRemaining(core: SpaceCore, context: LeavingContext): Promise<
     if (hasEqualOwners && !(await Promise.race([core.untilSent(core.head.get()), shutOut])))
       await settleCrossedDepartures(core, status, shutOut);
   }
+  await Promise.race([core.untilSent(core.head.get()), shutOut]);
+  await context.beforeDeletingKeys();
   // The user may keep writing in another tab meanwhile.
   for (let isOver = false; !isOver && !context.isClosed();) {
     const head = core.head.get();

@@ -60,7 +60,15 @@ export class SpaceExit {
 
   finish(core: SpaceCore): void {
     const { device, held, link } = this.#engine;
-    const context = { status: link.status, personal: held.personal, isClosed: () => held.isClosed };
+    const context = {
+      status: link.status,
+      personal: held.personal,
+      isClosed: () => held.isClosed,
+      beforeDeletingKeys: async (): Promise<void> => {
+        for (const feature of this.#engine.features)
+          await feature.beforeDeletingKeys?.(this.#engine, core.tag);
+      },
+    };
     const { left } = core.record.get();
     let isGone = false;
     storageTask(device, `leaving ${core.tag}`, async () => {

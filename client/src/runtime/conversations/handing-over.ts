@@ -323,9 +323,13 @@ export class HandingOver {
 }
 
 /** The handovers that this device has left behind, while their recipients are still members. */
-export function partingHandovers({ record, membership }: SpaceCore): readonly PartingHandover[] {
-  const isMember = (id: MemberId): boolean => membership.get().members.get(id)?.hasLeft === false;
-  return record.get().partingHandovers?.filter(({ awaited }) => awaited.some(isMember)) ?? [];
+export function partingHandovers(
+  core: SpaceCore,
+  record: SpaceRecord = core.record.get(),
+): readonly PartingHandover[] {
+  const { members } = core.membership.get();
+  const isMember = (id: MemberId): boolean => members.get(id)?.hasLeft === false;
+  return record.partingHandovers?.filter(({ awaited }) => awaited.some(isMember)) ?? [];
 }
 
 /** Encrypts a conversation's keys for a register of `core`, its parent space. */

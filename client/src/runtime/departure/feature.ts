@@ -29,6 +29,9 @@ export const departureFeature: Feature = {
     const { prepareLeaving, prepareDeletion } = await import("./leader.ts");
     await (reason === "leaving" ? prepareLeaving : prepareDeletion)(held, space);
   },
+  async beforeDeletingKeys({ held }, space) {
+    await (await import("./leader.ts")).renewKeysLeftBehind(held, space);
+  },
   // Every tab preloads this, so that leaving also works offline.
   loadLeader: () => import("./leader.ts").then(() => ({})),
 };

@@ -7,6 +7,7 @@ import { emptyLastRooms } from "./last-rooms.ts";
 import { leaveKeysBehind } from "./parting-handovers.ts";
 
 export { prepareDeletion } from "./kept-notes.ts";
+export { renewKeysLeftBehind } from "./parting-handovers.ts";
 
 export async function prepareLeaving(held: OpenSpaces, space: SpaceTag): Promise<void> {
   await keepPrivateNotes(held, space);

@@ -4,6 +4,7 @@
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { isDeletedLocally } from "@skein/shared/space/parting.ts";
 import { until } from "../../platform/observable.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import {
@@ -19,6 +20,8 @@ import type { OpenSpaces } from "../../engine/open-spaces.ts";
 
 /** Only the leader tab publishes, and there may be none. */
 const publishedWithinMs = 3_000;
+/** A parent space that cannot catch up must not keep the user from leaving. */
+const inSyncWithinMs = 10_000;
 
 /** Call before this device gives up a conversation, or a space with its conversations. */
 export async function leaveKeysBehind(spaces: OpenSpaces, tag: SpaceTag): Promise<void> {
@@ -27,13 +30,36 @@ export async function leaveKeysBehind(spaces: OpenSpaces, tag: SpaceTag): Promis
   const added: PartingHandover[] = [];
   for (const { core, within } of await loadFamily(spaces, tag))
     if (within === parent.tag && core.mayWrite) added.push(...(await handoversOf(parent, core)));
+  await publish(parent, added);
+}
+
+/**
+ * Call just before a conversation's keys are deleted. If the user gave it up offline, an awaited
+ * member may have replaced their devices meanwhile, and the new ones cannot open the first offer.
+ */
+export async function renewKeysLeftBehind(spaces: OpenSpaces, tag: SpaceTag): Promise<void> {
+  const space = spaces.space(tag);
+  const parent = space?.within && spaces.space(space.within)?.core;
+  if (!space || !parent) return;
+  if (partingHandovers(parent).every(({ conversation }) => conversation !== tag)) return;
+  const { isInSync } = parent.catchUp;
+  await parent.device.scheduler.within(
+    inSyncWithinMs,
+    until(isInSync, () => isInSync.get()),
+  );
+  // Another tab may have finished first.
+  if (space.core.mayWrite && !isDeletedLocally(space.core.record.get()))
+    await publish(parent, await handoversOf(parent, space.core));
+}
+
+async function publish(parent: SpaceCore, added: readonly PartingHandover[]): Promise<void> {
   const newest = added.at(-1)?.handover;
   if (newest === undefined) return;
   const isKept = ({ conversation }: PartingHandover): boolean =>
     !added.some((each) => each.conversation === conversation);
   await parent.changeRecord((record) => ({
     ...record,
-    partingHandovers: [...partingHandovers(parent).filter(isKept), ...added],
+    partingHandovers: [...partingHandovers(parent, record).filter(isKept), ...added],
   }));
   // A departure makes the owners change the keys, after which this device can publish nothing.
   const isPublished = (): boolean =>
