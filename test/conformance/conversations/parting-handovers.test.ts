@@ -32,6 +32,6 @@ it.each(["the conversation", "the whole space"])(
     await expect.poll(() => space.core.identity().seed, eventually).toBeUndefined();
     await ana.tab.app.setOffline(false);
     await expect.poll(() => tab.app.space(tag) !== undefined, eventually).toBe(true);
-    await untilReads({ ...ben, tab, space }, plan, "Dig");
+    await untilReads({ tab }, plan, "Dig");
   },
 );

@@ -58,7 +58,8 @@ it.each(Object.entries(rulings))(
     await append(ana, plan, "Reap");
     await untilReads(gus, copy, "Dig", "Sow", "Reap");
     const hal = await arrive(world, "Hal");
-    await untilReads({ ...hal, space: await joined(hal.tab, link) }, copy, "Dig", "Sow", "Reap");
+    await joined(hal.tab, link);
+    await untilReads(hal, copy, "Dig", "Sow", "Reap");
   },
 );
 

@@ -62,7 +62,7 @@ async function staff() {
   assert(created.kind === "saved");
   const { list } = created;
   await idle(...people);
-  const row = { space: from.tag, note: from.catalog.tree.get().childrenOf(list)[0].id };
+  const row = { space: from.tag, note: from.catalog.tree.get().childrenOf(list)[0]!.id };
   async function setApart(anas: Cells, bens: Cells): Promise<void> {
     await ben.tab.app.setOffline(true);
     await setCells(ana, row, anas);
@@ -73,7 +73,7 @@ async function staff() {
   async function move(): Promise<NotePlace> {
     const moved = await (await sharingOf(ana, { space: from.tag, note: list })).move(to.tag);
     await idle(...people);
-    return { space: to.tag, note: to.catalog.tree.get().childrenOf(moved)[0].id };
+    return { space: to.tag, note: to.catalog.tree.get().childrenOf(moved)[0]!.id };
   }
   const removeSalary = () =>
     lists.change({ note: list }, { kind: "remove column", column: "note.Salary" });
@@ -97,7 +97,7 @@ it("a moved row offers both values of a cell, and only the mover gets those of a
   expect(await valuesOf(cleo, await move())).toEqual({ "note.Hours": ["", "20"] });
   expect(await recoverableAtRelay(to.core, relay.store)).not.toMatch(/Plums|Figs|Limes/u);
   const mine = spaceOf(ana.tab, await ana.tab.app.conversations.onlyMe(ana.space.tag));
-  const kept = { space: mine.tag, note: mine.catalog.notes.get()[0].id };
+  const kept = { space: mine.tag, note: mine.catalog.notes.get()[0]!.id };
   expect(plainText(await edit(ana, kept))).toMatch(/Figs\nLimes|Limes\nFigs/u);
 });
 
