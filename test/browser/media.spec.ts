@@ -88,10 +88,12 @@ test("locking the app during a voice recording saves the recording in the draft"
   await tab.openChannel();
   await tab.setPassphrase(passphrase);
   const other = await openTab(context, page.url());
-  // On a slow connection, the code that attaches files arrives well after the recording ends.
-  await page.route("**/add-files-*.js", async (route) => {
-    await page.waitForTimeout(1_000);
-    await route.continue();
+  // On a slow device, the file is stored well after the recording ends.
+  await page.evaluate(() => {
+    Blob.prototype.arrayBuffer = async function (this: Blob): Promise<ArrayBuffer> {
+      await new Promise((done) => setTimeout(done, 1_000));
+      return new Response(this).arrayBuffer();
+    };
   });
   await page.getByRole("button", { name: "Record voice" }).click();
   await expect(page.getByRole("timer")).toContainText(/0:0[3-9]|0:[1-5]/);

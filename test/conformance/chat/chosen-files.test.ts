@@ -34,7 +34,7 @@ it("an attachment stays in the draft until it is sent, even if the tab closes", 
   const before = spaceOf(ana.tab, tag);
   const { general } = before.core.documents;
   const texts = ["letter.txt", "list.txt"].map((name) => new File([`My ${name}`], name));
-  new ChosenFiles(await before.files(), general).add(texts, 1e6);
+  new ChosenFiles(before.files, general).add(texts, 1e6);
   const drafted = async (space: Space) =>
     (await (await space.files()).draft(general)).map(({ name }) => name);
   const isKept = async () => expect(await drafted(before)).toEqual(["letter.txt", "list.txt"]);
@@ -42,7 +42,7 @@ it("an attachment stays in the draft until it is sent, even if the tab closes", 
   ana.tab.die();
 
   const after = spaceOf(await ana.browser.tab(), tag);
-  const back = new ChosenFiles(await after.files(), general);
+  const back = new ChosenFiles(after.files, general);
   await back.bringBack();
   const [letter, list] = back.all.get();
   if (letter?.state.kind !== "ready" || list?.state.kind !== "ready") throw new Error("not back");
@@ -64,8 +64,8 @@ it("a draft has the same files in all tabs, and is gone from all once it is sent
   const [first] = await talking(world, "Ana");
   const second = await follower(first);
   const { id } = first.channel;
-  const here = new ChosenFiles(await first.space.files(), id);
-  const there = new ChosenFiles(await second.space.files(), id);
+  const here = new ChosenFiles(first.space.files, id);
+  const there = new ChosenFiles(second.space.files, id);
   (await second.space.files()).onDraft.on(() => void there.bringBack());
   const namesThere = () => there.all.get().map(({ name }) => name);
   first.channel.changeDraft({ text: "Here is the contract" });
@@ -90,7 +90,7 @@ it("a tab keeps its attachment when another tab removes it, also after a reload"
   const [first] = await talking(world, "Ana");
   const second = await follower(first);
   const listIn = async ({ space, channel }: Talker) => {
-    const chosen = new ChosenFiles(await space.files(), channel.id);
+    const chosen = new ChosenFiles(space.files, channel.id);
     await chosen.bringBack();
     return chosen;
   };
@@ -113,7 +113,7 @@ it("a tab keeps its attachment when another tab removes it, also after a reload"
 
 it("a message that waits for an attachment does not include files chosen meanwhile", async () => {
   const [first] = await talking(world, "Ana");
-  const chosen = new ChosenFiles(await first.space.files(), first.channel.id);
+  const chosen = new ChosenFiles(first.space.files, first.channel.id);
   chosen.add([new File(["Signed"], "contract.txt")], 1e6);
   const saying = chosen.say();
   const object = await (

@@ -42,6 +42,7 @@ import { useIsUnlisted } from "../common/unlisted.ts";
 import { useParts } from "../common/use-parts.ts";
 import { derived } from "../../platform/observable.ts";
 import { type ChannelPart, openTimeline } from "../../runtime/conversations/api.ts";
+import { attachingThread } from "./composer-attachments.tsx";
 import "./channel-view.css";
 
 const PinnedMessages = later(async () => (await import("./pinned-messages.tsx")).PinnedMessages);
@@ -326,8 +327,8 @@ const Conversation = memo(function Conversation({
             setDropping(false);
             if (!mayPost || !bringsFiles(event.dataTransfer)) return;
             event.preventDefault();
-            const taking = choose(app, space, channel.id, event.dataTransfer.files);
-            attempt(taking, t("The file could not be read."));
+            attachingThread.set(undefined);
+            choose(app, space, channel.id, event.dataTransfer.files);
           }}
         >
           <MessageList

@@ -1,30 +1,33 @@
-/** Attaches picked, pasted or dropped files to a channel's draft, loading that code on demand. */
-import type { DocumentId } from "@skein/shared/id/id.ts";
+/** Attaches picked, pasted or dropped files to a channel's draft. */
+import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
-import type { ChosenFiles } from "../files/chosen-files.ts";
+import { ChosenFiles } from "../files/chosen-files.ts";
 import type { Engine } from "../../engine/engine.ts";
 import type { Space } from "../../engine/space.ts";
-import { Cell } from "../../platform/observable.ts";
 import { attempt } from "../../ui/attempt.ts";
 import type { Work } from "../../engine/api/work.ts";
 import { formatNames } from "../../language/formatting.ts";
 import { openChannels } from "../common/open-channels.ts";
 import { beginWork } from "../common/work.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
+import { photoLocationSetting } from "../../model/settings/photo-location.ts";
+import { largestOf, largestSetting } from "../files/sizes.ts";
 
 /** Attachments by channel. They outlive the composer, which an edit or navigation unmounts. */
-const byChannel = new Map<DocumentId, Cell<ChosenFiles | undefined>>();
+const byChannel = new Map<`${SpaceTag}/${DocumentId}`, ChosenFiles>();
 
-export function chosenIn(channel: DocumentId): Cell<ChosenFiles | undefined> {
-  return getOrInsert(byChannel, channel, () => new Cell<ChosenFiles | undefined>(undefined));
+export function chosenIn(space: Space, channel: DocumentId): ChosenFiles {
+  const open = (): ChosenFiles => new ChosenFiles(() => space.files(), channel);
+  return getOrInsert(byChannel, `${space.tag}/${channel}`, open);
 }
 
-export async function choose(
+/** Lists the files at once. Those that are refused after the user has left the channel are reported. */
+export function choose(
   app: Engine,
   space: Space,
   channel: DocumentId,
   files: Iterable<File>,
-): Promise<void> {
+): void {
   // Copy the list now, because the browser empties it after the event.
   const list = [...files];
   if (list.length === 0) return;
@@ -38,15 +41,24 @@ export async function choose(
       ),
     });
   const work = beginWork(app, space, notAttached(list));
-  const [{ addFiles, ChosenFiles: Opened }, opened] = await Promise.all([
-    import("./add-files.ts"),
-    space.files(),
-  ]).catch((error: unknown) => {
-    work.end(notAttached(list));
-    throw error;
+  const chosen = chosenIn(space, channel);
+  chosen.keepsLocation = app.setting(photoLocationSetting).get() === "keep";
+  const remaining = new Set(list);
+  const unseen: string[] = [];
+  chosen.add(list, largestOf(app.setting(largestSetting).get()) * 1e6, (file, problem) => {
+    remaining.delete(file);
+    if (problem !== undefined && !isShown(channel)) unseen.push(problem);
+    if (remaining.size > 0) work.update([notAttached([...remaining]), ...unseen].join(" "));
+    else
+      work.end(
+        unseen.length > 0
+          ? t("Not attached in “{channel}”: {reasons}", {
+              channel: title,
+              reasons: unseen.join(" "),
+            })
+          : undefined,
+      );
   });
-  const chosen = chosenFor(channel, () => new Opened(opened, channel));
-  addFiles(app, chosen, list, { work, title, notAttached, isShown: () => isShown(channel) });
 }
 
 const isShown = (channel: DocumentId): boolean =>
@@ -55,14 +67,25 @@ const isShown = (channel: DocumentId): boolean =>
 const channelTitle = (space: Space, channel: DocumentId): string =>
   space.chat.channels.get().find(({ id }) => id === channel)?.name ?? t("a channel");
 
-export const beginRecording = (app: Engine, space: Space, channel: DocumentId): Work =>
-  beginWork(
+/** Tracks a recording. Until the result is ended, a message that is sent waits for its file. */
+export function beginRecording(app: Engine, space: Space, channel: DocumentId): Work {
+  const work = beginWork(
     app,
     space,
     t("Your voice recording in “{channel}” was not saved.", {
       channel: channelTitle(space, channel),
     }),
   );
+  const ended = Promise.withResolvers<void>();
+  chosenIn(space, channel).expect(ended.promise);
+  return {
+    ...work,
+    end(problem) {
+      ended.resolve();
+      work.end(problem);
+    },
+  };
+}
 
 /** Tracks a message that waits for its files. Call the result when the wait is over. */
 export function beginSending(
@@ -77,38 +100,35 @@ export function beginSending(
   return (isPosted) => work.end(isPosted || isShown(channel) ? undefined : message);
 }
 
-function chosenFor(channel: DocumentId, open: () => ChosenFiles): ChosenFiles {
-  const cell = chosenIn(channel);
-  const chosen = cell.get() ?? open();
-  cell.set(chosen);
-  return chosen;
-}
+const followed = new WeakSet<ChosenFiles>();
 
-const followed = new Set<DocumentId>();
-
-/** Restores a draft's attachments, and keeps them in sync with other tabs. Idempotent. */
-export async function followChosen(space: Space, channel: DocumentId): Promise<void> {
-  const files = await space.files();
-  if (followed.has(channel)) return;
-  followed.add(channel);
-  const bringBack = async () => {
-    if (chosenIn(channel).get() === undefined && (await files.draft(channel)).length === 0) return;
-    const { ChosenFiles: Opened } = await import("./add-files.ts");
-    await chosenFor(channel, () => new Opened(files, channel)).bringBack();
+/**
+ * Restores a draft's attachments, and keeps them in sync with other tabs. A message that is sent
+ * meanwhile waits for them. Idempotent.
+ */
+export function followChosen(app: Engine, space: Space, channel: DocumentId): void {
+  const chosen = chosenIn(space, channel);
+  if (followed.has(chosen)) return;
+  followed.add(chosen);
+  const follow = async (hasStoredFiles: boolean): Promise<void> => {
+    if (!hasStoredFiles) await app.shown;
+    const stop = (await space.files()).onDraft.on((changed) => {
+      if (changed === channel) attempt(chosen.bringBack(), unreadableAttachmentsText);
+    });
+    await chosen.bringBack().catch((error: unknown) => {
+      stop();
+      throw error;
+    });
   };
-  const stop = files.onDraft.on((changed) => {
-    if (changed === channel) attempt(bringBack(), unreadableAttachmentsText);
-  });
-  await bringBack().catch((error: unknown) => {
-    stop();
-    followed.delete(channel);
-    throw error;
-  });
+  const checking = space.hasDraftFiles(channel);
+  const restoring = checking.then(follow);
+  // A draft without files must not wait for the file store's code.
+  chosen.expect(checking.then((hasStoredFiles) => (hasStoredFiles ? restoring : undefined)));
+  restoring.catch(() => followed.delete(chosen));
+  attempt(restoring, unreadableAttachmentsText);
 }
 
-export const unreadableAttachmentsText = t(
-  "Your attachments could not be read. Attach them again.",
-);
+const unreadableAttachmentsText = t("Your attachments could not be read. Attach them again.");
 
 /**
  * Returns the pasted files, unless the user meant to paste text. Copying from a document or

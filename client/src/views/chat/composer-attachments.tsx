@@ -6,17 +6,17 @@ import { t } from "../../language/t.ts";
 import type { OpenChannel, PostResult } from "../../runtime/chat/api.ts";
 import { Cell } from "../../platform/observable.ts";
 import { useApp, useSpace } from "../common/app-context.ts";
-import { attempt } from "../../ui/attempt.ts";
 import { useLate, useMaybeObservable, useObservable } from "../../ui/observable.ts";
 import type { ChosenFiles } from "../files/chosen-files.ts";
 import {
   beginSending,
   followChosen,
-  unreadableAttachmentsText,
   choose as chooseFiles,
   chosenIn,
+  beginRecording,
 } from "./choosing.ts";
 import type { Drafting } from "./thread-draft.ts";
+import type { Work } from "../../engine/api/work.ts";
 
 /** Channels where a message waits for its attachments. The wait can outlast the composer. */
 export const waitingForFiles = new Cell<ReadonlySet<DocumentId>>(new Set());
@@ -36,8 +36,9 @@ interface Attachments {
   /** The chosen files, unless a message is being edited. */
   readonly attached: ChosenFiles | undefined;
   readonly hasFiles: boolean;
-  /** Resolves once the files are listed, or a failure has been reported. */
-  readonly attachFiles: (files: Iterable<File>) => Promise<void>;
+  readonly attachFiles: (files: Iterable<File>) => void;
+  /** Call it when a recording starts, and end the result after attaching its file. */
+  readonly onRecording: () => Work;
   readonly post: (content: string, parent: string | undefined) => Promise<PostResult | undefined>;
 }
 
@@ -50,22 +51,21 @@ export function useAttachments(
   const space = useSpace();
   const isWaiting = useObservable(waitingForFiles).has(channel.id);
   const ownsFiles = useObservable(attachingThread) === thread;
-  const chosenFiles = useMaybeObservable(ownsFiles ? chosenIn(channel.id) : undefined);
+  const chosenFiles = ownsFiles ? chosenIn(space, channel.id) : undefined;
   useEffect(() => thread && (() => attachingThread.set(undefined)), [thread]);
   // An edit can change the text but not the attachments.
   const attached = isEditing ? undefined : chosenFiles;
   const hasFiles = (useMaybeObservable(attached?.all)?.length ?? 0) > 0;
   const attachFiles = (files: Iterable<File>) => {
     attachingThread.set(thread);
-    const choosing = chooseFiles(app, space, channel.id, files);
-    attempt(choosing, t("The file could not be read."));
-    return choosing.catch(() => undefined);
+    chooseFiles(app, space, channel.id, files);
+  };
+  const onRecording = (): Work => {
+    attachingThread.set(thread);
+    return beginRecording(app, space, channel.id);
   };
 
-  useEffect(() => {
-    const back = app.shown.then(() => followChosen(space, channel.id));
-    attempt(back, unreadableAttachmentsText);
-  }, [app, space, channel]);
+  useEffect(() => followChosen(app, space, channel.id), [app, space, channel]);
 
   const post = async (content: string, parentMessage: string | undefined) => {
     // Validate the text first, because the next step starts uploading the files.
@@ -88,7 +88,7 @@ export function useAttachments(
   };
 
   const showsWaiting = isWaiting && ownsFiles;
-  return { showsWaiting, chosenFiles, attached, hasFiles, attachFiles, post };
+  return { showsWaiting, chosenFiles, attached, hasFiles, attachFiles, onRecording, post };
 }
 
 /** The notice is delayed, because files are usually ready and it would only flash. */

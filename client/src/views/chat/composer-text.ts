@@ -1,15 +1,8 @@
-/** Prepares the text of a send: what is posted, what stays in the field, and the error message. */
+/** Prepares the text of a send: what stays in the field, and the error message. */
 import { formatBytes, formatBytesOverLimit } from "../../language/formatting.ts";
 import { t } from "../../language/t.ts";
 import { troubleWords } from "../../runtime/api/problem-text.ts";
 import type { PostResult } from "../../runtime/chat/api.ts";
-
-/** If the conversion cannot load, the text is sent as typed. */
-export const withBold = (text: string, before: string | undefined): Promise<string> =>
-  import("../../model/chat/typed-bold.ts").then(
-    ({ withTypedBold }) => withTypedBold(text, before),
-    () => text,
-  );
 
 /** The text to leave in the field after posting `sent`: all of it if the sent part was changed. */
 export function typedAfter(sent: string, now: string): string {

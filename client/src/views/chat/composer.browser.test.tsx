@@ -3,7 +3,7 @@
  */
 import type { ReactNode } from "react";
 import { createRoot, type Root } from "react-dom/client";
-import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { page, userEvent } from "vitest/browser";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";
@@ -121,7 +121,7 @@ async function chooseSlowFile(): Promise<() => void> {
   vi.spyOn(files, "keep").mockImplementation((...all) =>
     encrypted.promise.then(() => keep(...all)),
   );
-  await choose(app, space, general, [new File(["Dear Ben"], "letter.txt")]);
+  choose(app, space, general, [new File(["Dear Ben"], "letter.txt")]);
   await expect.element(page.getByText("letter.txt"), eventually).toBeVisible();
   return encrypted.resolve;
 }
@@ -268,6 +268,96 @@ it("an unfinished edit is discarded when its message expires", async () => {
   await expect.poll(onDisk, eventually).toBe("");
 });
 
+/** Holds back the file store, as a slow script would, until the returned function is called. */
+function delayFileStore(): () => void {
+  const loaded = Promise.withResolvers<void>();
+  const { files } = space;
+  vi.spyOn(space, "files").mockImplementation(() => loaded.promise.then(files));
+  return loaded.resolve;
+}
+
+/** Sends a caption, ends the delay, and expects one message that has both it and the file. */
+async function expectCaptioned(
+  channel: DocumentId,
+  name: RegExp,
+  finish: () => void,
+): Promise<void> {
+  await composer.fill("For Ben");
+  await userEvent.keyboard("{Enter}");
+  finish();
+  await expect.element(waiting("For Ben"), eventually).toBeInTheDocument();
+  const open = await space.chat.open(channel);
+  onTestFinished(() => open.close());
+  await expect.poll(() => open.messages.get(), eventually).toHaveLength(1);
+  expect(open.messages.get()[0]?.files.map((file) => file.name)).toEqual([
+    expect.stringMatching(name),
+  ]);
+}
+
+const waysToAttach: Readonly<Record<string, (data: DataTransfer) => void>> = {
+  chosen({ files }) {
+    const picker = Object.assign(page.getByLabelText("Files to send").element(), { files });
+    picker.dispatchEvent(new Event("change", { bubbles: true }));
+  },
+  pasted(clipboardData) {
+    composer.element().dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true }));
+  },
+  dropped(dataTransfer) {
+    composer.element().dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true }));
+  },
+};
+
+it.each(Object.entries(waysToAttach))(
+  "a caption waits for a file that was %s before the file store had loaded",
+  async (_, attach) => {
+    const load = delayFileStore();
+    const data = new DataTransfer();
+    data.items.add(new File(["Dear Ben"], "letter.txt"));
+    attach(data);
+    await expectCaptioned(general, /^letter\.txt$/u, load);
+  },
+);
+
+it("a caption waits for the files of a stored draft that is still being restored", async () => {
+  const channel = await space.catalog.createChannel("letters");
+  const files = await space.files();
+  const object = await files.keep(new Blob(["Dear Ben"]), () => {}, new AbortController().signal);
+  await files.intoDraft(channel, { name: "letter.txt", object, preview: undefined }, 0);
+  const load = delayFileStore();
+  await show(undefined);
+  await show(channel);
+  await expectCaptioned(channel, /^letter\.txt$/u, load);
+});
+
+it("a message without files does not wait for the file store", async () => {
+  const channel = await space.catalog.createChannel("letters");
+  delayFileStore();
+  await show(undefined);
+  await show(channel);
+  await say("Plums");
+  await expect.element(composer).toHaveValue("");
+});
+
+it("a caption waits for a recording that the browser is still finishing", async () => {
+  const audio = new AudioContext();
+  onTestFinished(() => audio.close());
+  const microphone = audio.createMediaStreamDestination();
+  const tone = new OscillatorNode(audio);
+  tone.connect(microphone);
+  tone.start();
+  vi.spyOn(navigator.mediaDevices, "getUserMedia").mockResolvedValue(microphone.stream);
+  const stop = vi.spyOn(MediaRecorder.prototype, "stop").mockReturnValue();
+  await page.getByRole("button", { name: "Record voice" }).click();
+  await audio.resume();
+  await expect.element(page.getByRole("timer"), eventually).toMatchTextContent(/0:0[1-9]/u);
+  await page.getByRole("button", { name: "Stop and attach" }).click();
+  await expectCaptioned(general, /^Voice message/u, () => {
+    const [recorder] = stop.mock.contexts as MediaRecorder[];
+    stop.mockRestore();
+    recorder?.stop();
+  });
+});
+
 it("a message waiting for its attachment does not affect an edit started meanwhile", async () => {
   await say("Plums");
   const encrypt = await chooseSlowFile();
@@ -298,7 +388,7 @@ it("removing an attachment focuses the composer, and sending clears an attachmen
   await page.getByRole("button", { name: "Do not send letter.txt" }).click();
   await expect.element(composer).toHaveFocus();
   const film = Object.defineProperty(new File([], "film.mp4"), "size", { value: 1e9 });
-  await choose(app, space, general, [film]);
+  choose(app, space, general, [film]);
   await expect.element(page.getByRole("alert")).toBeVisible();
   await say("Too large");
   await expect.element(page.getByRole("alert")).not.toBeInTheDocument();
@@ -543,7 +633,7 @@ it("attaching a folder shows “could not be read”, while an empty file is att
   const folder = new File([], "Holiday");
   // Simulates Chromium, where reading a slice of a folder succeeds.
   vi.spyOn(folder, "arrayBuffer").mockRejectedValue(new DOMException("", "NotFoundError"));
-  await choose(app, space, general, [folder, new File([], "empty.txt")]);
+  choose(app, space, general, [folder, new File([], "empty.txt")]);
   await expect.element(page.getByText(/^“Holiday” could not be read/), eventually).toBeVisible();
   await expect.element(page.getByText("empty.txt")).toBeVisible();
 });
@@ -560,7 +650,7 @@ it("an image of any aspect ratio is clickable and leaves room for text, and a lo
   const picture = (name: string) => page.getByRole("button", { name: `Image ${name}` });
   // Separate messages, because an album crops its pictures.
   for (const files of [[pictureOf("tall", 20, 2_000)], [pictureOf("wide", 2_000, 10), report]]) {
-    await choose(app, space, general, files);
+    choose(app, space, general, files);
     await page.getByRole("button", { name: "Send", exact: true }).click();
     await expect.element(picture(files[0]!.name), eventually).toBeInTheDocument();
   }

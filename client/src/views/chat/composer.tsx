@@ -15,14 +15,14 @@ import { Failure } from "../../ui/failure.tsx";
 import { later, Meanwhile } from "../../ui/later.tsx";
 import { Opener } from "../../ui/menu.tsx";
 import { useObservable } from "../../ui/observable.ts";
-import { beginRecording, pastedFiles } from "./choosing.ts";
+import { pastedFiles } from "./choosing.ts";
 import {
   attachingThread,
   useAttachments,
   WaitingForFiles,
   waitingForFiles,
 } from "./composer-attachments.tsx";
-import { postErrorText, typedAfter, withBold } from "./composer-text.ts";
+import { postErrorText, typedAfter } from "./composer-text.ts";
 import { EmojiPanel } from "./emoji-panel.tsx";
 import { translatedTitle } from "../../model/note/note-labels.ts";
 import { MemberNames, nameId, pressInNames } from "./member-names.tsx";
@@ -42,9 +42,10 @@ import { editableText } from "../../model/chat/member-mentions.ts";
 import { useMayModerate } from "../common/moderating.tsx";
 import { linkableNotes } from "../../runtime/audiences/api.ts";
 import type { HoldToRecordProps } from "./hold-to-record.tsx";
+import { withTypedBold } from "../../model/chat/typed-bold.ts";
+import { ChosenList } from "../files/chosen-list.tsx";
 import "./composer.css";
 
-const ChosenList = later(async () => (await import("../files/chosen-list.tsx")).ChosenList);
 const loadMenu = () => import("./composer-menu.tsx");
 const ComposerMenu = later(async () => (await loadMenu()).ComposerMenu);
 const CreateDialog = later(async () => (await loadMenu()).CreateDialog);
@@ -102,13 +103,9 @@ export function Composer({ channel, name, asked, onSent, thread, beside }: Compo
   const field = useRef<HTMLTextAreaElement>(null);
   const picker = useRef<HTMLInputElement>(null);
   const microphone = useRef<HTMLButtonElement>(null);
-  const onRecording = () => beginRecording(app, space, channel.id);
   const openPicker = () => picker.current?.click();
-  const { showsWaiting, chosenFiles, attached, hasFiles, attachFiles, post } = useAttachments(
-    channel,
-    thread,
-    edited !== undefined,
-  );
+  const { showsWaiting, chosenFiles, attached, hasFiles, attachFiles, onRecording, post } =
+    useAttachments(channel, thread, edited !== undefined);
   const isEmpty = text.trim() === "" && !(edited ? about?.files.length : hasFiles);
   const focusField = () => {
     if (hasMouse()) field.current?.focus();
@@ -158,16 +155,14 @@ export function Composer({ channel, name, asked, onSent, thread, beside }: Compo
     const focused = document.activeElement;
     attached?.problem.set(undefined);
     setCompletion(undefined);
-    const content = toStoredNoteLinks(text, notes.get(), tree.get());
-    const deliver = (markdown: string) =>
-      edited
-        ? channel.edit(edited.message, markdown)
-        : hasFiles
-          ? post(markdown, parentMessage)
-          : channel.post(markdown, parentMessage);
-    const sending = content.includes("*")
-      ? withBold(content, before).then(deliver)
-      : deliver(content);
+    const linked = toStoredNoteLinks(text, notes.get(), tree.get());
+    const content = linked.includes("*") ? withTypedBold(linked, before) : linked;
+    const mayHaveFiles = attached?.mayHaveFiles === true;
+    const sending = edited
+      ? channel.edit(edited.message, content)
+      : mayHaveFiles
+        ? post(content, parentMessage)
+        : channel.post(content, parentMessage);
     sending
       .then((result) => {
         if (result === undefined) return;
@@ -180,7 +175,7 @@ export function Composer({ channel, name, asked, onSent, thread, beside }: Compo
             answers: now.answers === parentMessage ? undefined : now.answers,
           });
           setProblem(undefined);
-          if (hasFiles) attachingThread.set(undefined);
+          if (mayHaveFiles) attachingThread.set(undefined);
           onSent();
           firstEdit(app);
         } else {
@@ -289,7 +284,7 @@ export function Composer({ channel, name, asked, onSent, thread, beside }: Compo
               hidden
               aria-label={t("Files to send")}
               onChange={({ target }) => {
-                void attachFiles(target.files ?? []);
+                attachFiles(target.files ?? []);
                 // Reset the input so that the same file can be picked again.
                 target.value = "";
                 // Focus the field, so that Enter sends instead of reopening the file picker.
@@ -351,7 +346,7 @@ export function Composer({ channel, name, asked, onSent, thread, beside }: Compo
             const files = pastedFiles(event.clipboardData);
             if (!files) return;
             event.preventDefault();
-            void attachFiles(files);
+            attachFiles(files);
           }}
           onKeyDown={(event) => {
             if (isComposing(event.nativeEvent)) return;
@@ -419,7 +414,7 @@ export function Composer({ channel, name, asked, onSent, thread, beside }: Compo
           <Meanwhile>
             <VoiceDialog
               onStarted={onRecording}
-              onRecorded={(files) => void attachFiles(files)}
+              onRecorded={attachFiles}
               onClose={() => setRecording(false)}
             />
           </Meanwhile>

@@ -2,23 +2,19 @@
 import { type ReactNode, useEffect } from "react";
 import { t } from "../../language/t.ts";
 import type { Draft, OpenChannel } from "../../runtime/chat/api.ts";
-import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
 import { copyText } from "../../ui/clipboard.ts";
 import { showNotice } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";
-import { useSpace } from "../common/app-context.ts";
+import { useSpace, useApp } from "../common/app-context.ts";
 import { ChosenList } from "../files/chosen-list.tsx";
-import { chosenIn, followChosen, unreadableAttachmentsText } from "./choosing.ts";
+import { chosenIn, followChosen } from "./choosing.ts";
 import "./held-draft.css";
 
 export function HeldDraft({ channel }: { readonly channel: OpenChannel }): ReactNode {
-  const space = useSpace();
+  const [app, space] = [useApp(), useSpace()];
   const { text, answers, edit, threads } = useObservable(channel.draft);
-  const files = useObservable(chosenIn(channel.id));
-  useEffect(() => {
-    attempt(followChosen(space, channel.id), unreadableAttachmentsText);
-  }, [space, channel]);
+  useEffect(() => followChosen(app, space, channel.id), [app, space, channel]);
   const discard = (cleared: Partial<Draft>, before: Partial<Draft>): void => {
     channel.changeDraft(cleared);
     showNotice(t("Discarded."), { label: t("Undo"), run: () => channel.changeDraft(before) });
@@ -40,7 +36,7 @@ export function HeldDraft({ channel }: { readonly channel: OpenChannel }): React
         text={Object.values(threads ?? {}).join("\n\n")}
         onDiscard={() => discard({ threads: undefined }, { threads })}
       />
-      {files && <ChosenList chosen={files} isEditing={false} onRemoved={() => {}} />}
+      <ChosenList chosen={chosenIn(space, channel.id)} isEditing={false} onRemoved={() => {}} />
     </div>
   );
 }

@@ -1,13 +1,12 @@
 /** Records while the microphone button is held. Releasing it sends, and sliding away discards. */
 import { type ReactNode, type RefObject, useEffect, useRef, useState } from "react";
+import { flushSync } from "react-dom";
 import { t } from "../../language/t.ts";
 import type { Work } from "../../engine/api/work.ts";
 import { Failure } from "../../ui/failure.tsx";
-import { later, Meanwhile } from "../../ui/later.tsx";
 import { watchHold } from "./watch-hold.ts";
+import { VoiceDialog } from "../files/voice-dialog.tsx";
 import "./hold-to-record.css";
-
-const VoiceDialog = later(async () => (await import("../files/voice-dialog.tsx")).VoiceDialog);
 
 /** An earlier release was a slow tap, or the answer to the microphone prompt, and sends nothing. */
 const recordedMsMin = 1_000;
@@ -15,8 +14,7 @@ const recordedMsMin = 1_000;
 export interface HoldToRecordProps {
   readonly microphone: RefObject<HTMLButtonElement | null>;
   readonly onStarted: () => Work;
-  /** Adds files to the draft, and resolves once they are in it. */
-  readonly onFiles: (files: readonly File[]) => Promise<void>;
+  readonly onFiles: (files: readonly File[]) => void;
   /** Whether the draft has other files, which a release must not send. */
   readonly hasFiles: boolean;
 }
@@ -58,9 +56,10 @@ export function HoldToRecord(props: HoldToRecordProps): ReactNode {
     latest.current!.startMs = performance.now();
     return onStarted();
   };
-  const deliver = async (files: readonly File[]): Promise<void> => {
+  const deliver = (files: readonly File[]): void => {
     if (take.outcome === "discard") return;
-    await onFiles(files);
+    // The composer must have rendered the file before it is submitted.
+    flushSync(() => onFiles(files));
     // The button is gone if the user has left or begun to type. The recording then stays a draft.
     if (take.outcome === "send" && !hasFiles) microphone.current?.form?.requestSubmit();
   };
@@ -73,23 +72,21 @@ export function HoldToRecord(props: HoldToRecordProps): ReactNode {
         : t("Release to send, or slide away to discard");
   return (
     <Failure title={t("The recorder could not be shown")} onClose={close}>
-      <Meanwhile>
-        <VoiceDialog
-          onStarted={start}
-          onRecorded={(files) => void deliver(files)}
-          onClose={close}
-          inPlace={
-            finger === "lifted"
-              ? undefined
-              : (status) => (
-                  <div className="held-recording" data-finger={finger}>
-                    {status}
-                    <output>{hint}</output>
-                  </div>
-                )
-          }
-        />
-      </Meanwhile>
+      <VoiceDialog
+        onStarted={start}
+        onRecorded={deliver}
+        onClose={close}
+        inPlace={
+          finger === "lifted"
+            ? undefined
+            : (status) => (
+                <div className="held-recording" data-finger={finger}>
+                  {status}
+                  <output>{hint}</output>
+                </div>
+              )
+        }
+      />
     </Failure>
   );
 }

@@ -49,7 +49,7 @@ function Chooser({
     if (space === undefined || space.isRemoved.get())
       return showNotice(t("You can no longer write there."));
     setBusy(true);
-    await choose(app, space, id, files);
+    choose(app, space, id, files);
     const channel = await space.chat.open(id);
     channel.changeDraft({ text: [channel.draft.get().text, text].filter(Boolean).join("\n") });
     channel.close();

@@ -24,7 +24,10 @@ function chosenFiles(keep = async () => ({ key: new Uint8Array(32), size: 8, chu
     return lost;
   };
   const files = { keep, say, intoDraft: async () => {} };
-  return { said, chosen: new ChosenFiles(files as unknown as SpaceFiles, "general" as DocumentId) };
+  return {
+    said,
+    chosen: new ChosenFiles(async () => files as unknown as SpaceFiles, "general" as DocumentId),
+  };
 }
 
 it("rejects files over the per-file or per-draft limit before reading them", () => {

@@ -2,6 +2,8 @@
  * The attachments of a message that has not been sent yet. Each file is encrypted and stored
  * locally while the user types, so that sending is instant. Nothing is uploaded before sending. A
  * stored file is part of the draft and is restored with its text.
+ *
+ * A file is listed as soon as it is chosen, so a message that is sent next always includes it.
  */
 import { type AttachedFile, fileNameOf } from "@skein/shared/chat/file.ts";
 import { nameOfObject } from "@skein/shared/crypto/encrypted-object.ts";
@@ -66,24 +68,45 @@ export class ChosenFiles {
   readonly problem = new Cell<string | undefined>(undefined);
   /** Whether this draft's photos are sent in full size. */
   readonly sendsOriginals = new Cell(false);
-  readonly #files: SpaceFiles;
+  readonly #files: () => Promise<SpaceFiles>;
   readonly #channel: DocumentId;
   readonly #work = new Map<number, Work>();
+  /** Work that may still add files. Each resolves with whether it succeeded. */
+  readonly #expected = new Set<Promise<boolean>>();
   /** Files are prepared one at a time, because a decoded photo takes up to 270 MB. */
   #queue: Promise<unknown> = Promise.resolve();
   #next = 0;
   /** Whether photos and videos added from now on keep their GPS coordinates. */
   keepsLocation = false;
 
-  constructor(files: SpaceFiles, channel: DocumentId) {
+  constructor(files: () => Promise<SpaceFiles>, channel: DocumentId) {
     this.#files = files;
     this.#channel = channel;
   }
 
+  /** Whether a message that is sent now may have files, and so has to wait for `say`. */
+  get mayHaveFiles(): boolean {
+    return this.all.get().length + this.#expected.size > 0;
+  }
+
+  /**
+   * Makes `say` wait for files that cannot be listed yet, such as those of a stored draft.
+   * @param listing resolves once they are listed. The caller reports a failure.
+   */
+  expect(listing: Promise<unknown>): void {
+    const expected = listing.then(
+      () => true,
+      () => false,
+    );
+    this.#expected.add(expected);
+    void expected.then(() => this.#expected.delete(expected));
+  }
+
   /** Syncs the list with the stored draft, after a reload or a change in another tab. */
   async bringBack(): Promise<void> {
+    const files = await this.#files();
     const before = readyIn(this.all.get());
-    const drafted = await this.#files.draft(this.#channel);
+    const drafted = await files.draft(this.#channel);
     const names = new Set(drafted.map(nameOf));
     this.sent(before.filter((file) => !names.has(nameOf(file))));
     const known = new Set([...before, ...readyIn(this.all.get())].map(nameOf));
@@ -100,11 +123,11 @@ export class ChosenFiles {
         };
       });
     this.all.set([...this.all.get(), ...added]);
-    for (const { state } of added) void this.#files.claim(this.#channel, state.file);
+    for (const { state } of added) void files.claim(this.#channel, state.file);
     for (const { id, state } of added) {
       const { preview } = state.file;
       if (preview === undefined) continue;
-      const picture = await pictureAt(this.#files, preview.object, previewPixelsMax);
+      const picture = await pictureAt(files, preview.object, previewPixelsMax);
       // It may have been sent meanwhile.
       if (this.all.get().some((each) => each.id === id)) this.#change(id, { picture });
       else if (picture !== undefined) URL.revokeObjectURL(picture);
@@ -165,9 +188,12 @@ export class ChosenFiles {
   #discard(id: number): void {
     const chosen = this.all.get().find((each) => each.id === id);
     this.#work.get(id)?.quit.abort();
+    if (chosen?.state.kind !== "ready") return;
+    const { file } = chosen.state;
     // If this fails, the leftover data is deleted a day later.
-    if (chosen?.state.kind === "ready")
-      this.#files.detach(this.#channel, chosen.state.file).catch(() => {});
+    this.#files()
+      .then((files) => files.detach(this.#channel, file))
+      .catch(() => {});
   }
 
   /**
@@ -175,6 +201,10 @@ export class ChosenFiles {
    * if one failed: `problem` then gives the reason, and the message must not be sent.
    */
   async say(): Promise<readonly AttachedFile[] | undefined> {
+    if (this.#expected.size > 0) {
+      const hasFailed = (await Promise.all(this.#expected)).includes(false);
+      if (hasFailed || this.problem.get() !== undefined) return undefined;
+    }
     // Ignore files that another tab adds while waiting. They belong to a later message.
     const meant = new Set(this.all.get().map(({ id }) => id));
     const running = (): Promise<boolean>[] =>
@@ -185,7 +215,7 @@ export class ChosenFiles {
     }
     const files = readyIn(this.all.get().filter(({ id }) => meant.has(id)));
     if (files.length === 0) return files;
-    const lost = await this.#files.say(files);
+    const lost = await (await this.#files()).say(files);
     this.sent(lost);
     for (const { name } of lost) {
       this.problem.set(
@@ -304,13 +334,14 @@ export class ChosenFiles {
     if (image && image.size > 0 && !isShown)
       this.#change(id, { picture: URL.createObjectURL(image) });
     const { width, height } = drawn ?? { width: 0, height: 0 };
-    const small = drawn && (await this.#files.keep(drawn.bytes, () => {}, signal));
+    const files = await this.#files();
+    const small = drawn && (await files.keep(drawn.bytes, () => {}, signal));
     const preview = small && { width, height, object: small };
     const onBytes = (bytes: number) => this.#change(id, { state: { kind: "keeping", bytes } });
-    const object = await this.#files.keep(content, onBytes, signal);
+    const object = await files.keep(content, onBytes, signal);
     const kept = { name, object, preview };
-    await this.#files.intoDraft(this.#channel, kept, source.place);
-    if (signal.aborted) return this.#files.discard(this.#channel, kept);
+    await files.intoDraft(this.#channel, kept, source.place);
+    if (signal.aborted) return files.discard(this.#channel, kept);
     this.#change(id, { state: { kind: "ready", file: kept } });
     this.#work.delete(id);
   }

@@ -9,12 +9,14 @@ import type { ChosenFile, ChosenFiles } from "./chosen-files.ts";
 import { fileLabel } from "../../model/files/file-label.ts";
 import { isVoice } from "../../model/files/voice-name.ts";
 import { describeWarnings } from "../../model/files/warning-text.ts";
-import { Switch } from "../../ui/field.tsx";
 import { largeBytes } from "./sizes.ts";
 import { useSpace } from "../common/app-context.ts";
 import { useSpaceFiles } from "./use-space-files.ts";
 import { VoicePlayer, type VoicePlayerProps } from "./voice-player.tsx";
+import { later, Meanwhile } from "../../ui/later.tsx";
 import "./chosen-list.css";
+
+const Switch = later(async () => (await import("../../ui/field.tsx")).Switch);
 
 export interface ChosenListProps {
   readonly chosen: ChosenFiles;
@@ -42,7 +44,7 @@ export function ChosenList({ chosen, isEditing, onRemoved }: ChosenListProps) {
           )}
         </output>
       )}
-      {!isEditing && <Preparation chosen={chosen} all={all} />}
+      {all.length > 0 && !isEditing && <Preparation chosen={chosen} all={all} />}
       {all.length > 0 && !isEditing && (
         <ul className="chosen" aria-label={t("Files to send")}>
           {all.map((file) => (
@@ -112,9 +114,11 @@ function Preparation({ chosen, all }: PreparationProps): ReactNode {
       ))}
       <div className="chosen-options">
         {all.some(({ original }) => original) && (
-          <Switch isOn={sendsOriginals} onChange={(isOn) => chosen.setSendsOriginals(isOn)}>
-            {t("Send originals")}
-          </Switch>
+          <Meanwhile>
+            <Switch isOn={sendsOriginals} onChange={(isOn) => chosen.setSendsOriginals(isOn)}>
+              {t("Send originals")}
+            </Switch>
+          </Meanwhile>
         )}
         {all.length > 1 && done < all.length && (
           <label className="text-caption">

@@ -6,7 +6,7 @@ import { Recording } from "./record-voice.ts";
 
 it("a voice recording too large to attach is saved to Downloads, but an oversized ordinary file is not", () => {
   const click = vi.spyOn(HTMLAnchorElement.prototype, "click").mockImplementation(() => {});
-  const chosen = new ChosenFiles({} as SpaceFiles, "general" as DocumentId);
+  const chosen = new ChosenFiles(async () => ({}) as SpaceFiles, "general" as DocumentId);
   chosen.add([new Recording(["sound"], "voice.weba"), new File(["text"], "a.txt")], 1);
   expect(click.mock.contexts.map((link) => (link as HTMLAnchorElement).download)).toEqual([
     "voice.weba",

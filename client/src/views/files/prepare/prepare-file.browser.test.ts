@@ -53,7 +53,10 @@ it("replaces the copy in a draft with the original on request, for that draft on
     say: async () => [],
     detach,
   };
-  const chosen = new ChosenFiles(files as unknown as SpaceFiles, "general" as DocumentId);
+  const chosen = new ChosenFiles(
+    async () => files as unknown as SpaceFiles,
+    "general" as DocumentId,
+  );
   const original = await photo(5_000, 1_250);
   chosen.add([original], 1e8);
   const [copy] = (await chosen.say()) ?? [];

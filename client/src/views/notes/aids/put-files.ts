@@ -52,10 +52,11 @@ export async function putFiles(
         );
         continue;
       }
+      const showShare = (share: number): void =>
+        onWords(t("Reading “{name}”, {percent} %", { name, percent: Math.floor(share * 100) }));
+      showShare(0);
       try {
-        const stored = await storeWithPreview(app, space, file, (share) =>
-          onWords(t("Reading “{name}”, {percent} %", { name, percent: Math.floor(share * 100) })),
-        );
+        const stored = await storeWithPreview(app, space, file, showShare);
         if (stored === undefined) {
           refused.push(leftOutText(name));
           continue;

@@ -18,6 +18,7 @@ import type { Editor } from "@tiptap/core";
 import { t } from "../../../language/t.ts";
 import { showNotice } from "../../../ui/notices.tsx";
 import type { BlockKind } from "./block-kinds.tsx";
+import { sortTable } from "./sort-table.ts";
 
 /** Each inner array is a section of the menu. */
 // Untranslated: `words` has English keywords and the English name, which match in every language.
@@ -53,13 +54,13 @@ export const tableActions: readonly (readonly BlockKind[])[] = [
       name: t("Sort ascending"),
       words: "table order column sort ascending",
       icon: <ArrowDownNarrowWide aria-hidden />,
-      put: (editor) => void sort(editor, false),
+      put: (editor) => sort(editor, false),
     },
     {
       name: t("Sort descending"),
       words: "table order column sort descending",
       icon: <ArrowDownWideNarrow aria-hidden />,
-      put: (editor) => void sort(editor, true),
+      put: (editor) => sort(editor, true),
     },
   ],
   [
@@ -110,8 +111,7 @@ export const tableActions: readonly (readonly BlockKind[])[] = [
   ],
 ];
 
-async function sort(editor: Editor, isDescending: boolean): Promise<void> {
-  const { sortTable } = await import("./sort-table.ts");
+function sort(editor: Editor, isDescending: boolean): void {
   const problem = sortTable(editor, isDescending);
   if (problem !== undefined) showNotice(problem);
 }

@@ -12,7 +12,7 @@ import { spaceOfNotes } from "../../../runtime/api/note-links.ts";
 import type { OpenNote } from "../../../runtime/notes/api.ts";
 import type { Space } from "../../../engine/space.ts";
 import { showNotice } from "../../../ui/notices.tsx";
-import type { PuttingFiles } from "../aids/put-files.ts";
+import { type PuttingFiles, putFiles } from "../aids/put-files.ts";
 import { firstEdit } from "../../common/first-edit.ts";
 import { beginWork } from "../../common/work.ts";
 import { tasksIn } from "../note-tasks.ts";
@@ -20,6 +20,7 @@ import { type NoteEditor, noteEditor, type NoteEditorOptions } from "./note-edit
 import type { PasteStatus } from "./paste.ts";
 import { placeForFiles } from "./place.ts";
 import { shownTitle } from "../../../model/note/note-labels.ts";
+import { keepPictures } from "../aids/paste-pictures.ts";
 
 interface Subject {
   readonly app: Engine;
@@ -126,7 +127,6 @@ export class EditorSession {
   }
 
   async #addPictures(html: string): Promise<string> {
-    const { keepPictures } = await import("../aids/paste-pictures.ts");
     if (this.editor === undefined) return html;
     const rest = await keepPictures(this.#putting(this.editor), html);
     const problem = this.fileStatus.get();
@@ -157,7 +157,6 @@ export class EditorSession {
       });
     // One batch at a time, so that files stand in the order in which they were chosen.
     const batch = this.#lastBatch.then(async () => {
-      const { putFiles } = await import("../aids/put-files.ts");
       await putFiles({ ...this.#putting(editor), onAdded }, files, place.now);
       this.#reportIfAway(this.fileStatus.get());
     });

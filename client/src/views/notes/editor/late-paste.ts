@@ -1,7 +1,7 @@
 /**
  * Performs asynchronous pastes: Markdown and images after they are processed, and long content in
  * batches of one transaction each, so the page can paint in between. The content lands where it was
- * pasted, even if the selection or text changes meanwhile. This module is loaded on first use.
+ * pasted, even if the selection or text changes meanwhile.
  */
 import type { Editor } from "@tiptap/core";
 import { Fragment, type Node, type Schema, Slice } from "@tiptap/pm/model";

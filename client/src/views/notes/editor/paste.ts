@@ -26,7 +26,7 @@ import {
   pasteHtmlCharsMax,
 } from "../../../model/note/paste-slices.ts";
 import { gapsOf, isAllowedAttribute } from "../../../model/note/attributes.ts";
-import type { Pasted } from "./late-paste.ts";
+import { type Pasted, putPasted } from "./late-paste.ts";
 import { gapsAmong } from "../../../model/note/table.ts";
 import { carriedStyle, normalizeHtml } from "../../../model/note/normalize-html.ts";
 import { letterOf } from "../../../ui/keys.ts";
@@ -281,7 +281,7 @@ async function pasteLate(editor: Editor, pasted: Pasted, options: PasteOptions):
   const { state } = editor;
   const { binding } = ySyncPluginKey.getState(state) as SyncPluginState;
   const destination = { selection: state.selection, inNote: getRelativeSelection(binding, state) };
-  await (await import("./late-paste.ts")).putPasted(editor, destination, pasted, options);
+  await putPasted(editor, destination, pasted, options);
 }
 
 function track(pasting: Promise<void>, { onLatePaste }: PasteOptions): void {
