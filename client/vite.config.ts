@@ -139,7 +139,7 @@ export default defineConfig({
             // Their own chunks, so that dialogs do not load the editor, nor avatars all dialogs.
             {
               name: "note-parts",
-              test: /ui[\\/]pick-files\.ts$|note[\\/]mention-address\.ts$|catalog[\\/]note-view\.ts$/,
+              test: /ui[\\/]pick-files\.ts$|note[\\/](?:link|mention)-address\.ts$|catalog[\\/]note-view\.ts$/,
             },
             {
               name: "avatars",
@@ -157,7 +157,7 @@ export default defineConfig({
             },
             // Code that a first session needs within seconds, in one file per task. The overhead of
             // a hundred small files would exceed the cost of their code.
-            { name: "first-minute", test: /app[\\/](?:onboarding\.tsx|first-visit\.ts)$/ },
+            { name: "first-minute", test: /app[\\/]onboarding\.tsx$/ },
             { name: "news", test: /unread[\\/](?:channel-news|far-messages)\.ts$/ },
             {
               name: "catalog",
@@ -168,14 +168,18 @@ export default defineConfig({
               name: "leading",
               test: /(?:engine|runtime)[\\/](?:\w+[\\/])?(?:leader|notifier|browser-notifications|invites|first-setup|outbox|member-notices)\.ts$/,
             },
+            // These appear before any panel or dialog, and would load those for the code they share.
+            { name: "lock-screen", test: /lock[\\/]lock-screen\.tsx$/ },
+            { name: "home", test: /spaces[\\/]home\.tsx$/ },
+            { name: "message-files", test: /files[\\/]message-files\.tsx$/ },
+            { name: "chat-parts", test: /chat[\\/](?:composer-parts\.ts|message-gestures\.tsx)$/ },
+            { name: "problem-lines", test: /spaces[\\/]problem-lines\.ts$/ },
             {
               name: "panels",
-              test: /app[\\/]side-content\.tsx$|tree[\\/]arrange-notes\.ts$|notes[\\/]note-tags\.tsx$|storage-actions\.tsx$|(?:notes?|spaces)-popover\.tsx$/,
+              test: /app[\\/]side-content\.tsx$|spaces-popover\.tsx$/,
             },
             // The chat list shares this with the palette, and must not wait for all dialogs.
             { name: "space-filter", test: /unread[\\/]space-filter\.tsx$/ },
-            // Likewise for a channel's menu.
-            { name: "channel-actions", test: /channels[\\/]channel-gestures\.ts$/ },
             { name: "dialogs", test: /app[\\/]dialogs\.tsx$/ },
           ],
         },

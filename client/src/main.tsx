@@ -8,7 +8,7 @@ import "./ui/theme.css";
 import "./ui/base.css";
 import { AppView } from "./app/app-view.tsx";
 import { openAhead } from "./views/chat/opened-ahead.ts";
-import { CannotDecrypt, obstacleIn, SavingBeforeLock } from "./app/gate.tsx";
+import { CannotOpen, obstacleIn, SavingBeforeLock } from "./app/gate.tsx";
 import { watchInstall } from "./views/common/install.ts";
 import {
   collectDestination,
@@ -26,11 +26,17 @@ import { watchAttention } from "./ui/attention.ts";
 import { afterFrames } from "./ui/frames.ts";
 import { pageNavigation } from "./ui/page-navigation.ts";
 import { watchPointer } from "./ui/pointer.ts";
-import { watchRareSheets } from "./ui/rare-sheets.ts";
 import { watchSpellCheck } from "./ui/spell-check.ts";
 import { discardUnsaved, guardUnsaved, hasUnsaved } from "./views/common/unsaved.ts";
 import { takeUpdateOnReload, watchUpdates } from "./views/common/updates.ts";
 import type { LockedDoor } from "./engine/api/devices.ts";
+import { Gate } from "./app/obstacle-page.tsx";
+import { InstallPage } from "./app/install-page.tsx";
+import { untilListsLoaded } from "./app/first-visit.ts";
+import { watchKeyboardNavigation } from "./ui/keyboard-navigation.ts";
+import { watchScreenKeyboard } from "./ui/screen-keyboard.ts";
+import "./ui/forced-colours.css";
+import "./ui/low-window.css";
 
 // An app that was installed from the install page starts there every time, with the same invite.
 const isAtInstall = location.pathname === installPath;
@@ -57,12 +63,8 @@ const root = createRoot(element);
 let isRestarting = false;
 
 const obstacle = obstacleIn(globalThis);
-if (obstacle !== undefined)
-  void import("./app/obstacle-page.tsx").then(({ Gate }) =>
-    root.render(<Gate obstacle={obstacle} />),
-  );
-else if (isInstalling)
-  void import("./app/install-page.tsx").then(({ InstallPage }) => root.render(<InstallPage />));
+if (obstacle !== undefined) root.render(<Gate obstacle={obstacle} />);
+else if (isInstalling) root.render(<InstallPage />);
 else void start();
 
 async function start(): Promise<void> {
@@ -78,7 +80,7 @@ async function start(): Promise<void> {
   });
   watchAttention(platform.page.active);
   watchPointer();
-  watchRareSheets();
+  watchScreenKeyboard();
   watchInstall();
   watchSpellCheck();
   followNotifications();
@@ -120,17 +122,13 @@ async function start(): Promise<void> {
     if (isRestarting) return;
     flushSync(() => root.render(<AppView app={app} invite={invite} shared={shared} />));
   } catch (error) {
-    root.render(<CannotDecrypt error={error} />);
+    root.render(<CannotOpen error={error} />);
   }
   // Wait until the rendered page is on screen, which takes the browser until the next frame.
   await afterFrames(2);
   shown.resolve();
   collectDestination();
-  import("./ui/keyboard-navigation.ts").then(
-    ({ watchKeyboardNavigation }) => watchKeyboardNavigation(),
-    // The Tab key still reaches everything without it, and the next page load tries again.
-    () => {},
-  );
+  watchKeyboardNavigation();
   await firstVisit;
   watchUpdates(troubles);
 }
@@ -138,9 +136,7 @@ async function start(): Promise<void> {
 /** Resolves when all other downloads may start. */
 async function visitFirst(app: Engine): Promise<void> {
   app.firstVisit.set("messages");
-  // The join form is in the same chunk, and reports a failure to load it.
-  const loaded = await import("./app/first-visit.ts").catch(() => undefined);
-  await loaded?.untilListsLoaded(app);
+  await untilListsLoaded(app);
   app.firstVisit.set(undefined);
 }
 

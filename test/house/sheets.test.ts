@@ -1,5 +1,5 @@
 /**
- * These rarely loaded stylesheets are separate from the components that they style, so a renamed
+ * These stylesheets are separate from the components that they style, so a renamed
  * class would go unnoticed.
  */
 import { globSync, readFileSync } from "node:fs";

@@ -31,7 +31,7 @@ import { Announcer } from "../ui/announce.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { afterFrames } from "../ui/frames.ts";
 import { hasMod, isComposing, isInOverlay, isTyping, letterOf } from "../ui/keys.ts";
-import { later, Meanwhile } from "../ui/later.tsx";
+import { later, laterOrNothing, Meanwhile } from "../ui/later.tsx";
 import { useNarrow } from "../ui/media.ts";
 import { Notices, showNotice } from "../ui/notices.tsx";
 import { useMaybeObservable, useObservable } from "../ui/observable.ts";
@@ -39,24 +39,16 @@ import { pageNavigation, pastedInvite } from "../ui/page-navigation.ts";
 import { showTheme, themeOf, themeSetting } from "../ui/theme.ts";
 import { isOnDevice } from "../runtime/audiences/api.ts";
 import type { Space } from "../engine/space.ts";
+import { AvatarPictures } from "../views/presence/avatar-pictures.ts";
+import { goWhenOpen } from "../views/chat/late-message.ts";
 
 const Onboarding = later(async () => (await import("./onboarding.tsx")).Onboarding);
 const Lab = later(async () => (await import("../lab/lab-view.tsx")).LabView);
 // Tooltips are optional: if they fail to load, buttons still have their own labels.
-const Tips = later(() =>
-  import("../ui/tips.tsx").then(
-    (part) => part.Tips,
-    () => () => null,
-  ),
-);
-const AvatarPictures = later(() =>
-  import("../views/presence/avatar-pictures.ts").then(
-    (part) => part.AvatarPictures,
-    () => () => null,
-  ),
-);
-const ShareDialog = later(async () => (await import("../views/chat/share-dialog.tsx")).ShareDialog);
-const DialogInSpace = later(async () => (await import("./dialogs.tsx")).DialogInSpace);
+const Tips = laterOrNothing(async () => (await import("../ui/tips.tsx")).Tips);
+const loadDialogs = () => import("./dialogs.tsx");
+const ShareDialog = later(async () => (await loadDialogs()).ShareDialog);
+const DialogInSpace = later(async () => (await loadDialogs()).DialogInSpace);
 
 export interface AppViewProps {
   readonly app: Engine;
@@ -357,7 +349,7 @@ function useLinkedMessage(
     const to = placeOf(path);
     if (!("message" in to) || to.message === undefined) return;
     if (app.space(to.space) === undefined) {
-      void import("../views/chat/late-message.ts").then((late) => late.goWhenOpen(app, to, go));
+      void goWhenOpen(app, to, go);
       return;
     }
     const { message, ...there } = to;

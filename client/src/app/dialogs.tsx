@@ -36,79 +36,42 @@ import { ForwardDialog } from "../views/chat/forward-dialog.tsx";
 import { MemberCard } from "../views/presence/member-card.tsx";
 import { SpaceProfileDialog } from "../views/spaces/space-profile-dialog.tsx";
 import { type Backdrop, dialogSpace } from "./dialog-space.ts";
+import { StorageDialog } from "../views/files/storage-dialog.tsx";
+import { PdfDialog } from "../views/files/pdf/pdf-dialog.tsx";
+import { DeviceStorageDialog } from "../views/settings/device-storage-dialog.tsx";
+import { RelayStorageDialog } from "../views/files/relay-storage-dialog.tsx";
+import { ActivityDialog } from "../views/notes/tree/activity-dialog.tsx";
+import { PassphraseDialog } from "../views/lock/passphrase-dialog.tsx";
+import { NewKeysDialog } from "../views/devices/new-keys-dialog.tsx";
+import { RevokeDialog } from "../views/devices/revoke-dialog.tsx";
+import { ProtectDialog } from "../views/devices/protect-dialog.tsx";
+import { LeaveSpaceDialog } from "../views/spaces/leave-space.tsx";
+import { MemberHistoryDialog } from "../views/presence/member-history.tsx";
+import { BringBackDialog } from "../views/presence/bring-back-dialog.tsx";
+import { RelayDialog } from "../views/sync/relay-dialog.tsx";
+import { ShareNoteDialog } from "../views/notes/sharing/share-note-dialog.tsx";
+import { CompareDialog, ComparedDialog } from "../views/safety/compare-dialog.tsx";
+import {
+  MoveNotesDialog,
+  TagNotesDialog,
+  TrashNotesDialog,
+} from "../views/notes/selection/selection-dialogs.tsx";
+import { CallDialog } from "../views/calls/lazy-calls.ts";
 
-const StorageDialog = later(
-  async () => (await import("../views/files/storage-dialog.tsx")).StorageDialog,
-);
+export { ShareDialog } from "../views/chat/share-dialog.tsx";
 
-const CallDialog = later(async () => (await import("../views/calls/call-dialog.tsx")).CallDialog);
-
+// These need large libraries.
 const ChannelPictures = later(
   async () => (await import("../views/files/channel-pictures.tsx")).ChannelPictures,
 );
-
-const PdfDialog = later(async () => (await import("../views/files/pdf/pdf-dialog.tsx")).PdfDialog);
-
-const DeviceStorageDialog = later(
-  async () => (await import("../views/settings/device-storage-dialog.tsx")).DeviceStorageDialog,
-);
-const RelayStorageDialog = later(
-  async () => (await import("../views/files/relay-storage-dialog.tsx")).RelayStorageDialog,
-);
-
-const loadCompare = () => import("../views/safety/compare-dialog.tsx");
-const CompareDialog = later(async () => (await loadCompare()).CompareDialog);
-const ComparedDialog = later(async () => (await loadCompare()).ComparedDialog);
-
 const ImportDialog = later(
   async () => (await import("../views/import/import-dialog.tsx")).ImportDialog,
 );
 const SaveNoteDialog = later(
   async () => (await import("../views/export/save-note-dialog.tsx")).SaveNoteDialog,
 );
-const ActivityDialog = later(
-  async () => (await import("../views/notes/tree/activity-dialog.tsx")).ActivityDialog,
-);
 const ExportDialog = later(
   async () => (await import("../views/export/export-dialog.tsx")).ExportDialog,
-);
-
-const loadSelection = () => import("../views/notes/selection/selection-dialogs.tsx");
-const MoveNotesDialog = later(async () => (await loadSelection()).MoveNotesDialog);
-const TagNotesDialog = later(async () => (await loadSelection()).TagNotesDialog);
-const TrashNotesDialog = later(async () => (await loadSelection()).TrashNotesDialog);
-
-const PassphraseDialog = later(
-  async () => (await import("../views/lock/passphrase-dialog.tsx")).PassphraseDialog,
-);
-
-const NewKeysDialog = later(
-  async () => (await import("../views/devices/new-keys-dialog.tsx")).NewKeysDialog,
-);
-
-const RevokeDialog = later(
-  async () => (await import("../views/devices/revoke-dialog.tsx")).RevokeDialog,
-);
-const ProtectDialog = later(
-  async () => (await import("../views/devices/protect-dialog.tsx")).ProtectDialog,
-);
-
-const LeaveSpaceDialog = later(
-  async () => (await import("../views/spaces/leave-space.tsx")).LeaveSpaceDialog,
-);
-
-const MemberHistoryDialog = later(
-  async () => (await import("../views/presence/member-history.tsx")).MemberHistoryDialog,
-);
-
-const BringBackDialog = later(
-  async () => (await import("../views/presence/bring-back-dialog.tsx")).BringBackDialog,
-);
-
-const RelayDialog = later(async () => (await import("../views/sync/relay-dialog.tsx")).RelayDialog);
-
-const ShareNoteDialog = later(
-  async () => (await import("../views/notes/sharing/share-note-dialog.tsx")).ShareNoteDialog,
 );
 
 export interface DialogsProps {

@@ -1,7 +1,7 @@
 import { renderToStaticMarkup } from "react-dom/server";
 import { describe, expect, it } from "vitest";
 import { NewerRecord } from "@skein/shared/device/records.ts";
-import { CannotDecrypt, obstacleIn } from "./gate.tsx";
+import { CannotOpen, obstacleIn } from "./gate.tsx";
 import { Gate } from "./obstacle-page.tsx";
 import { CannotOpenDatabase } from "../storage/cannot-open.ts";
 
@@ -49,7 +49,7 @@ describe("the app", () => {
   });
 
   it("shows the reason as plain text when storage fails to open", () => {
-    const page = renderToStaticMarkup(<CannotDecrypt error={new Error("<b>denied</b>")} />);
+    const page = renderToStaticMarkup(<CannotOpen error={new Error("<b>denied</b>")} />);
     expect(page).toContain("Error: &lt;b&gt;denied&lt;/b&gt;");
   });
 
@@ -60,7 +60,7 @@ describe("the app", () => {
       new CannotOpenDatabase("outdated", "VersionError"),
       new NewerRecord("device is of form 2"),
     ].map(
-      (error) => /<h1>(.*)<\/h1>/.exec(renderToStaticMarkup(<CannotDecrypt error={error} />))?.[1],
+      (error) => /<h1>(.*)<\/h1>/.exec(renderToStaticMarkup(<CannotOpen error={error} />))?.[1],
     );
     expect(said).toEqual([
       "Skein could not open its storage",

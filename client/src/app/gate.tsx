@@ -43,7 +43,7 @@ export function obstacleIn(globals: BrowserGlobals): Obstacle | undefined {
 }
 
 /** Shown when storage is denied, full or corrupted, or was written by a newer version. */
-export function CannotDecrypt({ error }: { readonly error: unknown }) {
+export function CannotOpen({ error }: { readonly error: unknown }) {
   const detail = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
   const [title, what, ...steps] = cannotOpenText(error);
   return (

@@ -1,4 +1,4 @@
-/** Says why the app cannot run at this address or in this browser. Few visitors load it. */
+/** Says why the app cannot run at this address or in this browser. */
 import { t } from "../language/t.ts";
 import { rich } from "../ui/rich.tsx";
 import { type Obstacle, Page } from "./gate.tsx";

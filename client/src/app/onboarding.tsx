@@ -14,7 +14,7 @@ import { useObservable } from "../ui/observable.ts";
 import { InstallFirst } from "../views/devices/install-first.tsx";
 import { installation } from "../views/devices/installation.ts";
 import { InstallHint } from "../views/devices/install-hint.tsx";
-import { OwnJoinRequests } from "../views/invites/own-join-requests.tsx";
+import { JoinRequestList } from "../views/invites/join-request-list.tsx";
 import { JoinForm } from "../views/invites/join-form.tsx";
 import { linksDevice } from "../model/places/place.ts";
 import { LanguagePicker } from "../views/settings/language-picker.tsx";
@@ -24,9 +24,10 @@ import { Form } from "../ui/form.tsx";
 import { useAction } from "../ui/use-action.ts";
 import "./first-minute.css";
 
-const LinkDevice = later(async () => (await import("../views/devices/link-device.tsx")).LinkDevice);
-const WaysBack = later(async () => (await import("../views/devices/ways-back.tsx")).WaysBack);
-const Arriving = later(async () => (await import("../views/devices/arriving.tsx")).Arriving);
+const loadReturning = () => import("../views/devices/returning-steps.ts");
+const LinkDevice = later(async () => (await loadReturning()).LinkDevice);
+const WaysBack = later(async () => (await loadReturning()).WaysBack);
+const Arriving = later(async () => (await loadReturning()).Arriving);
 
 export interface OnboardingProps {
   /** The link that the user opened: an invite to join with, or a link from another device. */
@@ -216,7 +217,7 @@ function SpaceStep({ name, onJoin, onLinkDone }: SpaceStepProps) {
       <Button wide onPress={onJoin}>
         {t("Join with a link")}
       </Button>
-      <OwnJoinRequests />
+      <JoinRequestList />
       {away.map((removedSpace) => (
         <Button
           key={removedSpace.tag}

@@ -7,17 +7,13 @@ import { type Side, useAppNavigation } from "../views/common/app-context.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { later, Meanwhile } from "../ui/later.tsx";
 import { sideTitle } from "./side-title.ts";
+import { FilesPanel } from "../views/files/files-panel.tsx";
+import { CommentsPanel } from "../views/comments/comments-panel.tsx";
+import { MentionsPanel } from "../views/mentions/mentions-panel.tsx";
 import "./side-content.css";
 
 export { SideBeside } from "./side-beside.tsx";
 
-const FilesPanel = later(async () => (await import("../views/files/files-panel.tsx")).FilesPanel);
-const CommentsPanel = later(
-  async () => (await import("../views/comments/comments-panel.tsx")).CommentsPanel,
-);
-const MentionsPanel = later(
-  async () => (await import("../views/mentions/mentions-panel.tsx")).MentionsPanel,
-);
 const HistoryPanel = later(
   async () => (await import("../views/history/history-panel.tsx")).HistoryPanel,
 );

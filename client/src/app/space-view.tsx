@@ -4,7 +4,6 @@ import { FileText, MessageSquare, Settings, Users } from "lucide-react";
 import { t } from "../language/t.ts";
 import type { Space } from "../engine/space.ts";
 import { ChannelView } from "../views/chat/channel-view.tsx";
-import { CallLayer } from "../views/calls/lazy-calls.ts";
 import { MembersList } from "../views/presence/members-list.tsx";
 import { SyncPill } from "../views/sync/sync-pill.tsx";
 import {
@@ -13,7 +12,7 @@ import {
   useAppNavigation,
   type Side,
 } from "../views/common/app-context.ts";
-import { useDefersDownloads, useDefersPreloads } from "../views/common/use-defers-downloads.ts";
+import { useDefersPreloads } from "../views/common/use-defers-downloads.ts";
 import { chatListPlace } from "../views/common/chat-list-place.ts";
 import { useInboxSpaces } from "../views/common/use-inbox.ts";
 import { inFront } from "../ui/attention.ts";
@@ -37,6 +36,11 @@ import { UnreadLink } from "../views/unread/unread-link.tsx";
 import { Unread } from "../views/unread/unread.tsx";
 import { SavedLink } from "../views/chat/saved-link.tsx";
 import { audienceWith } from "../runtime/audiences/api.ts";
+import { ArchiveView } from "../views/spaces/archive-view.tsx";
+import { VoiceBar } from "../views/files/voice-bar.tsx";
+import { MarkNotes } from "../views/unread/mark-notes.ts";
+import { loadComposerParts } from "../views/chat/lazy-composer-parts.ts";
+import { CallLayer } from "../views/calls/call-entry.tsx";
 import "./space-view.css";
 
 const loadNote = () => import("../views/notes/note-view.tsx");
@@ -45,30 +49,13 @@ const loadChats = () => import("../views/channels/chat-list.tsx");
 const ChatList = later(async () => (await loadChats()).ChatList);
 const loadHome = () => import("../views/spaces/home.tsx");
 const Home = later(async () => (await loadHome()).Home);
-const loadActions = () => import("../views/chat/message-actions.tsx");
 const loadSide = () => import("./side-content.tsx");
 const SideContent = later(async () => (await loadSide()).SideContent);
 const SideBeside = later(async () => (await loadSide()).SideBeside);
 const SideSheet = later(async () => (await loadSide()).SideSheet);
-const ArchiveView = later(
-  async () => (await import("../views/spaces/archive-view.tsx")).ArchiveView,
-);
 const TrashView = later(async () => (await import("../views/notes/tree/trash-view.tsx")).TrashView);
 const BlockedConversation = later(
   async () => (await import("../views/presence/blocked-conversation.tsx")).BlockedConversation,
-);
-// These are optional: a voice message has its own player, and Unread lists the changed notes.
-const VoiceBar = later(() =>
-  import("../views/files/voice-bar.tsx").then(
-    (part) => part.VoiceBar,
-    () => () => null,
-  ),
-);
-const MarkNotes = later(() =>
-  import("../views/unread/mark-notes.ts").then(
-    (part) => part.MarkNotes,
-    () => () => null,
-  ),
 );
 const SavedView = later(async () => (await import("../views/chat/saved-view.tsx")).SavedView);
 const TasksView = later(async () => (await import("../views/tasks/tasks-view.tsx")).TasksView);
@@ -90,7 +77,6 @@ export function SpaceView({ space, open, place, isAlone }: SpaceViewProps) {
   const { app, side, setSide } = useAppNavigation();
   const isGuest = useObservable(space.guestNote) !== undefined;
   useFocusOf(open, place);
-  const defersDownloads = useDefersDownloads();
   const defersPreloads = useDefersPreloads();
   useEffect(() => {
     if (defersPreloads) return;
@@ -101,7 +87,7 @@ export function SpaceView({ space, open, place, isAlone }: SpaceViewProps) {
         loadChats(),
         loadSide(),
         loadPopovers(),
-        loadActions(),
+        loadComposerParts(),
         loadHome(),
       ]),
     );
@@ -118,9 +104,9 @@ export function SpaceView({ space, open, place, isAlone }: SpaceViewProps) {
         )}
         <main className={phone ? "phone-main" : "main"} data-region="content">
           <ProblemsBar open={open} isTalking={place.kind === "channel"} />
-          <Meanwhile>{!isAlone && !defersDownloads && <VoiceBar />}</Meanwhile>
-          <Meanwhile>{!isAlone && <CallLayer />}</Meanwhile>
-          <Meanwhile>{!isAlone && !defersPreloads && <MarkNotes />}</Meanwhile>
+          {!isAlone && <VoiceBar />}
+          {!isAlone && <CallLayer />}
+          {!isAlone && !defersPreloads && <MarkNotes />}
           {phone && place.kind === "space" && !isPage(place.list) ? (
             <PhoneList place={place} />
           ) : (

@@ -1,4 +1,4 @@
-/** Installs the page-wide aids for keyboard navigation and page translation. The first paint does not need them. */
+/** Installs the page-wide aids for keyboard navigation and page translation. */
 import { watchEscapeBack } from "./escape-back.ts";
 import { isComposing } from "./keys.ts";
 import { watchLostFocus } from "./lost-focus.ts";

@@ -53,6 +53,13 @@ export function later<Props extends object>(
   };
 }
 
+/** Like `later`, for a component that the app works without. It renders nothing if it cannot load. */
+export function laterOrNothing<Props extends object>(
+  load: () => Promise<ComponentType<Props>>,
+): ComponentType<Props> {
+  return later<Props>(() => load().catch(() => () => null));
+}
+
 /** Creates a hook that loads once per owner, and suspends until then. Use it in a `Meanwhile`. */
 export function laterOf<Owner extends object, T>(
   load: (owner: Owner) => Promise<T>,

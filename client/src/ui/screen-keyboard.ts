@@ -12,9 +12,11 @@ export function watchScreenKeyboard(): void {
   const viewport = visualViewport;
   if (viewport === null) return;
   const root = document.documentElement;
+  const touch = matchMedia("(any-pointer: coarse)");
   const fit = (): boolean => {
     // Pinch zoom shrinks the visual viewport too, and the user must be able to pan across the page.
-    const isOpen = viewport.scale < 1.01 && root.clientHeight - viewport.height > keyboardPxMin;
+    const isOpen =
+      touch.matches && viewport.scale < 1.01 && root.clientHeight - viewport.height > keyboardPxMin;
     root.toggleAttribute("data-keyboard", isOpen);
     const sizes = {
       height: viewport.height,

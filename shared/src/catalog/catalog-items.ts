@@ -22,7 +22,7 @@ import {
   generalObject,
   noteBucket,
 } from "./catalog-genesis.ts";
-import { clipped, tagField } from "./catalog-view.ts";
+import { clipped, tagField, isTag, isTextField } from "./catalog-view.ts";
 import type { ExternalFields, ItemKind } from "./field-store.ts";
 import { lifetimeField } from "./item-fields.ts";
 
@@ -51,12 +51,6 @@ export function readBucketKey(
 
 const bucketOf = (kind: ItemKind, id: DocumentId): string =>
   kind === "note" ? noteBucket(id) : channelBucket(id);
-
-const isTag = (name: string): boolean => name.startsWith("#");
-
-/** Whether a note's field holds words that must be erased with it. */
-export const isTextField = (name: string): boolean =>
-  name === "title" || name === "icon" || isTag(name);
 
 const isUnset = (value: unknown): boolean => value === undefined || value === false;
 

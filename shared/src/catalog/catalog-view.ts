@@ -108,6 +108,12 @@ export type CatalogFields = Readonly<Record<string, unknown>>;
 /** Each tag is a separate field, so that concurrently added tags are all preserved. */
 export const tagField = (tag: string): string => `#${tag}`;
 
+export const isTag = (name: string): boolean => name.startsWith("#");
+
+/** Whether a note's field holds words that must be erased with it. */
+export const isTextField = (name: string): boolean =>
+  name === "title" || name === "icon" || isTag(name);
+
 export const channelOf = (id: DocumentId, fields: CatalogFields): CatalogChannel => ({
   id,
   name: textOf(fields["name"]) ?? "",

@@ -12,9 +12,9 @@ import {
 } from "../crdt/engine/automerge-document.ts";
 import type { DocumentId } from "../id/id.ts";
 import { catalogGenesis } from "./catalog-genesis.ts";
-import { CatalogItems, isTextField } from "./catalog-items.ts";
+import { CatalogItems } from "./catalog-items.ts";
 import { type FieldWrite, fieldWrites, formerValues } from "./catalog-replay.ts";
-import { clipped } from "./catalog-view.ts";
+import { clipped, isTextField } from "./catalog-view.ts";
 import { noExternalFields } from "./field-store.ts";
 import {
   fieldNameBytesMax,

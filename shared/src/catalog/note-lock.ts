@@ -4,8 +4,8 @@
  */
 import type { VersionVector } from "../clock/version-vector.ts";
 import { type DocumentId, idBytes, type MemberId, type ReplicaId } from "../id/id.ts";
-import { isTextField, type Written } from "./catalog-items.ts";
-import { type CatalogNote, hexOf } from "./catalog-view.ts";
+import type { Written } from "./catalog-items.ts";
+import { type CatalogNote, hexOf, isTextField } from "./catalog-view.ts";
 import type { NoteTree } from "./note-tree.ts";
 
 /** An edit of the catalog was refused, and changed nothing. */

@@ -21,11 +21,11 @@ import { SpaceFilter } from "../unread/space-filter.tsx";
 import { type AgendaSource, agendaSources, upcomingDays } from "./agenda-rows.ts";
 import { DayList } from "./day-list.tsx";
 import { MonthGrid } from "./month-grid.tsx";
+import { AddDialog } from "./add-dialog.tsx";
+import { ImportDialog } from "./import-dialog.tsx";
 import "../tasks/tasks-view.css";
 import "./agenda.css";
 
-const AddDialog = later(async () => (await import("./add-dialog.tsx")).AddDialog);
-const ImportDialog = later(async () => (await import("./import-dialog.tsx")).ImportDialog);
 const ExportDialog = later(async () => (await import("./export-dialog.tsx")).ExportDialog);
 
 /** Kept here, so that Back from an event returns to the same day and filter. */

@@ -9,7 +9,7 @@ import type { ChannelPart } from "../../runtime/conversations/api.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { Failure } from "../../ui/failure.tsx";
-import { later, Meanwhile } from "../../ui/later.tsx";
+import { Meanwhile } from "../../ui/later.tsx";
 import { Menu } from "../../ui/menu.tsx";
 import { showNotice } from "../../ui/notices.tsx";
 import { useMaybeObservable, useObservable } from "../../ui/observable.ts";
@@ -17,12 +17,7 @@ import { useApp, useSpace } from "../common/app-context.ts";
 import { isArchivedOrLeft } from "../common/archived-or-left.ts";
 import { useMayPost } from "../common/moderating.tsx";
 import { useCalls, useJoin } from "./use-calls.ts";
-
-const loadBars = () => import("./call-bars.tsx");
-const CallBars = later(async () => (await loadBars()).CallBars);
-const SwitchCallDialog = later(
-  async () => (await import("./switch-call-dialog.tsx")).SwitchCallDialog,
-);
+import { CallBars, loadCallViews, SwitchCallDialog } from "./lazy-calls.ts";
 
 type Join = ReturnType<typeof useJoin>;
 
@@ -143,7 +138,7 @@ export function CallLayer(): ReactNode {
     () =>
       calls?.onEnded.on((end) => {
         if (end === "hung up") return;
-        const showing = loadBars().then(({ endText }) => showNotice(endText(end)));
+        const showing = loadCallViews().then(({ endText }) => showNotice(endText(end)));
         attempt(showing, t("The call has ended."));
       }),
     [calls],

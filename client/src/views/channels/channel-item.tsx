@@ -4,9 +4,7 @@ import { memo, type ReactNode } from "react";
 import { t } from "../../language/t.ts";
 import type { ChannelRow, ConversationRow } from "../../runtime/chat/api.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
-import { CallSign } from "../calls/lazy-calls.ts";
-import { Meanwhile } from "../../ui/later.tsx";
-import { attempt } from "../../ui/attempt.ts";
+import { CallSign } from "../calls/call-entry.tsx";
 import { Avatar } from "../../ui/avatar.tsx";
 import { useObservable, useShown } from "../../ui/observable.ts";
 import { levelKey, levelOf } from "../../model/settings/notify-settings.ts";
@@ -14,6 +12,7 @@ import type { ChannelTarget } from "./channel-gestures.ts";
 import { ChannelOptions } from "./channel-options.tsx";
 import { pathOf, type Place } from "../../model/places/place.ts";
 import { Unread } from "../unread/unread.tsx";
+import { channelActions } from "./channel-gestures.ts";
 
 export function ConversationIcon({
   row,
@@ -95,8 +94,7 @@ export const ChatItem = memo(function ChatItem({
   const hasCall = useShown(ways.app.chatsWithCall, (channels) => channels.includes(id));
   const { name, unread, wanted } = shown;
   const pinned = isPinned(shown);
-  const act = async (gesture: "describe" | "archive"): Promise<void> => {
-    const { channelActions } = await import("./channel-gestures.ts");
+  const act = (gesture: "describe" | "archive"): void => {
     const space = ways.app.space(tag);
     const channel = space?.chat.channels.get().find((each) => each.id === id);
     if (space && channel) channelActions(ways, space, channel, isCurrent)[gesture]?.();
@@ -109,7 +107,7 @@ export const ChatItem = memo(function ChatItem({
         {...(isCurrent && { "aria-current": "page" as const })}
         onKeyDown={({ key, repeat }) => {
           const gesture = key === "F2" ? "describe" : key === "Delete" && !repeat && "archive";
-          if (gesture) attempt(act(gesture), t("It could not be opened. Please try again."));
+          if (gesture) act(gesture);
         }}
       >
         {conversation === undefined ? (
@@ -121,11 +119,7 @@ export const ChatItem = memo(function ChatItem({
         {conversation?.kind === "private" && (
           <span className="visually-hidden">, {t("private")}</span>
         )}
-        {hasCall && (
-          <Meanwhile>
-            <CallSign />
-          </Meanwhile>
-        )}
+        {hasCall && <CallSign />}
         {pinned && <Pin className="row-sign" aria-hidden />}
         {pinned && <span className="visually-hidden">, {t("pinned")}</span>}
         {notify === "none" && <BellOff className="row-sign" aria-hidden />}

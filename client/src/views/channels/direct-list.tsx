@@ -9,9 +9,7 @@ import { useMembers } from "../common/members.ts";
 import { useObservable } from "../../ui/observable.ts";
 import { ConversationItem } from "./channel-item.tsx";
 import type { Place } from "../../model/places/place.ts";
-import { later, Meanwhile } from "../../ui/later.tsx";
-
-const RequestList = later(async () => (await import("./request-list.tsx")).RequestList);
+import { RequestList } from "./request-list.tsx";
 
 export function DirectList({ place }: { readonly place: Place }) {
   const space = useSpace();
@@ -26,11 +24,7 @@ export function DirectList({ place }: { readonly place: Place }) {
   if ((isAlone || isRemoved) && rows.length === 0) return null;
   return (
     <section aria-label={t("Direct messages")} className="chat-section">
-      {senders.length > 0 && (
-        <Meanwhile>
-          <RequestList requests={space.requests} />
-        </Meanwhile>
-      )}
+      {senders.length > 0 && <RequestList requests={space.requests} />}
       <div className="list-head">
         <ListTitle section="direct">{t("Direct messages")}</ListTitle>
         {!isRemoved && (

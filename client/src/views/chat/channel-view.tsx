@@ -8,7 +8,7 @@ import { BackArrow } from "../common/back-arrow.tsx";
 import { isArchivedOrLeft } from "../common/archived-or-left.ts";
 import { ConversationIcon } from "../channels/channel-item.tsx";
 import { ChannelMenu } from "../channels/channel-options.tsx";
-import { CallButton, CallInvitation } from "../calls/lazy-calls.ts";
+import { CallButton, CallInvitation } from "../calls/call-entry.tsx";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { useMayWrite } from "../common/may-write.ts";
 import { usePhone } from "../../ui/media.ts";
@@ -16,7 +16,7 @@ import { attempt } from "../../ui/attempt.ts";
 import { IconButton } from "../../ui/button.tsx";
 import { showNotice } from "../../ui/notices.tsx";
 import { useApp, useSpace, useAppNavigation } from "../common/app-context.ts";
-import { later, Meanwhile } from "../../ui/later.tsx";
+import { Meanwhile } from "../../ui/later.tsx";
 import { useLate, useObservable, useShown } from "../../ui/observable.ts";
 import { useOpen } from "../../ui/use-open.ts";
 import { bringsFiles, choose } from "./choosing.ts";
@@ -43,17 +43,14 @@ import { useParts } from "../common/use-parts.ts";
 import { derived } from "../../platform/observable.ts";
 import { type ChannelPart, openTimeline } from "../../runtime/conversations/api.ts";
 import { attachingThread } from "./composer-attachments.tsx";
+import { DesertedLine, SuccessorOffers } from "./lazy-composer-parts.ts";
+import { PinnedMessages } from "./pinned-messages.tsx";
+import { HeldDraft } from "./held-draft.tsx";
+import { RefusedChanges } from "./refused-changes.tsx";
+import { ReaderLine } from "./reader-line.tsx";
+import { ArchivedBanner } from "./archived-banner.tsx";
+import { reachWhenSynced } from "./late-message.ts";
 import "./channel-view.css";
-
-const PinnedMessages = later(async () => (await import("./pinned-messages.tsx")).PinnedMessages);
-const HeldDraft = later(async () => (await import("./held-draft.tsx")).HeldDraft);
-const RefusedChanges = later(async () => (await import("./refused-changes.tsx")).RefusedChanges);
-const ReaderLine = later(async () => (await import("./reader-line.tsx")).ReaderLine);
-const ArchivedBanner = later(async () => (await import("./archived-banner.tsx")).ArchivedBanner);
-const SuccessorOffers = later(
-  async () => (await import("../common/successor-offers.tsx")).SuccessorOffers,
-);
-const DesertedLine = later(async () => (await import("./deserted-line.tsx")).DesertedLine);
 
 export function ChannelView({ id }: { readonly id: DocumentId }) {
   const space = useSpace();
@@ -120,12 +117,7 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
     if (openChannel === undefined || opened === undefined || wanted?.channel !== openChannel.id)
       return;
     messageJumpRequest.set(undefined);
-    if ("mayBeLate" in wanted) {
-      return jumpTo(
-        import("./late-message.ts").then((late) => late.reach(openChannel, wanted.message)),
-        notHere,
-      );
-    }
+    if ("mayBeLate" in wanted) return jumpTo(reachWhenSynced(openChannel, wanted.message), notHere);
     if ("message" in wanted) return seek(wanted.message);
     jumpTo(
       openChannel.reachDay(wanted.sinceMs),
@@ -168,7 +160,7 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
           </div>
         </div>
         <span className="bar-space" />
-        <Meanwhile>{row !== undefined && <CallButton channel={row} />}</Meanwhile>
+        {row !== undefined && <CallButton channel={row} />}
         {openChannel && <Pinned channel={openChannel} seek={seek} />}
         <IconButton
           label={t("Files")}
@@ -188,19 +180,9 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
         </IconButton>
         {row !== undefined && <ChannelMenu channel={row} isCurrent />}
       </header>
-      <Meanwhile>
-        <CallInvitation parts={parts} />
-      </Meanwhile>
-      {row !== undefined && isArchivedOrLeft(row) && (
-        <Meanwhile>
-          <ArchivedBanner channel={row} />
-        </Meanwhile>
-      )}
-      {row?.hasRestrictions === true && (
-        <Meanwhile>
-          <RefusedChanges key={id} channel={row} />
-        </Meanwhile>
-      )}
+      <CallInvitation parts={parts} />
+      {row !== undefined && isArchivedOrLeft(row) && <ArchivedBanner channel={row} />}
+      {row?.hasRestrictions === true && <RefusedChanges key={id} channel={row} />}
       {isUnlisted && (
         <div className="channel-archived">
           {t("This channel is no longer available, or has not arrived yet.")}
@@ -230,11 +212,7 @@ interface PinnedProps {
 function Pinned({ channel, seek }: PinnedProps) {
   const pinned = useObservable(channel.pinned);
   if (pinned.length === 0) return null;
-  return (
-    <Meanwhile>
-      <PinnedMessages channel={channel} seek={seek} />
-    </Meanwhile>
-  );
+  return <PinnedMessages channel={channel} seek={seek} />;
 }
 
 async function restorePosition(channel: OpenChannel): Promise<OpenChannel> {
@@ -366,9 +344,7 @@ const Conversation = memo(function Conversation({
           ) : mayWrite ? (
             <p className="channel-readers">{t("Only owners can post in this channel.")}</p>
           ) : (
-            <Meanwhile>
-              <ReaderLine />
-            </Meanwhile>
+            <ReaderLine />
           )}
         </div>
       </MentionContext>

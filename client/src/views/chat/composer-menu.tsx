@@ -3,14 +3,10 @@ import type { ReactNode } from "react";
 import { CalendarDays, ChartBar, Paperclip } from "lucide-react";
 import { t } from "../../language/t.ts";
 import type { OpenChannel } from "../../runtime/chat/api.ts";
-import { later } from "../../ui/later.tsx";
 import type { MenuEntry, Opened } from "../../ui/menu.tsx";
 import { MenuPopover } from "../../ui/popovers.tsx";
-
-const PollDialog = later(async () => (await import("./poll-dialog.tsx")).PollDialog);
-const EventDialog = later(
-  async () => (await import("../events/new-event-dialog.tsx")).ChatEventDialog,
-);
+import { ChatEventDialog } from "../events/lazy-chat-events.ts";
+import { PollDialog } from "./poll-dialog.tsx";
 
 interface ComposerMenuProps extends Opened {
   readonly onAttach: () => void;
@@ -46,5 +42,5 @@ interface CreateDialogProps {
 }
 
 export function CreateDialog({ kind, ...props }: CreateDialogProps): ReactNode {
-  return kind === "poll" ? <PollDialog {...props} /> : <EventDialog {...props} />;
+  return kind === "poll" ? <PollDialog {...props} /> : <ChatEventDialog {...props} />;
 }

@@ -12,7 +12,7 @@ import { IconButton } from "../../ui/button.tsx";
 import { useGrowing } from "../../ui/growing.ts";
 import { isComposing, isPlain, isSending } from "../../ui/keys.ts";
 import { Failure } from "../../ui/failure.tsx";
-import { later, Meanwhile } from "../../ui/later.tsx";
+import { Meanwhile } from "../../ui/later.tsx";
 import { Opener } from "../../ui/menu.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { pastedFiles } from "./choosing.ts";
@@ -41,22 +41,10 @@ import { ComposerContextBar } from "./composer-context-bar.tsx";
 import { editableText } from "../../model/chat/member-mentions.ts";
 import { useMayModerate } from "../common/moderating.tsx";
 import { linkableNotes } from "../../runtime/audiences/api.ts";
-import type { HoldToRecordProps } from "./hold-to-record.tsx";
 import { withTypedBold } from "../../model/chat/typed-bold.ts";
 import { ChosenList } from "../files/chosen-list.tsx";
+import { ComposerMenu, ComposerTouch, CreateDialog, VoiceDialog } from "./lazy-composer-parts.ts";
 import "./composer.css";
-
-const loadMenu = () => import("./composer-menu.tsx");
-const ComposerMenu = later(async () => (await loadMenu()).ComposerMenu);
-const CreateDialog = later(async () => (await loadMenu()).CreateDialog);
-// Optional: if it fails to load, a tap still records, and the file picker offers the camera.
-const ComposerTouch = later<HoldToRecordProps>(() =>
-  import("./composer-touch.tsx").then(
-    (part) => part.ComposerTouch,
-    () => () => null,
-  ),
-);
-const VoiceDialog = later(async () => (await import("../files/voice-dialog.tsx")).VoiceDialog);
 
 export interface ComposerProps {
   readonly channel: OpenChannel;

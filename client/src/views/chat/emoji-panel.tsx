@@ -5,7 +5,7 @@ import { IconButton } from "../../ui/button.tsx";
 import { Panel } from "../../ui/menu.tsx";
 import { later, Meanwhile } from "../../ui/later.tsx";
 
-const Picker = later(async () => (await import("./emoji-picker.tsx")).Picker);
+export const Picker = later(async () => (await import("./emoji-picker.tsx")).Picker);
 
 export interface EmojiPanelProps {
   readonly label: string;

@@ -4,17 +4,13 @@ import type { OpenChannel } from "../../runtime/chat/api.ts";
 import type { Space } from "../../engine/space.ts";
 import { useObservable, useShown } from "../../ui/observable.ts";
 import { useApp, useSpace } from "../common/app-context.ts";
-import type { Lines, SpaceLines } from "./event-line-text.ts";
+import { type Lines, SpaceLines } from "./event-line-text.ts";
 
 /** Lets a reopened channel show its lines at once, so that its messages do not move. */
 const lastRead = new WeakMap<Space, SpaceLines>();
 
 async function readLines(space: Space): Promise<SpaceLines> {
-  const [{ SpaceLines: Loaded }, events] = await Promise.all([
-    import("./event-line-text.ts"),
-    space.people.events(),
-  ]);
-  const lines = new Loaded(events);
+  const lines = new SpaceLines(await space.people.events());
   lastRead.set(space, lines);
   return lines;
 }

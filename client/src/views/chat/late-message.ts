@@ -19,8 +19,10 @@ async function poll<T>(find: () => Promise<T | undefined> | T | undefined): Prom
   }
 }
 
-export const reach = (channel: OpenChannel, message: string): Promise<string | undefined> =>
-  poll(() => channel.reach(message));
+export const reachWhenSynced = (
+  channel: OpenChannel,
+  message: string,
+): Promise<string | undefined> => poll(() => channel.reach(message));
 
 export async function goWhenOpen(
   app: Engine,

@@ -20,19 +20,10 @@ import type { Roster } from "../../model/chat/roster.ts";
 import { pathOf, placeOf } from "../../model/places/place.ts";
 import { parseUrl } from "../../platform/parse-url.ts";
 import { useRoster } from "../common/use-roster.ts";
-import { later, Meanwhile } from "../../ui/later.tsx";
 import "./message-words.css";
 import { translateMarkers } from "../../model/chat/markers.ts";
+import { LinkedText } from "./linked-text.tsx";
 
-/** The text stays plain if the module cannot be loaded. */
-const LinkedText = later<{ readonly text: string }>(() =>
-  import("./linked-text.tsx").then(
-    (part) => part.LinkedText,
-    () =>
-      ({ text }) =>
-        text,
-  ),
-);
 const mayHaveLinks = /\S[@＠]|#\S|\.\w+\/|(?:\p{Nd}\P{Nd}{0,2}){7}/u;
 
 /** The members that messages can mention. Stable until one joins, leaves or is renamed. */
@@ -162,11 +153,7 @@ function InlineOf({ inline }: { readonly inline: Inline }) {
   switch (inline.kind) {
     case "text":
       if (!mayHaveLinks.test(inline.text)) return inline.text;
-      return (
-        <Meanwhile fallback={inline.text}>
-          <LinkedText text={inline.text} />
-        </Meanwhile>
-      );
+      return <LinkedText text={inline.text} />;
     case "code":
       return <code dir="ltr">{inline.text}</code>;
     case "strong":

@@ -4,17 +4,13 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { partsOf } from "../../runtime/conversations/api.ts";
 import { Failure } from "../../ui/failure.tsx";
-import { later, Meanwhile } from "../../ui/later.tsx";
 import { SpaceContext, useApp, useSpace } from "../common/app-context.ts";
-import { useDefersDownloads } from "../common/use-defers-downloads.ts";
 import { useMayPost } from "../common/moderating.tsx";
 import { useConversing } from "../common/writing.ts";
 import type { MessageInChannel } from "./message-keys.ts";
 import { watchGestures } from "./watch-gestures.ts";
+import { MessageSheet } from "./message-sheet.tsx";
 import "./message-gestures.css";
-
-const loadSheet = () => import("./message-sheet.tsx");
-const MessageSheet = later(async () => (await loadSheet()).MessageSheet);
 
 export interface MessageGesturesProps {
   readonly list: RefObject<HTMLElement | null>;
@@ -40,11 +36,6 @@ export function MessageGestures({ list, channel, find }: MessageGesturesProps): 
     if (list.current === null) return undefined;
     return watchGestures(list.current, { swipe: (key) => swipe(key), hold: (key) => hold(key) });
   }, [list]);
-  // Preload the sheet in case the network goes away. A failure is reported only on use.
-  const defersDownloads = useDefersDownloads();
-  useEffect(() => {
-    if (!defersDownloads) app.shown.then(loadSheet).catch(() => undefined);
-  }, [app, defersDownloads]);
 
   const held = heldKey === undefined ? undefined : findUsable(heldKey);
   const close = (): void => setHeldKey(undefined);
@@ -57,9 +48,7 @@ export function MessageGestures({ list, channel, find }: MessageGesturesProps): 
   return (
     <SpaceContext value={part?.space ?? space}>
       <Failure title={t("This menu could not be shown")} onClose={close}>
-        <Meanwhile>
-          <MessageSheet channel={held.channel} message={held.message} onClose={close} />
-        </Meanwhile>
+        <MessageSheet channel={held.channel} message={held.message} onClose={close} />
       </Failure>
     </SpaceContext>
   );

@@ -10,13 +10,13 @@ import { formatNames } from "../../language/formatting.ts";
 import type { Message, MessageChannel } from "../../runtime/chat/api.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
-import { later } from "../../ui/later.tsx";
 import { useAppNavigation } from "../common/app-context.ts";
 import { useMayWrite } from "../common/may-write.ts";
 import { useMayPost } from "../common/moderating.tsx";
 import { mayChange } from "../common/writing.ts";
 import { MentionContext, MessageText } from "./message-content.tsx";
 import { withOrderedDigits } from "../../model/text/digit-groups.ts";
+import { EventCard } from "../events/lazy-chat-events.ts";
 import "./message-poll.css";
 
 interface MessagePollProps {
@@ -26,8 +26,6 @@ interface MessagePollProps {
   readonly poll: Poll;
   readonly isStop: boolean;
 }
-
-const EventCard = later(async () => (await import("../events/event-card.tsx")).EventCard);
 
 export function MessagePoll(props: MessagePollProps): ReactNode {
   const card = eventMessageOf(props.message.text);

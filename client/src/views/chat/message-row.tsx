@@ -27,11 +27,11 @@ import { removeMessage, showThread } from "../common/writing.ts";
 import type { ReadWatch } from "./read-watch.ts";
 import { tickOf } from "../common/tick.ts";
 import { deletedText, UnlessBlocked } from "../common/moderating.tsx";
+import { NoticeUpdate } from "../events/lazy-chat-events.ts";
+import { MessageActions } from "./message-actions.tsx";
+import { MessagePoll } from "./message-poll.tsx";
 import "./message-row.css";
 
-const MessageActions = later(async () => (await import("./message-actions.tsx")).MessageActions);
-const MessagePoll = later(async () => (await import("./message-poll.tsx")).MessagePoll);
-const NoticeUpdate = later(async () => (await import("../events/notice-update.tsx")).NoticeUpdate);
 const MessageFiles = later(async () => (await import("../files/message-files.tsx")).MessageFiles);
 
 export interface MessageRowProps {
@@ -328,9 +328,7 @@ export const MessageRow = memo(function MessageRow({
           title={t("This menu could not be shown")}
           onClose={() => setHoveredOrFocused(false)}
         >
-          <Meanwhile>
-            <MessageActions channel={channel} message={message} onOpenChange={setOpen} />
-          </Meanwhile>
+          <MessageActions channel={channel} message={message} onOpenChange={setOpen} />
         </Failure>
       )}
     </article>

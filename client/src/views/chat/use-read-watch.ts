@@ -3,7 +3,7 @@ import { useEffect, useState } from "react";
 import type { ChannelNews, OpenChannel } from "../../runtime/chat/api.ts";
 import type { Observable } from "../../platform/observable.ts";
 import { useSpace } from "../common/app-context.ts";
-import type { ReadMarker } from "../unread/read-marker.ts";
+import { ReadMarker } from "../unread/read-marker.ts";
 import { ReadWatch } from "./read-watch.ts";
 
 /**
@@ -32,28 +32,22 @@ function createReadTracker(
   news: Observable<readonly ChannelNews[]>,
   attention: Observable<boolean>,
 ) {
-  /**
-   * Loaded on the first jump, because no messages are skipped before that. If loading fails,
-   * visible messages are marked as usual.
-   */
-  let marking: Promise<ReadMarker | undefined> | undefined;
+  /** Created on the first jump, because no messages are skipped before that. */
+  let marker: ReadMarker | undefined;
   const seen = new Set<string | undefined>();
   return {
     watch: new ReadWatch(attention, (key) => {
       seen.add(channel.nameOf(key));
-      if (marking === undefined) channel.markRead(key);
-      else void marking.then((loaded) => (loaded ? loaded.saw(key) : channel.markRead(key)));
+      if (marker === undefined) channel.markRead(key);
+      else marker.saw(key);
     }),
     lead: (message: string) => {
-      marking ??= import("../unread/read-marker.ts").then(
-        (part) => new part.ReadMarker(channel, news, seen),
-        () => undefined,
-      );
-      void marking.then((loaded) => loaded?.ledTo(message));
+      marker ??= new ReadMarker(channel, news, seen);
+      marker.ledTo(message);
     },
     end: () => {
-      void marking?.then((loaded) => loaded?.close());
-      marking = undefined;
+      marker?.close();
+      marker = undefined;
     },
   };
 }

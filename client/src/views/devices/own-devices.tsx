@@ -12,13 +12,11 @@ import { useMaybeObservable, useNow, useObservable } from "../../ui/observable.t
 import { formatTimeAgo } from "../../ui/time-text.ts";
 import { outKey, deviceNameKey, type OwnDevice } from "../../engine/api/devices.ts";
 import { Form } from "../../ui/form.tsx";
-import { later, Meanwhile } from "../../ui/later.tsx";
 import { custodyText } from "./custody-text.ts";
 import { RecoverySettings } from "./passkey-settings.tsx";
 import { RevokedHere } from "./revoked-here.tsx";
+import { FormerDevices } from "./former-devices.tsx";
 import "./own-devices.css";
-
-const FormerDevices = later(async () => (await import("./former-devices.tsx")).FormerDevices);
 
 /** `children` are further settings for the Advanced section. */
 export function OwnDevices({ children }: { readonly children?: ReactNode }): ReactNode {
@@ -55,9 +53,7 @@ export function OwnDevices({ children }: { readonly children?: ReactNode }): Rea
           </Button>
         </div>
       </section>
-      <Meanwhile>
-        <FormerDevices />
-      </Meanwhile>
+      <FormerDevices />
       <Disclosure label={t("Advanced")}>
         <div className="button-row">
           <Button onPress={() => show({ kind: "backup" })}>{t("Back up")}</Button>

@@ -9,6 +9,7 @@ import { plainName } from "../../model/files/file-label.ts";
 import { shownTitle } from "../../model/note/note-labels.ts";
 import { clock } from "../../platform/clock.ts";
 import type { NoteAudience } from "../../runtime/audiences/api.ts";
+import { saveBlob } from "../files/save-file.ts";
 
 /**
  * Records in the user's settings that an imported event is exported with changes. Returns whether
@@ -56,7 +57,6 @@ export async function saveEntries(
   fileName: string,
   calendar?: string,
 ): Promise<void> {
-  const { saveBlob } = await import("../files/save-file.ts");
   const file = new Blob([writeCalendar(entries, clock.now(), calendar)], { type: "text/calendar" });
   saveBlob(file, `${plainName(fileName)}.ics`);
 }

@@ -3,13 +3,14 @@
  * the browser can store on disk, so neither a large file nor the whole export has to fit in memory.
  */
 import type { ExportTarget } from "../../runtime/api/transfer.ts";
+import { createZip } from "../../model/export/zip-writer.ts";
 
 /** @param folder the archive's only top-level folder. */
 export async function exportArchive<T>(
   folder: string,
   write: (target: ExportTarget) => Promise<T>,
 ): Promise<{ readonly archive: Blob; readonly exported: T }> {
-  const zip = (await import("../../model/export/zip-writer.ts")).createZip();
+  const zip = createZip();
   const exported = await write({
     write: async (path, bytes) =>
       zip.add(`${folder}/${path}`, typeof bytes === "string" ? bytes : await blobOf(bytes)),

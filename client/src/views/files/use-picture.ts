@@ -5,6 +5,7 @@ import { useDownload } from "./use-download.ts";
 import { readPictureKind } from "../../model/files/picture-format.ts";
 import { type PreviewMarks, readMarks } from "../../model/files/preview-marks.ts";
 import type { FilePlace, SpaceFiles } from "../../runtime/files/api.ts";
+import { drawSvg } from "../../model/files/svg.ts";
 
 export interface Shown extends PreviewMarks {
   readonly place: FilePlace;
@@ -66,9 +67,6 @@ async function openPicture(
   if (kind !== undefined)
     return { ...marks, picture: URL.createObjectURL(image.slice(0, image.size, kind.type)) };
   if (pixelsMax !== undefined) return marks;
-  const svg = await import("../../model/files/svg.ts").then(
-    ({ drawSvg }) => drawSvg(read),
-    () => undefined,
-  );
+  const svg = await drawSvg(read);
   return { picture: svg && URL.createObjectURL(svg.png) };
 }

@@ -13,7 +13,7 @@ import type { InvitePreview, InviteRefusal } from "../../engine/api/invites.ts";
 import { useAppNavigation } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/field.tsx";
-import { OwnJoinRequests } from "./own-join-requests.tsx";
+import { JoinRequestList } from "./join-request-list.tsx";
 import { JoinPreview } from "./join-preview.tsx";
 import { JoinWait } from "./join-wait.tsx";
 import { refusalWords } from "../../engine/api/refusal-text.ts";
@@ -165,7 +165,7 @@ export function JoinForm({
         startsFocused={startsFocused}
       />
       {waitMs !== undefined && <JoinWait waitMs={waitMs} />}
-      <OwnJoinRequests />
+      <JoinRequestList />
       <div className="dialog-actions">
         {onCancel !== undefined && (
           <Button look="quiet" onPress={onCancel}>

@@ -10,6 +10,7 @@ import "./asked-list.css";
 export function JoinRequestList() {
   const app = useApp();
   const asked = useObservable(app.asked);
+  if (asked.length === 0) return null;
   return (
     <ul className="stack" aria-label={t("Spaces you asked to join")}>
       {asked.map((row) => (

@@ -2,12 +2,12 @@
 import type { ReactNode } from "react";
 import { Columns2, Download, MoreHorizontal, Settings, Trash2, X } from "lucide-react";
 import { t } from "../../language/t.ts";
-import { attempt } from "../../ui/attempt.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { Menu, type MenuEntry } from "../../ui/menu.tsx";
 import { showNotice } from "../../ui/notices.tsx";
 import { useSpace } from "../common/app-context.ts";
 import { useCells, useView } from "./list-context.ts";
+import { exportView } from "./files/export-view.ts";
 
 /** @param onRemove takes an embedded view out of its note. */
 export function ListMenu({ onRemove }: { readonly onRemove: (() => void) | undefined }): ReactNode {
@@ -22,15 +22,15 @@ export function ListMenu({ onRemove }: { readonly onRemove: (() => void) | undef
     });
   };
   const space = useSpace();
-  const saveCsv = async (): Promise<void> => {
+  const saveCsv = (): void => {
     const title = space.catalog.tree.get().get(shown.source.note)?.title ?? "";
-    (await import("./files/export-view.ts")).exportView(shown, title);
+    exportView(shown, title);
   };
   const download: MenuEntry = {
     id: "csv",
     label: t("Export as CSV"),
     icon: <Download aria-hidden />,
-    onAction: () => attempt(saveCsv(), t("The list could not be exported.")),
+    onAction: saveCsv,
   };
   const settings: MenuEntry[] = [];
   const removals: MenuEntry[] = [];

@@ -26,10 +26,10 @@ import { ListMenu } from "./list-menu.tsx";
 import { ListToolbar } from "./list-toolbar.tsx";
 import { TableView } from "./table-view.tsx";
 import { useRemembered } from "./use-remembered.ts";
+import { ListDialogs } from "./list-dialogs.tsx";
 import "./list-view.css";
 
 const CalendarView = later(async () => (await import("./calendar-view.tsx")).CalendarView);
-const ListDialogs = later(async () => (await import("./list-dialogs.tsx")).ListDialogs);
 
 export interface ListViewProps {
   readonly note: DocumentId;

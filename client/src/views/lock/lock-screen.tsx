@@ -6,10 +6,8 @@ import { TextField } from "../../ui/field.tsx";
 import { Mark } from "../../ui/mark.tsx";
 import type { LockedDoor } from "../../engine/api/devices.ts";
 import { Form } from "../../ui/form.tsx";
-import { later, Meanwhile } from "../../ui/later.tsx";
+import { PasskeyUnlock } from "./passkey-unlock.tsx";
 import "./lock-screen.css";
-
-const PasskeyUnlock = later(async () => (await import("./passkey-unlock.tsx")).PasskeyUnlock);
 
 export function LockScreen({
   door,
@@ -42,9 +40,7 @@ export function LockScreen({
             );
           }}
         >
-          <Meanwhile>
-            {door.passkey && <PasskeyUnlock door={door} credential={door.passkey} />}
-          </Meanwhile>
+          {door.passkey && <PasskeyUnlock door={door} credential={door.passkey} />}
           <TextField
             label={t("Device passphrase")}
             value={passphrase}

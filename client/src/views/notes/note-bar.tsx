@@ -28,7 +28,6 @@ import { usePhone } from "../../ui/media.ts";
 import { formatNames } from "../../language/formatting.ts";
 import { useObservable } from "../../ui/observable.ts";
 import { Menu } from "../../ui/menu.tsx";
-import { later, Meanwhile } from "../../ui/later.tsx";
 import { Shape } from "../../ui/shape.tsx";
 import { publishingStatus } from "./publishing-status.ts";
 import { authorsShownIn, setReadingView } from "./reading.ts";
@@ -38,10 +37,7 @@ import { useIsGuestSpace } from "../common/is-guest-space.ts";
 import { trashWithUndo } from "./trash-note.ts";
 import { shownTitle } from "../../model/note/note-labels.ts";
 import { SyncStatusLine } from "./sync-status-line.tsx";
-
-const AudienceButton = later(
-  async () => (await import("./sharing/sharing-status.tsx")).AudienceButton,
-);
+import { AudienceButton } from "./sharing/sharing-status.tsx";
 
 interface NoteBarProps {
   readonly id: DocumentId;
@@ -127,11 +123,7 @@ export function NoteBar({ id, row, note, reading, isLocked }: NoteBarProps) {
       <span className="bar-space" />
       {isJustRead && mayWrite && !isLocked && row?.trashed !== true && <WriteAgain note={id} />}
       {row?.published !== undefined && <PublishedButton note={id} published={row.published} />}
-      {note !== undefined && (
-        <Meanwhile>
-          <AudienceButton note={id} />
-        </Meanwhile>
-      )}
+      {note !== undefined && <AudienceButton note={id} />}
       {here.length > 0 && (
         <span className="note-here">
           <span className="visually-hidden">

@@ -10,9 +10,9 @@ import { useShown } from "../../ui/observable.ts";
 import { useSpace } from "../common/app-context.ts";
 import { watchBlocks } from "./watch-blocks.ts";
 
-const loadParts = () => import("./list-parts.tsx");
-const NoteListView = later(async () => (await loadParts()).NoteListView);
-const NoteRowForm = later(async () => (await loadParts()).NoteRowForm);
+export const loadListParts = () => import("./list-parts.tsx");
+export const NoteListView = later(async () => (await loadListParts()).NoteListView);
+const NoteRowForm = later(async () => (await loadListParts()).NoteRowForm);
 
 interface NoteListProps {
   readonly note: OpenNote;

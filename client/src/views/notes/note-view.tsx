@@ -9,20 +9,16 @@ import { attention } from "../../ui/attention.ts";
 import { Button } from "../../ui/button.tsx";
 import { useMayWrite } from "../common/may-write.ts";
 import { useLate, useObservable, useShown } from "../../ui/observable.ts";
-import { later, Meanwhile } from "../../ui/later.tsx";
 import { useOpen } from "../../ui/use-open.ts";
 import { tasksIn } from "./note-tasks.ts";
 import { until } from "../../platform/observable.ts";
 import { useReading } from "./use-reading.ts";
 import { usePreloadedRows } from "./rows-first.tsx";
 import { NoteBar } from "./note-bar.tsx";
-import { MoveNews, Opened, Skeleton } from "./opened-note.tsx";
+import { Opened, Skeleton } from "./opened-note.tsx";
+import { DeletionReason, MoveNews } from "./sharing/sharing-status.tsx";
 import "./note-view.css";
 import "./print.css";
-
-const DeletionReason = later(
-  async () => (await import("./sharing/sharing-status.tsx")).DeletionReason,
-);
 
 export function NoteView({ id }: { readonly id: DocumentId }) {
   return useObservable(useSpace().catalog.deleted).has(id) ? (
@@ -43,9 +39,7 @@ function DeletedNote({ id }: { readonly id: DocumentId }) {
       <div className="note">
         <h1 className="visually-hidden">{t("Deleted note")}</h1>
         <div className="note-news">
-          <Meanwhile>
-            <DeletionReason note={id} />
-          </Meanwhile>
+          <DeletionReason note={id} />
           <Button
             size="small"
             onPress={() => go({ kind: "space", space: within ?? tag, list: "notes" })}
@@ -53,9 +47,7 @@ function DeletedNote({ id }: { readonly id: DocumentId }) {
             {t("Back to notes")}
           </Button>
         </div>
-        <Meanwhile>
-          <MoveNews note={id} />
-        </Meanwhile>
+        <MoveNews note={id} />
       </div>
     </div>
   );

@@ -16,12 +16,12 @@ import { Title } from "./note-title.tsx";
 import { useIsGuestSpace } from "../common/is-guest-space.ts";
 import { useIsUnlisted } from "../common/unlisted.ts";
 import { setTrashed } from "./trash-note.ts";
+import { NoteTags } from "./note-tags.tsx";
+import { NoteEvent } from "./note-event.tsx";
+import { NoteList } from "./note-list.tsx";
+import { LockNews } from "./locking/lock-news.tsx";
+import { MoveNews } from "./sharing/sharing-status.tsx";
 
-const NoteTags = later(async () => (await import("./note-tags.tsx")).NoteTags);
-const NoteEvent = later(async () => (await import("./note-event.tsx")).NoteEvent);
-const LockNews = later(async () => (await import("./locking/lock-news.tsx")).LockNews);
-const NoteList = later(async () => (await import("./note-list.tsx")).NoteList);
-export const MoveNews = later(async () => (await import("./sharing/sharing-status.tsx")).MoveNews);
 const ChangedWhileAway = later(
   async () => (await import("./changes/unseen-changes.tsx")).ChangedWhileAway,
 );
@@ -86,9 +86,7 @@ export function Opened({ note, row, me, reading, isLocked }: OpenedProps) {
           )}
         </p>
       )}
-      <Meanwhile>
-        <MoveNews note={note.id} />
-      </Meanwhile>
+      <MoveNews note={note.id} />
       <Meanwhile>{isLocked && !trashed && <LockNews note={note.id} />}</Meanwhile>
       <Meanwhile>
         <ChangedWhileAway note={note.id} />

@@ -6,16 +6,11 @@ import { afterFrames } from "../../ui/frames.ts";
 import { Meanwhile } from "../../ui/later.tsx";
 import { useShown } from "../../ui/observable.ts";
 import { useSpace } from "../common/app-context.ts";
+import { loadListParts } from "./note-list.tsx";
 
 /** These would otherwise load one after another. The views report a failure when they ask again. */
 const loadRows = (space: Space): Promise<unknown> =>
-  Promise.allSettled([
-    space.tasks(),
-    space.lists(),
-    import("./list-parts.tsx"),
-    import("./note-list.tsx"),
-    import("./note-event.tsx"),
-  ]);
+  Promise.allSettled([space.tasks(), space.lists(), loadListParts()]);
 
 const useHasRows = (note: DocumentId): boolean =>
   useShown(useSpace().catalog.tree, (tree) => tree.childrenOf(note).length > 0);

@@ -8,7 +8,6 @@ import { roleWords } from "../common/role-text.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { Button, IconButton } from "../../ui/button.tsx";
-import { later, Meanwhile } from "../../ui/later.tsx";
 import { useMayWrite } from "../common/may-write.ts";
 import { useNow, useObservable } from "../../ui/observable.ts";
 import { namesakeWarning } from "../safety/safety-text.ts";
@@ -22,12 +21,9 @@ import { BlockedMembers } from "./blocking.tsx";
 import { useDirectMessage } from "./use-direct-message.ts";
 import { hasGuests } from "../../runtime/audiences/api.ts";
 import { shownTitle } from "../../model/note/note-labels.ts";
+import { JoinRequests } from "./join-requests.tsx";
+import { SuccessorOffers } from "../common/successor-offers.tsx";
 import "./members-panel.css";
-
-const JoinRequests = later(async () => (await import("./join-requests.tsx")).JoinRequests);
-const SuccessorOffers = later(
-  async () => (await import("../common/successor-offers.tsx")).SuccessorOffers,
-);
 
 export function MembersPanel() {
   const space = useSpace();
@@ -89,12 +85,8 @@ export function MembersPanel() {
       <PanelHead title={t("Members")} />
       <div className="panel-body">
         {conversation === undefined ? <InviteButton /> : <OnlyThese row={conversation} />}
-        {askers.length > 0 && (
-          <Meanwhile>
-            <JoinRequests />
-          </Meanwhile>
-        )}
-        <Meanwhile>{lacksSuccessor && <SuccessorOffers />}</Meanwhile>
+        {askers.length > 0 && <JoinRequests />}
+        {lacksSuccessor && <SuccessorOffers />}
         <ul className="stack">{members.filter(({ isProgram }) => !isProgram).map(row)}</ul>
         {programs.length > 0 && (
           <section className="panel-section" aria-label={t("Programs")}>

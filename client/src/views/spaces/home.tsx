@@ -2,18 +2,16 @@
 import { FileText, Hash, Table } from "lucide-react";
 import { t } from "../../language/t.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
-import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
 import { Failure } from "../../ui/failure.tsx";
 import { mod } from "../../ui/keys.ts";
-import { later, Meanwhile } from "../../ui/later.tsx";
 import { useMayWrite } from "../common/may-write.ts";
 import { useObservable } from "../../ui/observable.ts";
 import { isArchivedOrLeft } from "../common/archived-or-left.ts";
 import { useNewNote } from "../notes/tree/new-note.ts";
+import { WhileAway } from "../unread/while-away.tsx";
+import { newList } from "../lists/new-list.ts";
 import "./home.css";
-
-const WhileAway = later(async () => (await import("../unread/while-away.tsx")).WhileAway);
 
 export function Home() {
   const space = useSpace();
@@ -24,11 +22,7 @@ export function Home() {
   const waiting = useObservable(space.waitingForFirst);
   const { make, busy } = useNewNote();
   const mayWrite = useMayWrite();
-  const makeList = (): void =>
-    attempt(
-      import("../lists/new-list.ts").then(({ newList }) => newList(space, go)),
-      t("The note could not be created. Please try again."),
-    );
+  const makeList = (): void => newList(space, go);
   const first = channels.find((each) => !isArchivedOrLeft(each));
   return (
     <div className="home">
@@ -37,9 +31,7 @@ export function Home() {
       </h1>
       {news.length > 0 && (
         <Failure title={t("Recent activity could not be shown")}>
-          <Meanwhile>
-            <WhileAway />
-          </Meanwhile>
+          <WhileAway />
         </Failure>
       )}
       <p className="home-lead">

@@ -12,7 +12,6 @@ import { useDefersDownloads } from "../common/use-defers-downloads.ts";
 import { isElsewhere } from "../../ui/attention.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { Button, IconButton } from "../../ui/button.tsx";
-import { afterFrames } from "../../ui/frames.ts";
 import { later, Meanwhile } from "../../ui/later.tsx";
 import { useMaybeObservable, useObservable, useShown } from "../../ui/observable.ts";
 import { Shape } from "../../ui/shape.tsx";
@@ -20,7 +19,24 @@ import { waitingUpdate } from "../common/updates.ts";
 import { BarLine } from "../common/bar-line.tsx";
 import { storageCaution, troubleWords } from "../../runtime/api/problem-text.ts";
 import { byRank, type ProblemRank, rankOf, stopsSaving } from "./problem-rank.ts";
+import { NotifyOffer } from "../unread/notify-offer.tsx";
+import { StorageActions } from "./storage-actions.tsx";
+import { ReturnLine } from "./return-line.tsx";
+import { RevocationLine } from "../devices/revocation-line.tsx";
+import { NewDevicesLine } from "./new-devices-line.tsx";
+import {
+  DataLossWarning,
+  DepartureLine,
+  DeviceLimitWarning,
+  QuotaWarning,
+  RelayQuestion,
+  ReminderLines,
+  UnfinishedWorkLines,
+} from "./lazy-problem-lines.ts";
 import "./troubles-bar.css";
+
+// It exports notes, which needs a large library.
+const StrandedActions = later(async () => (await import("./stranded-actions.tsx")).StrandedActions);
 
 /** The maximum number of problems shown at once. Only the newest of each kind is considered. */
 const shownMax = 2;
@@ -66,7 +82,7 @@ export function ProblemsBar({
       losses={<Meanwhile>{!defersDownloads && <UnfinishedWorkLines />}</Meanwhile>}
       hints={
         <>
-          <Meanwhile>{isBack && <ReturnLine />}</Meanwhile>
+          {isBack && <ReturnLine />}
           {waiting && !isRefused && (
             <p className="trouble trouble-calm">
               <Shape of="clock" />
@@ -80,66 +96,18 @@ export function ProblemsBar({
       }
     >
       {departure}
-      <Meanwhile>{open && hasRevoked && <RevocationLine space={open} />}</Meanwhile>
+      {open && hasRevoked && <RevocationLine space={open} />}
       <ElsewhereLine />
       <Meanwhile>
         {logsUsed !== undefined && <DeviceLimitWarning used={logsUsed} />}
         {open && !defersDownloads && <QuotaWarning space={open} />}
         {!defersDownloads && <DataLossWarning />}
       </Meanwhile>
-      <Meanwhile>{isTalking && hasNewDevices && <NewDevicesLine />}</Meanwhile>
+      {isTalking && hasNewDevices && <NewDevicesLine />}
       <Meanwhile>{!defersDownloads && <ReminderLines />}</Meanwhile>
     </ProblemList>
   );
 }
-
-// Optional: if it fails to load, notifications can still be turned on in Settings.
-const NotifyOffer = later(() =>
-  import("../unread/notify-offer.tsx").then(
-    (part) => part.NotifyOffer,
-    () => () => null,
-  ),
-);
-const StorageActions = later<{ readonly isErased: boolean }>(() =>
-  import("./storage-actions.tsx").then(
-    (part) => part.StorageActions,
-    () => () => null,
-  ),
-);
-const StrandedActions = later(async () => (await import("./stranded-actions.tsx")).StrandedActions);
-const DepartureLine = later(async () => (await import("./departure-line.tsx")).DepartureLine);
-const ReturnLine = later(async () => (await import("./return-line.tsx")).ReturnLine);
-const DataLossWarning = later(() =>
-  afterFrames(2)
-    .then(() => import("../devices/data-loss-warning.tsx"))
-    .then(
-      (part) => part.DataLossWarning,
-      () => () => null,
-    ),
-);
-const UnfinishedWorkLines = later(() =>
-  afterFrames(2)
-    .then(() => import("./unfinished-work.tsx"))
-    .then(
-      (part) => part.UnfinishedWorkLines,
-      () => () => null,
-    ),
-);
-const ReminderLines = later(() =>
-  afterFrames(2)
-    .then(() => import("../reminders/reminder-lines.tsx"))
-    .then(
-      (part) => part.ReminderLines,
-      () => () => null,
-    ),
-);
-const DeviceLimitWarning = later<{ readonly used: number }>(() =>
-  import("./device-limit.tsx").then(
-    (part) => part.DeviceLimitWarning,
-    () => () => null,
-  ),
-);
-const RelayQuestion = later(async () => (await import("../sync/relay-question.tsx")).RelayQuestion);
 
 /**
  * Asks whether a restored space has moved to this relay. It is shown only in that space, which may
@@ -158,21 +126,6 @@ function ElsewhereLine(): ReactNode {
   );
 }
 
-const QuotaWarning = later<{ readonly space: Space }>(() =>
-  afterFrames(2)
-    .then(() => import("../files/quota-warning.tsx"))
-    .then(
-      (part) => part.QuotaWarning,
-      () => () => null,
-    ),
-);
-const RevocationLine = later<{ readonly space: Space }>(() =>
-  import("../devices/revocation-line.tsx").then(
-    (part) => part.RevocationLine,
-    () => () => null,
-  ),
-);
-
 function NotifyLine() {
   const unread = useShown(useApp().spaces, (all) => all.reduce((sum, one) => sum + one.unread, 0));
   const isMentioned = useShown(useSpace().chat.news, (all) =>
@@ -182,14 +135,8 @@ function NotifyLine() {
     if (isMentioned || (unread > 0 && isElsewhere())) mayOfferNotifications.set(true);
   }, [unread, isMentioned]);
   if (!useObservable(mayOfferNotifications)) return null;
-  return (
-    <Meanwhile>
-      <NotifyOffer />
-    </Meanwhile>
-  );
+  return <NotifyOffer />;
 }
-
-const NewDevicesLine = later(async () => (await import("./new-devices-line.tsx")).NewDevicesLine);
 
 export interface ProblemListProps {
   readonly hasDetails: boolean;
@@ -306,11 +253,7 @@ function ProblemLine({
       <span className="trouble-words">
         <b>{t("{sentence}.", { sentence: title })}</b> {advice}
       </span>
-      {stopsSaving(trouble) && (
-        <Meanwhile>
-          <StorageActions isErased={trouble.kind === "storage evicted"} />
-        </Meanwhile>
-      )}
+      {stopsSaving(trouble) && <StorageActions isErased={trouble.kind === "storage evicted"} />}
       {trouble.kind === "fork" && trouble.isStranded === true && (
         <Meanwhile>
           <StrandedActions tag={trouble.space} />

@@ -14,7 +14,6 @@ import { Avatar } from "../../ui/avatar.tsx";
 import { Button } from "../../ui/button.tsx";
 import { copyText } from "../../ui/clipboard.ts";
 import { formatBytes } from "../../language/formatting.ts";
-import { later, Meanwhile } from "../../ui/later.tsx";
 import { showNotice } from "../../ui/notices.tsx";
 import { useNow, useObservable } from "../../ui/observable.ts";
 import { Connection } from "./connection.tsx";
@@ -24,9 +23,8 @@ import { Outbox } from "./outbox.tsx";
 import { PanelHead } from "../common/panel-head.tsx";
 import { pillText } from "./pill-state.ts";
 import { usePill } from "./use-pill.ts";
+import { StateComparison } from "./state-comparison.tsx";
 import "./sync-panel.css";
-
-const StateComparison = later(async () => (await import("./state-comparison.tsx")).StateComparison);
 
 export function SyncPanel() {
   return (
@@ -184,9 +182,7 @@ function Advanced() {
       <ConnectionPicture />
       <section className="panel-section" aria-label={t("Convergence")}>
         <h3 className="panel-heading">{t("Convergence")}</h3>
-        <Meanwhile>
-          <StateComparison />
-        </Meanwhile>
+        <StateComparison />
         <Button size="small" onPress={() => location.assign("#/lab")}>
           {t("Convergence lab")}
         </Button>

@@ -5,6 +5,7 @@ import { type Task, unknownRuleWarning } from "../../model/tasks/task.ts";
 import type { NoteAudience } from "../../runtime/audiences/api.ts";
 import type { TaskChange } from "../../runtime/tasks/api.ts";
 import { showNotice } from "../../ui/notices.tsx";
+import { changeRowTask } from "../../runtime/api/change-row-task.ts";
 
 export interface PlacedTask {
   readonly audience: NoteAudience;
@@ -30,6 +31,5 @@ export async function saveTask(placed: PlacedTask, change: TaskChange): Promise<
 
 async function apply({ audience: { space }, note, task }: PlacedTask, change: TaskChange) {
   if (task.list === undefined) return (await space.tasks()).change(note, task, change);
-  const { changeRowTask } = await import("../../runtime/api/change-row-task.ts");
   return changeRowTask(space, note, task, change);
 }

@@ -6,7 +6,6 @@ import { t } from "../../language/t.ts";
 import { Cell } from "../../platform/observable.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { Button } from "../../ui/button.tsx";
-import { later, Meanwhile } from "../../ui/later.tsx";
 import { useLate, useMaybeObservable, useNow, useObservable } from "../../ui/observable.ts";
 import { useOpen } from "../../ui/use-open.ts";
 import { useSpace } from "../common/app-context.ts";
@@ -17,10 +16,9 @@ import { TaskFilterFields } from "./task-filter-fields.tsx";
 import { TaskItem } from "./task-item.tsx";
 import { byDate, headingOf, latestFirst, type TaskRow, taskRows } from "./task-rows.ts";
 import { localDay } from "../../model/tasks/due-date.ts";
+import { DueDialog } from "../notes/aids/due-dialog.tsx";
+import { AddTaskDialog } from "./task-form.tsx";
 import "./tasks-view.css";
-
-const DueDialog = later(async () => (await import("../notes/aids/due-dialog.tsx")).DueDialog);
-const AddTaskDialog = later(async () => (await import("./task-form.tsx")).AddTaskDialog);
 
 const firstRows = 30;
 const moreRows = 200;
@@ -167,25 +165,21 @@ export function TasksView(): ReactNode {
         )}
       </div>
       {isAdding && (
-        <Meanwhile>
-          <AddTaskDialog
-            onClose={() => setAdding(false)}
-            onCreated={(isOwn) => {
-              showFinished(false);
-              setFilter({ person: isOwn && filter.person === "me" ? "me" : "anyone" });
-            }}
-          />
-        </Meanwhile>
+        <AddTaskDialog
+          onClose={() => setAdding(false)}
+          onCreated={(isOwn) => {
+            showFinished(false);
+            setFilter({ person: isOwn && filter.person === "me" ? "me" : "anyone" });
+          }}
+        />
       )}
       {dated && (
-        <Meanwhile>
-          <DueDialog
-            due={dated.task.due}
-            task={dated.task.list === undefined ? dated.task : undefined}
-            onChoose={(due, repeat) => void saveTask(dated, { due, repeat })}
-            onClose={() => setDated(undefined)}
-          />
-        </Meanwhile>
+        <DueDialog
+          due={dated.task.due}
+          task={dated.task.list === undefined ? dated.task : undefined}
+          onChoose={(due, repeat) => void saveTask(dated, { due, repeat })}
+          onClose={() => setDated(undefined)}
+        />
       )}
     </>
   );

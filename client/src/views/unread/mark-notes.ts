@@ -1,4 +1,4 @@
-/** Keeps the sidebar's marks current. It draws nothing, so that the first load need not have it. */
+/** Keeps the sidebar's marks current. It draws nothing. */
 import { useEffect } from "react";
 import { markedNotes } from "../common/marked-notes.ts";
 import { useInboxSpaces } from "../common/use-inbox.ts";

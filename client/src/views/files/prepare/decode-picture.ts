@@ -1,5 +1,6 @@
 /** Decodes a chosen picture on the sending device. */
 import { readPictureFormat } from "../../../model/files/picture-format.ts";
+import { decodeHeic } from "./decode-heic.ts";
 
 /** Like `createImageBitmap`, but loads a HEIC decoder if the browser has none. */
 export async function decodePicture(file: Blob): Promise<ImageBitmap> {
@@ -7,7 +8,6 @@ export async function decodePicture(file: Blob): Promise<ImageBitmap> {
     return await createImageBitmap(file);
   } catch (error) {
     if ((await readPictureFormat(file))?.type !== "image/heic") throw error;
-    const { decodeHeic } = await import("./decode-heic.ts");
     return decodeHeic(file);
   }
 }

@@ -14,7 +14,7 @@ import { hasMod, letterOf } from "../../../ui/keys.ts";
 import { hasModAlt } from "../../../ui/keys.ts";
 import { useApp, useSpace, useAppNavigation } from "../../common/app-context.ts";
 import { attempt } from "../../../ui/attempt.ts";
-import { later, Meanwhile } from "../../../ui/later.tsx";
+import { Meanwhile } from "../../../ui/later.tsx";
 import { useMembers } from "../../common/members.ts";
 import { useObservable } from "../../../ui/observable.ts";
 import { authorsShownIn } from "../reading.ts";
@@ -42,11 +42,15 @@ import { useIsGuestSpace } from "../../common/is-guest-space.ts";
 import { useRoster } from "../../common/use-roster.ts";
 import { setRoster } from "../editor/member-mentions.ts";
 import { linkableNotes } from "../../../runtime/audiences/api.ts";
+import { AuthorsBar } from "./authors-bar.tsx";
+import { DueAtCaret } from "./due-at-caret.tsx";
+import { EmbedDialog } from "../../lists/embed-dialog.tsx";
 import "./aids.css";
 
-const AuthorsBar = later(async () => (await import("./authors-bar.tsx")).AuthorsBar);
-const DueAtCaret = later(async () => (await import("./due-at-caret.tsx")).DueAtCaret);
-const EmbedDialog = later(async () => (await import("../../lists/embed-dialog.tsx")).EmbedDialog);
+export { LinkDialog } from "../editor/link-dialog.tsx";
+export { BlockMenu } from "./block-handle.tsx";
+export { ColourPanel } from "./colour-panel.tsx";
+export { Outline } from "./outline.tsx";
 
 export interface AidsProps {
   readonly editor: Editor;
@@ -138,9 +142,7 @@ export function Aids({
       )}
       {readOnly && mayComment && hasMouse && <CommentTool editor={editor} onComment={onComment} />}
       {showsAuthors && (
-        <Meanwhile>
-          <AuthorsBar editor={editor} note={note} onClose={() => authorsShownIn.set(undefined)} />
-        </Meanwhile>
+        <AuthorsBar editor={editor} note={note} onClose={() => authorsShownIn.set(undefined)} />
       )}
     </>
   );
@@ -160,13 +162,11 @@ export function Aids({
       />
       <BlockTools editor={editor} note={note.id} />
       {asksDue && (
-        <Meanwhile>
-          <DueAtCaret
-            editor={editor}
-            content={note.doc.getXmlFragment(note.fragment)}
-            onClose={() => setAsksDue(false)}
-          />
-        </Meanwhile>
+        <DueAtCaret
+          editor={editor}
+          content={note.doc.getXmlFragment(note.fragment)}
+          onClose={() => setAsksDue(false)}
+        />
       )}
       {asksView && (
         <Meanwhile>

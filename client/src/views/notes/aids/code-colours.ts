@@ -1,34 +1,46 @@
 /**
  * Syntax highlighting for code blocks. It uses CSS highlights and does not change the document.
- * Each grammar is loaded on first use.
  */
 import type { Editor } from "@tiptap/core";
-import type { LanguageFn } from "highlight.js";
+import bash from "highlight.js/lib/languages/bash";
+import c from "highlight.js/lib/languages/c";
+import cpp from "highlight.js/lib/languages/cpp";
+import css from "highlight.js/lib/languages/css";
+import diff from "highlight.js/lib/languages/diff";
+import go from "highlight.js/lib/languages/go";
+import java from "highlight.js/lib/languages/java";
+import javascript from "highlight.js/lib/languages/javascript";
+import json from "highlight.js/lib/languages/json";
+import markdown from "highlight.js/lib/languages/markdown";
+import python from "highlight.js/lib/languages/python";
+import rust from "highlight.js/lib/languages/rust";
+import sql from "highlight.js/lib/languages/sql";
+import typescript from "highlight.js/lib/languages/typescript";
+import xml from "highlight.js/lib/languages/xml";
+import yaml from "highlight.js/lib/languages/yaml";
 import { createLowlight } from "lowlight";
 import { languageOf } from "./code-languages.ts";
 import { canPaint, keepPainted } from "./painting.ts";
 import { rangeOf, textsIn } from "./shown-text.ts";
 
-type Grammar = { readonly default: LanguageFn };
-
-/** One loader for each language in code-languages.ts. */
-const grammars: Readonly<Record<string, () => Promise<Grammar>>> = {
-  bash: () => import("highlight.js/lib/languages/bash"),
-  c: () => import("highlight.js/lib/languages/c"),
-  cpp: () => import("highlight.js/lib/languages/cpp"),
-  css: () => import("highlight.js/lib/languages/css"),
-  diff: () => import("highlight.js/lib/languages/diff"),
-  go: () => import("highlight.js/lib/languages/go"),
-  java: () => import("highlight.js/lib/languages/java"),
-  javascript: () => import("highlight.js/lib/languages/javascript"),
-  json: () => import("highlight.js/lib/languages/json"),
-  markdown: () => import("highlight.js/lib/languages/markdown"),
-  python: () => import("highlight.js/lib/languages/python"),
-  rust: () => import("highlight.js/lib/languages/rust"),
-  sql: () => import("highlight.js/lib/languages/sql"),
-  typescript: () => import("highlight.js/lib/languages/typescript"),
-  xml: () => import("highlight.js/lib/languages/xml"),
-  yaml: () => import("highlight.js/lib/languages/yaml"),
+/** One grammar for each language in code-languages.ts. */
+const grammars = {
+  bash,
+  c,
+  cpp,
+  css,
+  diff,
+  go,
+  java,
+  javascript,
+  json,
+  markdown,
+  python,
+  rust,
+  sql,
+  typescript,
+  xml,
+  yaml,
 };
 
 /** Maps highlight.js token classes to colour names. */
@@ -74,8 +86,7 @@ interface Painted {
   readonly parts: readonly (readonly [colour: string, range: Range])[];
 }
 
-const lowlight = createLowlight();
-const loading = new Map<string, Promise<void>>();
+const lowlight = createLowlight(grammars);
 
 /** Starts highlighting. Returns a function that stops it. */
 export function colourCode(editor: Editor): () => void {
@@ -84,7 +95,7 @@ export function colourCode(editor: Editor): () => void {
   const painting = keepPainted(editor, highlightNames, afterMs, () => {
     const ranges = new Map<string, Range[]>(highlightNames.map((look) => [look, []]));
     for (const code of editor.view.dom.querySelectorAll("pre > code")) {
-      const next = paintedCode(code, painted.get(code), painting.soon);
+      const next = paintedCode(code, painted.get(code));
       if (next === undefined) continue;
       painted.set(code, next);
       for (const [colour, range] of next.parts) ranges.get(highlightNameOf(colour))?.push(range);
@@ -95,11 +106,7 @@ export function colourCode(editor: Editor): () => void {
   return painting.end;
 }
 
-function paintedCode(
-  code: Element,
-  before: Painted | undefined,
-  again: () => void,
-): Painted | undefined {
+function paintedCode(code: Element, before: Painted | undefined): Painted | undefined {
   const language = languageOf(/(?:^|\s)language-(\S+)/u.exec(code.className)?.[1] ?? "");
   if (!Object.hasOwn(grammars, language)) return undefined;
   const texts = textsIn(code);
@@ -107,10 +114,6 @@ function paintedCode(
   if (text.length > charsMax) return undefined;
   const isSame = before?.text === text && before.language === language;
   if (isSame && before.parts.every(([, range]) => range.startContainer.isConnected)) return before;
-  if (!lowlight.registered(language)) {
-    load(language).then(again, () => {});
-    return undefined;
-  }
   const parts: [string, Range][] = [];
   let at = 0;
   const walk = (nodes: readonly HastNode[], colour: string | undefined) => {
@@ -131,16 +134,3 @@ function paintedCode(
 }
 
 type HastNode = ReturnType<typeof lowlight.highlight>["children"][number];
-
-function load(language: string): Promise<void> {
-  const before = loading.get(language);
-  if (before !== undefined) return before;
-  const now = grammars[language]?.().then((grammar) => {
-    lowlight.register(language, grammar.default);
-  });
-  if (now === undefined) return Promise.resolve();
-  loading.set(language, now);
-  // If loading fails offline, the next edit retries it.
-  now.catch(() => loading.delete(language));
-  return now;
-}

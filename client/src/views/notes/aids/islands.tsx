@@ -7,15 +7,14 @@ import { t } from "../../../language/t.ts";
 import { NoteLink } from "../../chat/note-link.tsx";
 import { Failure } from "../../../ui/failure.tsx";
 import { useObservable } from "../../../ui/observable.ts";
-import { later, Meanwhile } from "../../../ui/later.tsx";
+import { Meanwhile } from "../../../ui/later.tsx";
 import { type Island, islandsOf } from "../../../model/note/islands.ts";
 import { stringOf } from "../../../model/note/source-syntax.ts";
 import { wantedAnchor } from "../source/anchors.ts";
 import { NoteFile } from "./note-file.tsx";
 import type { NoteFiles } from "../../../runtime/files/api.ts";
+import { NoteListView } from "../note-list.tsx";
 import "../../chat/message-words.css";
-
-const NoteListView = later(async () => (await import("../list-parts.tsx")).NoteListView);
 
 export interface IslandsProps {
   readonly editor: Editor;

@@ -7,7 +7,7 @@ import type { OpenNote } from "../../../runtime/notes/api.ts";
 import { useApp, useSpace } from "../../common/app-context.ts";
 import { useMaybeObservable } from "../../../ui/observable.ts";
 import { Failure } from "../../../ui/failure.tsx";
-import { later, Meanwhile } from "../../../ui/later.tsx";
+import { Meanwhile } from "../../../ui/later.tsx";
 import { holdWhileComposing } from "../aids/composing.ts";
 import { plainTextOf } from "../../../model/content/plain-text.ts";
 import { nameCaret } from "./carets.ts";
@@ -15,10 +15,9 @@ import { EditorSession } from "./editor-session.ts";
 import { tickWhileReading } from "./tick-while-reading.ts";
 import { Tools } from "./tools.tsx";
 import { LargeNoteGate } from "./large-note-gate.tsx";
+import { Aids } from "./lazy-aids.ts";
+import { PasteLine } from "./paste-line.tsx";
 import "./editor.css";
-
-const PasteLine = later(async () => (await import("./paste-line.tsx")).PasteLine);
-const Aids = later(async () => (await import("../aids/aids.tsx")).Aids);
 
 export interface EditorViewProps {
   readonly note: OpenNote;
@@ -150,9 +149,7 @@ function OpenEditor({
       )}
       {fileStatus !== undefined && <output className="editor-news">{fileStatus}</output>}
       {paste !== undefined && (
-        <Meanwhile>
-          <PasteLine news={paste} onClose={() => session?.paste.set(undefined)} />
-        </Meanwhile>
+        <PasteLine news={paste} onClose={() => session?.paste.set(undefined)} />
       )}
       {editor !== undefined && (
         <Failure title={t("The editing tools could not be shown")}>

@@ -28,7 +28,7 @@ import {
 } from "lucide-react";
 import { t } from "../../../language/t.ts";
 import { IconButton } from "../../../ui/button.tsx";
-import { later, Meanwhile } from "../../../ui/later.tsx";
+import { Meanwhile } from "../../../ui/later.tsx";
 import { usePhone } from "../../../ui/media.ts";
 import { Panel } from "../../../ui/menu.tsx";
 import { mod } from "../../../ui/keys.ts";
@@ -36,6 +36,7 @@ import { Toolbar } from "../../../ui/toolbar.tsx";
 import { chooseFiles } from "./choose-files.ts";
 import { insertTable } from "./insert-table.ts";
 import { useEditorState } from "./use-editor-state.ts";
+import { BlockMenu, ColourPanel, LinkDialog, Outline } from "./lazy-aids.ts";
 
 interface Tool {
   readonly label: string;
@@ -146,12 +147,6 @@ function stepsOf({ state }: Editor): { readonly undo: boolean; readonly redo: bo
   const { undoManager } = yUndoPluginKey.getState(state) as { undoManager: Y.UndoManager };
   return { undo: undoManager.undoStack.length > 0, redo: undoManager.redoStack.length > 0 };
 }
-
-const LinkDialog = later(async () => (await import("./link-dialog.tsx")).LinkDialog);
-
-const ColourPanel = later(async () => (await import("../aids/colour-panel.tsx")).ColourPanel);
-const BlockMenu = later(async () => (await import("../aids/block-handle.tsx")).BlockMenu);
-const Outline = later(async () => (await import("../aids/outline.tsx")).Outline);
 
 export interface ToolsProps {
   readonly editor: Editor;

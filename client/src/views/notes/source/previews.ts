@@ -6,6 +6,7 @@ import { t } from "../../../language/t.ts";
 import { isListYaml } from "../../../model/lists/base-block.ts";
 import { viewIsland } from "./view-island.ts";
 import { type Part, partsIn } from "./source-parts.ts";
+import { drawDiagram } from "./diagrams.ts";
 import "./previews.css";
 
 /** Returns a function that removes the previews. */
@@ -119,7 +120,7 @@ function preview({ kind, to, body, isBlock }: Part, title = ""): Decoration {
 }
 
 async function draw(element: HTMLElement, kind: Part["kind"], body: string): Promise<void> {
-  if (kind === "diagram") await (await import("./diagrams.ts")).drawDiagram(element, body);
+  if (kind === "diagram") await drawDiagram(element, body);
   else if (kind === "properties") {
     const line = (await import("../../../model/note/properties.ts")).invalidLineIn(body);
     if (line !== undefined)

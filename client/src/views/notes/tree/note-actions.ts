@@ -4,6 +4,7 @@ import { t } from "../../../language/t.ts";
 import { useSpace, useAppNavigation } from "../../common/app-context.ts";
 import { attempt } from "../../../ui/attempt.ts";
 import { translatedTitle, shownTitle } from "../../../model/note/note-labels.ts";
+import { noteGestures } from "./note-gestures.ts";
 
 export interface NoteActions {
   readonly name: string;
@@ -23,11 +24,6 @@ export function useNoteActions(note: CatalogNote): NoteActions {
       if (to === undefined || to === title || to === translatedTitle(title)) return;
       attempt(space.notes.rename(id, to), t("The note could not be renamed."));
     },
-    trash() {
-      const trashing = import("./note-gestures.ts").then(({ noteGestures }) =>
-        noteGestures(space, navigation, note).trash(),
-      );
-      attempt(trashing, t("The note could not be moved. Please try again."));
-    },
+    trash: () => noteGestures(space, navigation, note).trash(),
   };
 }

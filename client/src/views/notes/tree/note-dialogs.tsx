@@ -13,16 +13,15 @@ import { TextField } from "../../../ui/field.tsx";
 import { showNotice } from "../../../ui/notices.tsx";
 import { useObservable } from "../../../ui/observable.ts";
 import { placeOfNote } from "./note-places.ts";
-import { later, Meanwhile } from "../../../ui/later.tsx";
+import { Meanwhile } from "../../../ui/later.tsx";
 import { setOpen } from "./open-folders.ts";
 import { findIn } from "../../../model/search/palette-search.ts";
 import { Form } from "../../../ui/form.tsx";
 import { useFormDraft } from "../../../ui/form-draft.ts";
 import { SubmitAction } from "../../../ui/dialog-actions.tsx";
 import { noteLabel, shownTitle } from "../../../model/note/note-labels.ts";
+import { Picker } from "../../chat/emoji-panel.tsx";
 import "./note-dialogs.css";
-
-const Picker = later(async () => (await import("../../chat/emoji-picker.tsx")).Picker);
 
 interface Closes {
   readonly onClose: () => void;

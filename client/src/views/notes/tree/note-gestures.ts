@@ -1,4 +1,4 @@
-/** Duplicates, archives or trashes a note or folder in the list. The first paint does not need this. */
+/** Duplicates, archives or trashes a note or folder in the list. */
 import type { CatalogNote } from "@skein/shared/catalog/catalog-view.ts";
 import { removalBlocker } from "@skein/shared/catalog/note-lock.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";

@@ -4,12 +4,10 @@ import { MoreHorizontal } from "lucide-react";
 import { t } from "../../../language/t.ts";
 import { BareButton } from "../../../ui/bare-button.tsx";
 import { isComposing } from "../../../ui/keys.ts";
-import { later } from "../../../ui/later.tsx";
 import { Opener } from "../../../ui/menu.tsx";
 import { translatedTitle } from "../../../model/note/note-labels.ts";
 import type { NoteMenuProps } from "./note-popover.tsx";
-
-const NotePopover = later(async () => (await import("./note-popover.tsx")).NotePopover);
+import { NotePopover } from "./lazy-tree-tools.ts";
 
 export function NoteMenu(props: NoteMenuProps) {
   const label = t("Options for {name}", { name: props.gestures.name });

@@ -39,12 +39,9 @@ import { shownSuffix, shownTitle } from "../../../model/note/note-labels.ts";
 import { hasGuests } from "../../../runtime/audiences/api.ts";
 import { markedNotes } from "../../common/marked-notes.ts";
 import { newNoteFor } from "../../common/fresh-note.ts";
-import { later, Meanwhile } from "../../../ui/later.tsx";
+import { Meanwhile } from "../../../ui/later.tsx";
 import { selectedNotes } from "../selection/selected-notes.ts";
-
-const loadSelection = () => import("../selection/selection-bar.tsx");
-const SelectionBar = later(async () => (await loadSelection()).SelectionBar);
-const SelectBox = later(async () => (await loadSelection()).SelectBox);
+import { loadTreeTools, SelectBox, SelectionBar } from "./lazy-tree-tools.ts";
 
 const useIsSelecting = (space: SpaceTag): boolean =>
   useShown(selectedNotes, (selection) => selection?.space === space);
@@ -242,7 +239,7 @@ function useArranging(mayReorder: boolean): RefObject<HTMLUListElement | null> {
     if (!isWanted) return undefined;
     const over = new AbortController();
     void app.shown
-      .then(() => import("./arrange-notes.ts"))
+      .then(loadTreeTools)
       .then(({ arrangeNotes }) => {
         if (list.current !== null) arrangeNotes(list.current, space, over.signal, mayReorder);
       })

@@ -2,10 +2,8 @@
 import { MoreHorizontal } from "lucide-react";
 import { t } from "../../../language/t.ts";
 import { BareButton } from "../../../ui/bare-button.tsx";
-import { later } from "../../../ui/later.tsx";
 import { Opener } from "../../../ui/menu.tsx";
-
-const NotesPopover = later(async () => (await import("./notes-popover.tsx")).NotesPopover);
+import { NotesPopover } from "./lazy-tree-tools.ts";
 
 export function NotesMore() {
   return (

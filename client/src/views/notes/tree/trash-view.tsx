@@ -7,16 +7,14 @@ import { attempt } from "../../../ui/attempt.ts";
 import { Button, IconButton } from "../../../ui/button.tsx";
 import { useMayWrite } from "../../common/may-write.ts";
 import { useObservable } from "../../../ui/observable.ts";
-import { later, Meanwhile } from "../../../ui/later.tsx";
 import type { Deletion } from "./delete-dialog.tsx";
 import { erasableNotes } from "./erasable-notes.ts";
 import { flaggedRows } from "./flagged-rows.ts";
 import { noteLabel } from "../../../model/note/note-labels.ts";
 import { formatNames } from "../../../language/formatting.ts";
 import { trashAndAnnounce } from "../trash-note.ts";
+import { DeleteDialog } from "./delete-dialog.tsx";
 import "./trash-view.css";
-
-const DeleteDialog = later(async () => (await import("./delete-dialog.tsx")).DeleteDialog);
 
 const rowsAtOnce = 200;
 
@@ -35,9 +33,7 @@ export function TrashView() {
   return (
     <>
       {deletion !== undefined && mayDelete && (
-        <Meanwhile fallback={null}>
-          <DeleteDialog {...deletion} onClose={() => setDeletion(undefined)} />
-        </Meanwhile>
+        <DeleteDialog {...deletion} onClose={() => setDeletion(undefined)} />
       )}
       <header className="bar">
         <Trash2 className="bar-icon" aria-hidden />
