@@ -82,10 +82,6 @@ function emojiData(): Plugin {
 
 const licenses = licensePlugins();
 
-/** These can wait for their imports. Listing those for preloading would enlarge the first load. */
-const backgroundJobs =
-  /\/(?:deletion-plan|import-vault|export-space|copy-space|announce-edits|late-erasures|document-deletion|import-messages|lab-view)-/;
-
 let outDir = "";
 
 /** During a rolling upgrade another relay may answer with another version's page. The worker must not cache that. */
@@ -105,20 +101,13 @@ export default defineConfig({
     modulePreload: {
       polyfill: false,
       // `import()` fetches the chunk itself. Naming every chunk twice would add 2 KB to the first load.
-      resolveDependencies: (file, dependencies) =>
-        backgroundJobs.test(file) ? [] : dependencies.filter((each) => each !== file),
+      resolveDependencies: (file, dependencies) => dependencies.filter((each) => each !== file),
     },
     // For test/house/bundle.test.ts, which checks the size of the first load.
     manifest: true,
     // The engines and the encoding detector are larger than Vite's default and are loaded lazily.
     chunkSizeWarningLimit: 1_500,
     rolldownOptions: {
-      // The engine imports this on demand for `skein/browser`. The app loads it early on purpose.
-      onLog(level, log, report) {
-        const isExpected =
-          log.code === "INEFFECTIVE_DYNAMIC_IMPORT" && log.message.includes("object-compression");
-        if (!isExpected) report(level, log);
-      },
       // Otherwise the editor would import its parent view, and all dialogs, for the code they share.
       experimental: { chunkOptimization: { avoidRedundantChunkLoads: false } },
       output: {
@@ -158,7 +147,7 @@ export default defineConfig({
             // Code that a first session needs within seconds, in one file per task. The overhead of
             // a hundred small files would exceed the cost of their code.
             { name: "first-minute", test: /app[\\/]onboarding\.tsx$/ },
-            { name: "news", test: /unread[\\/](?:channel-news|far-messages)\.ts$/ },
+            { name: "news", test: /unread[\\/]channel-news\.ts$/ },
             {
               name: "catalog",
               test: /catalog[\\/](?:catalog-engine|automerge-wasm)\.ts$|shared[\\/]src[\\/]catalog[\\/]catalog\.ts$/,
@@ -166,7 +155,7 @@ export default defineConfig({
             { name: "note", test: /runtime[\\/]notes[\\/]note\.ts$|spaces[\\/]welcome-note\.ts$/ },
             {
               name: "leading",
-              test: /(?:engine|runtime)[\\/](?:\w+[\\/])?(?:leader|notifier|browser-notifications|invites|first-setup|outbox|member-notices)\.ts$/,
+              test: /(?:engine|runtime)[\\/](?:\w+[\\/])?(?:leader|notifier|browser-notifications|member-actions|outbox)\.ts$/,
             },
             // These appear before any panel or dialog, and would load those for the code they share.
             { name: "lock-screen", test: /lock[\\/]lock-screen\.tsx$/ },

@@ -9,15 +9,7 @@ import { root } from "../workspace.ts";
 const entry = join(root, "client/src/sdk/browser/index.ts");
 
 /** The app loads these on demand. Here they come with the entry, so that they work offline. */
-const eager = [
-  "client/src/engine/devices/await-revocations.ts",
-  "client/src/engine/devices/first-setup.ts",
-  "client/src/engine/invites/invites.ts",
-  "client/src/engine/keys/member-changes.ts",
-  "client/src/engine/leader/leader.ts",
-  "client/src/engine/spaces/forget-space.ts",
-  "client/src/engine/spaces/leaving.ts",
-];
+const eager = ["client/src/engine/leader/leader.ts", "client/src/engine/tab/member-actions.ts"];
 
 const adaptations: Plugin = {
   name: "skein-browser",

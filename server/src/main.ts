@@ -6,10 +6,13 @@
  */
 import { existsSync } from "node:fs";
 import { recordPolicy } from "./admin/expiry-policy.ts";
+import { describeLink, setupLink } from "./admin/setup-link.ts";
+import { backUpBeforeMigration } from "./backups/before-migration.ts";
 import { join } from "node:path";
 import type { Metric } from "prom-client";
 import { BackupSchedule } from "./backups/schedule.ts";
 import { explainPort } from "./https/advice.ts";
+import { AutomaticCertificate } from "./https/automatic-certificate.ts";
 import { reloadCertificate } from "./https/supplied-certificate.ts";
 import { readAppFiles } from "./http/app-files.ts";
 import type { Bus } from "./bus/bus.ts";
@@ -28,6 +31,7 @@ import { StoreRefused } from "./store/store.ts";
 import type { Job } from "./base/sweeper.ts";
 import { systemEnv } from "./base/system-env.ts";
 import { newToken } from "./base/token.ts";
+import { openBucket } from "./blobs/open-bucket.ts";
 
 /** Prints a message for the operator. Standard output is reserved for the address. */
 const printError = (message: string): void => void process.stderr.write(`${message}\n`);
@@ -153,7 +157,6 @@ async function main(args: readonly string[]): Promise<number> {
 async function obtainCertificate(config: Config, running: RunningRelay): Promise<void> {
   const { domain, dataFolder, host } = config;
   if (domain === undefined) return;
-  const { AutomaticCertificate } = await import("./https/automatic-certificate.ts");
   const obtained = Promise.withResolvers<void>();
   void new AutomaticCertificate({
     domain,
@@ -177,7 +180,6 @@ async function printSetupLink(address: string, registry: Registry): Promise<void
   const token = await registry.state("token");
   if (token === undefined || isJournal || (await registry.state("link-shown"))) return;
   await registry.setState("link-shown", new Date().toISOString());
-  const { describeLink, setupLink } = await import("./admin/setup-link.ts");
   printError(describeLink(setupLink(address, token), isTTY));
 }
 
@@ -185,7 +187,6 @@ async function printSetupLink(address: string, registry: Registry): Promise<void
 async function backUpOldSchema(config: Config): Promise<StoreRefused | undefined> {
   const { backups, dataFolder, databaseUrl } = config;
   if (!backups || databaseUrl || !existsSync(join(dataFolder, "skein.db"))) return undefined;
-  const { backUpBeforeMigration } = await import("./backups/before-migration.ts");
   try {
     const path = await backUpBeforeMigration(dataFolder, backups.folder, Date.now());
     if (path !== undefined) printError(`Backed up to ${path} before migrating the database.`);
@@ -218,8 +219,7 @@ async function openStore(
   };
   const onBlobsLost = (count: number): void =>
     log.warn({ count }, "blobs are missing from the store; devices will upload them again");
-  const bucket =
-    s3 && new (await import("./blobs/s3-bucket.ts")).S3Bucket(s3, (text) => log.warn(text));
+  const bucket = await openBucket(s3, (text) => log.warn(text));
   if (databaseUrl !== undefined) {
     const { PostgresStore: Store } = await import("./store/postgres/store.ts");
     const { clock } = systemEnv;
@@ -252,7 +252,7 @@ async function expiryJobs(config: Config, registry: Registry, log: Log): Promise
     return [];
   }
   const { idleExpiry } = await import("./admin/idle-expiry.ts");
-  const bucket = s3 && new (await import("./blobs/s3-bucket.ts")).S3Bucket(s3);
+  const bucket = await openBucket(s3);
   const address = { dataFolder, databaseUrl, bucket };
   return [idleExpiry({ days, address, registry, clock: systemEnv.clock, log })];
 }

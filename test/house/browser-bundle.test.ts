@@ -40,10 +40,10 @@ it("skein/browser calls none of the app's queries, which its device lacks", () =
   expect(allCode.match(/device\.queries\b|\bqueries\b[^}]*\} = [\w.#]*device/g)).toBeNull();
 });
 
-it("skein/browser adds at most 235.5 KB to a page, gzipped and excluding Yjs", async () => {
+it("skein/browser adds at most 273 KB to a page, gzipped and excluding Yjs", async () => {
   const page = await buildSdkPage(bundle, /^(yjs$|y-protocols|@automerge)/);
   const bytes = page.reduce((sum, { code }) => sum + gzipSync(code, { level: 9 }).length, 0);
-  expect(bytes).toBeLessThanOrEqual(235_500);
+  expect(bytes).toBeLessThanOrEqual(273_000);
 }, 60_000);
 
 it("skein/browser can be imported on a server, where it refuses to open", async () => {

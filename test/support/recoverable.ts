@@ -106,7 +106,7 @@ async function decrypted(
     }
   }
   const open = async (ref: ObjectRef) => {
-    const bytes = await decryptPart(keyring.suite, async () => compression, ref, getBlob);
+    const bytes = await decryptPart(keyring.suite, compression, ref, getBlob);
     return bytes instanceof Uint8Array ? [bytes] : [];
   };
   const board = new RegisterValues(keyring);

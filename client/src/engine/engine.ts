@@ -21,6 +21,7 @@ import { NetworkSettings } from "./core/network-settings.ts";
 import { addWorkSource, type WorkReport, workReportOf } from "./core/pending-work.ts";
 import { StorageWatch } from "./core/storage-state.ts";
 import { Account } from "./tab/account.ts";
+import { loadMemberActions } from "./tab/load-actions.ts";
 import { checkFeatures, type Feature } from "./feature.ts";
 import { type EngineOptions, type FirstView, openDevice } from "./open-device.ts";
 import { OpenSpaces } from "./open-spaces.ts";
@@ -199,13 +200,13 @@ export class Engine {
   async join(link: string): Promise<SpaceTag | InviteRefusal> {
     // This throws without an identity, so it comes before the invite is used up.
     const identity = this.account.current;
-    const { acceptInvite } = await import("./invites/invites.ts");
+    const { acceptInvite } = await loadMemberActions();
     const found = await this.findInvite(link);
     return "preview" in found ? acceptInvite(this.device, this.held, identity, found) : found;
   }
 
   async findInvite(link: string): Promise<FoundInvite | InviteRefusal> {
-    const { findInvite } = await import("./invites/invites.ts");
+    const { findInvite } = await loadMemberActions();
     const cores = this.held.all.get().map(({ core }) => core);
     return findInvite(this.device, cores, link);
   }

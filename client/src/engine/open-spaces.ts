@@ -12,6 +12,7 @@ import { SpaceExit } from "./tab/space-exit.ts";
 import type { IdleSpaces } from "./core/idle-spaces.ts";
 import { SpaceCore } from "./core/space-core.ts";
 import { type Leading, Space } from "./space.ts";
+import { forgetSpace } from "./spaces/forget-space.ts";
 import type { Engine } from "./engine.ts";
 
 export type StoredRecords = Awaited<ReturnType<SpaceRecords["all"]>>;
@@ -169,7 +170,6 @@ export class OpenSpaces {
     const { store } = this.#device;
     for (const { key, value } of await this.#records.all()) {
       if (!isDeletedLocally(value) || (await store.heads(key)).length === 0) continue;
-      const { forgetSpace } = await import("./spaces/forget-space.ts");
       await forgetSpace(this.#device, key);
     }
   }
@@ -254,7 +254,6 @@ export class OpenSpaces {
     this.#summarise();
     space.close();
     this.#device.troubles.forgetSpace(core.tag);
-    const { forgetSpace } = await import("./spaces/forget-space.ts");
     await forgetSpace(this.#device, core.tag);
   }
 

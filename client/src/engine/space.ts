@@ -22,6 +22,7 @@ import { SpaceConnections } from "./peers/space-connections.ts";
 import { syncStateOf } from "./peers/sync-state.ts";
 import { Ending } from "./spaces/ending.ts";
 import { spaceNameOf, storeName } from "./spaces/space-summary.ts";
+import { loadMemberActions, loadRecoveryActions } from "./tab/load-actions.ts";
 
 export interface Leading {
   readonly epoch: number;
@@ -138,7 +139,7 @@ export class Space {
 
   /** Owners only. The member can read nothing newer. Resolves once committed locally. */
   async removeMember(member: MemberId, options?: RemovalOptions): Promise<void> {
-    const { removeMember } = await import("./keys/member-changes.ts");
+    const { removeMember } = await loadMemberActions();
     return removeMember(this.core, member, options);
   }
 
@@ -149,14 +150,14 @@ export class Space {
 
   /** Owners only. */
   async setRole(member: MemberId, role: Role): Promise<void> {
-    const { setRole } = await import("./keys/member-changes.ts");
+    const { setRole } = await loadMemberActions();
     return setRole(this.core, member, role);
   }
 
   async prepareToLeave(): Promise<void> {
     await this.core.ready;
     if (this.ownership.get().primary !== this.core.me) return;
-    const { handOverToSenior } = await import("./keys/ownership-changes.ts");
+    const { handOverToSenior } = await loadRecoveryActions();
     return handOverToSenior(this.core);
   }
 
@@ -164,9 +165,7 @@ export class Space {
   async createInvite(
     options: InviteOptions,
   ): Promise<InviteLink | { readonly kind: "failed"; readonly detail: string }> {
-    // Bundlers omit the other exports only if each import is destructured directly.
-    const { createInvite } = await import("./invites/invites.ts");
-    const { awaitRevocations, revocationPending } = await import("./devices/await-revocations.ts");
+    const { createInvite, awaitRevocations, revocationPending } = await loadMemberActions();
     if (!(await awaitRevocations(this.core, this.engine.held.personal.get())))
       return { kind: "failed", detail: revocationPending };
     return createInvite(this.core, this.link, options);

@@ -1,4 +1,5 @@
-/** Prepares a program's file for attaching. The code that cleans it loads on first use. */
+/** Prepares a program's file for attaching. */
+import { removeMetadata } from "../model/metadata/remove-metadata.ts";
 import { SkeinError } from "./errors.ts";
 
 /** Returns what is attached in place of `file`, which is never changed. */
@@ -8,11 +9,6 @@ export async function contentToAttach(
   keepLocation: boolean | undefined,
 ): Promise<Blob> {
   if (keepLocation === true) return file;
-  const { removeMetadata } = await import("../model/metadata/remove-metadata.ts").catch(
-    (cause: unknown) => {
-      throw new SkeinError("unreachable", "A part of Skein failed to load.", { cause });
-    },
-  );
   const content = await removeMetadata(file);
   if (content !== undefined) return content;
   throw new SkeinError(

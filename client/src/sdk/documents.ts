@@ -1,5 +1,7 @@
 /** Implements `space.connect`, and loads the other methods for documents when they are called. */
 import * as Y from "yjs";
+import { authorsOf } from "./documents/authors.ts";
+import { AutomergeBinding, loadLibrary } from "./documents/automerge-binding.ts";
 import type { Bind, DocumentHost } from "./documents/binding.ts";
 import { DocumentProvider } from "./documents/provider.ts";
 import { watchSubdocuments, YjsBinding } from "./documents/yjs-binding.ts";
@@ -55,7 +57,7 @@ export function documentsFacade(host: DocumentHost, life: Lifetime): SpaceDocume
         signal,
       ),
     lateEdits: () => life.read(host, async () => (await directory()).listLateEdits(host, life)),
-    authors: async (provider) => (await import("./documents/authors.ts")).authorsOf(host, provider),
+    authors: async (provider) => authorsOf(host, provider),
   };
 }
 
@@ -86,11 +88,7 @@ async function loadBinding(
   latest: () => unknown,
 ): Promise<Bind> {
   if (doc instanceof Y.Doc) return (context) => new YjsBinding(doc, context);
-  const [{ AutomergeBinding, loadLibrary }] = await Promise.all([
-    import("./documents/automerge-binding.ts"),
-    core.device.platform.loadAutomerge(),
-    doc.whenReady(),
-  ]);
+  await Promise.all([core.device.platform.loadAutomerge(), doc.whenReady()]);
   await loadLibrary();
   return (context) => new AutomergeBinding(doc, latest, context);
 }

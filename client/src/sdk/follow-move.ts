@@ -1,6 +1,7 @@
 /** Extends a wait across a move: the old relay still accepts changes, which no member would get. */
 import { readMoveNotice } from "../engine/relays/move-notice.ts";
 import type { DocumentHost } from "./documents/binding.ts";
+import { untilSwitched } from "./tools/abandoned-relay.ts";
 
 type Host = Pick<DocumentHost, "core" | "link">;
 
@@ -26,7 +27,6 @@ export async function untilCaughtUp({ core, link }: Host): Promise<void> {
 export async function untilMoveFollowed(host: Host, signal: AbortSignal): Promise<boolean> {
   const notice = await readMoveNotice(host.core);
   if (notice === undefined) return false;
-  const { untilSwitched } = await import("./tools/abandoned-relay.ts");
   await untilSwitched(host, signal);
   return true;
 }

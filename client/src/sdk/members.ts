@@ -3,6 +3,7 @@ import type { MemberId } from "@skein/shared/id/id.ts";
 import { outranks } from "@skein/shared/space/membership.ts";
 import { derived, type Observable, sameValue } from "../platform/observable.ts";
 import { SkeinError } from "./errors.ts";
+import { loadTools } from "./lazy-tools.ts";
 import type { Lifetime } from "./lifetime.ts";
 import { pick } from "./pick.ts";
 import type { FullBrowserSpace, Member, Role } from "./types.ts";
@@ -75,12 +76,12 @@ export function membersFacade(
         const parts = [space, ...(inner?.get() ?? [])];
         if (core.record.get().left === undefined) {
           if (space.ownership.get().primary === core.me)
-            await (await import("./tools/hand-over.ts")).untilMayHandOver(space, ended);
+            await (await loadTools()).untilMayHandOver(space, ended);
           await life.write(async () => {
             await life.flush();
             await inTurn(async () => {
               if (space.ownership.get().primary === core.me)
-                await (await import("./tools/hand-over.ts")).handOver(app, space, words);
+                await (await loadTools()).handOver(app, space, words);
               await app.leave(space.tag);
             });
           });

@@ -3,6 +3,7 @@ import { resolve } from "node:path";
 import type { Command } from "commander";
 import { type Config, readConfig } from "../base/config.ts";
 import { unknownVariables } from "../base/ignored-settings.ts";
+import { openBucket } from "../blobs/open-bucket.ts";
 import { addEnvFileOptions, newCommand, requireValue, runCommand } from "./command-line.ts";
 import type { Context, Report } from "./context.ts";
 import type { Progress } from "./copy.ts";
@@ -102,7 +103,7 @@ async function runTask(program: Command, terminal: Terminal, task: Task): Promis
   const context: Context = {
     dataFolder: resolve(flags.data ?? dataFolder),
     databaseUrl,
-    bucket: s3 && new (await import("../blobs/s3-bucket.ts")).S3Bucket(s3, warn),
+    bucket: await openBucket(s3, warn),
     progress: progressOn(terminal),
     confirm: async (warning) => (flags.yes ? undefined : confirm(terminal, warning)),
   };

@@ -13,6 +13,7 @@ import {
 } from "node:fs";
 import { join } from "node:path";
 import { syncFolder } from "../blobs/blob-files.ts";
+import { lockFolder } from "../store/sqlite/file.ts";
 
 export interface StoredBackup {
   readonly path: string;
@@ -49,7 +50,6 @@ export async function withBackupFolder<T>(folder: string, work: () => Promise<T>
   // A missing parent means a typing mistake or a disk that is not mounted.
   if (!existsSync(folder)) mkdirSync(folder, { mode: 0o700 });
   if (!isFolder(folder)) throw new Error(`${folder} is not a folder`);
-  const { lockFolder } = await import("../store/sqlite/file.ts");
   const lock = lockFolder(folder, "SKEIN_BACKUPS");
   try {
     for (const name of [unfinishedName, deletedName]) remove(join(folder, name));

@@ -3,6 +3,8 @@ import type { VapidKeys } from "web-push";
 import { RecentMap } from "@skein/shared/bytes/recent-map.ts";
 import type { PushStore } from "../store/push-store.ts";
 
+const loadWebPush = () => import("web-push");
+
 /** Tokens are valid for 12 hours. */
 const reuseMs = 6 * 3_600_000;
 const audiencesMax = 256;
@@ -20,7 +22,7 @@ export class Vapid {
 
   async keys(): Promise<VapidKeys> {
     if (this.#keys !== undefined) return this.#keys;
-    const webPush = await import("web-push");
+    const webPush = await loadWebPush();
     const stored = await this.#store.keys(JSON.stringify(webPush.generateVAPIDKeys()));
     this.#keys = JSON.parse(stored) as VapidKeys;
     return this.#keys;
@@ -30,7 +32,7 @@ export class Vapid {
   async authorization(origin: string, nowMs: number): Promise<string> {
     const cached = this.#tokens.get(origin);
     if (cached !== undefined && nowMs < cached.atMs + reuseMs) return cached.header;
-    const webPush = await import("web-push");
+    const webPush = await loadWebPush();
     const { publicKey, privateKey } = await this.keys();
     const header = webPush.getVapidHeaders(
       origin,

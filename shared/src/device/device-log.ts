@@ -44,6 +44,7 @@ import {
   segmentHashes,
   type StoredBatch,
 } from "./log-segments.ts";
+import { splitLog } from "./log-split.ts";
 import {
   baseOf,
   hashAt,
@@ -104,9 +105,7 @@ export class DeviceLog implements LogStore, RepairableStore {
     });
   }
 
-  async split(space: SpaceTag, split: Split): Promise<SplitOff> {
-    // Forks are rare, so this code loads lazily, as it does for `takeApart`.
-    const { splitLog } = await import("./log-split.ts");
+  split(space: SpaceTag, split: Split): Promise<SplitOff> {
     return this.#kv.write(appendingStores, "strict", async (tx) => {
       const off = await splitLog(tx, this.#suite, space, split);
       return off.kind === "moved" ? off : putForkProof(tx, this.#suite, space, split, off);

@@ -31,7 +31,6 @@ import { hashOf } from "@skein/client/engine/core/key-record.ts";
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { RotationShortcut } from "@skein/client/engine/keys/rotation-shortcut.ts";
 import { AppWorld, type RelayHost } from "../../support/app-world.ts";
-import { failNextImport } from "../../support/failed-import.ts";
 import { recoverAt, restart, untilAt, untilHas, untilSays, wipe } from "../../support/hosting.ts";
 import { untilIdle } from "../../support/idle.ts";
 import { rotate } from "../../support/turnover.ts";
@@ -95,14 +94,6 @@ it("a device that missed many key rotations shows that it is waiting for an owne
       .poll(() => textsIn(channel).toSorted(), patiently)
       .toEqual(["Meanwhile", "Unsent"]);
   }
-});
-
-it("a returning member syncs again although the owner's module for answering key requests fails to load once", async () => {
-  const { ana, ben } = await benGoesAway();
-  await rotate(ana.space, 16);
-  const hasFailed = failNextImport("./key-replies.ts");
-  await expectReturn(ben, ana);
-  expect(hasFailed()).toBe(true);
 });
 
 it("a returning member syncs again even if an outdated relay kept no trace of the key rotations they missed", async () => {

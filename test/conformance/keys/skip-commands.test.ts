@@ -24,7 +24,6 @@ import {
   textsIn,
 } from "../../support/app-people.ts";
 import { AppWorld, type Browser, type RelayHost } from "../../support/app-world.ts";
-import { failNextImport } from "../../support/failed-import.ts";
 import { recoverAt, untilHas, untilSays } from "../../support/hosting.ts";
 import { untilIdle } from "../../support/idle.ts";
 import { revoke } from "../../support/revoking.ts";
@@ -122,14 +121,6 @@ it("a device fetches single rotations in a space so small that skipping them sav
   await ben.tab.app.setOffline(true);
   await rotateAndClose(ana, 12);
   expect(await comeBack(ben)).toBe(12);
-});
-
-it("a device takes a single rotation if the code for skip commands fails to load", async () => {
-  const [ana, ben] = await talking(world, "Ana", "Ben");
-  await ben.tab.app.setOffline(true);
-  await rotateAndClose(ana, 12);
-  failNextImport("@skein/shared/space/skip-command.ts");
-  expect(await comeBack(ben)).toBe(2);
 });
 
 it("recovery words open a skip command", async () => {

@@ -70,7 +70,7 @@ async function opened(format: Format, tailMessages = 0) {
   const { cutLimits } = new Checkpointer(history).ports;
   const device = new Checkpointer(history, {
     cutLimits: { ...cutLimits!, tailMessages },
-    compression: async () => compression,
+    compression,
   });
   for (const chunk of fixture[format].chunks.map((each) => Uint8Array.fromBase64(each)))
     device.blobs.set(blobIdOf(suite, chunk), chunk);
@@ -84,11 +84,8 @@ async function opened(format: Format, tailMessages = 0) {
 const openerOf =
   (...devices: Checkpointer[]) =>
   async (ref: PartRef) => {
-    const bytes = await decryptPart(
-      suite,
-      async () => compression,
-      ref,
-      async (id) => devices.find(({ blobs }) => blobs.has(id))?.blobs.get(id),
+    const bytes = await decryptPart(suite, compression, ref, async (id) =>
+      devices.find(({ blobs }) => blobs.has(id))?.blobs.get(id),
     );
     return bytes instanceof Uint8Array ? bytes : undefined;
   };

@@ -6,6 +6,7 @@ import type { BlobId } from "@skein/shared/id/id.ts";
 import { blobListMax } from "@skein/shared/log/blob.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import { beginCheck } from "./checked-files.ts";
 
 /** How many of a file's last chunks are checked: as many as are uploaded in parallel. */
 const checkedChunks = 4;
@@ -24,12 +25,8 @@ export async function hasLostFiles(
     (as === "whole" || as === "shared") && !unsent.has(nameOfObject(object));
   const all = await shelf.all();
   const [sent, others] = [all.filter(isSent), all.filter((file) => !isSent(file))];
-  // If the module cannot be loaded, every file is listed.
-  const digests =
-    sent.length > listedFilesMax
-      ? await import("./checked-files.ts").catch(() => undefined)
-      : undefined;
-  const check = await digests?.beginCheck(core, { atMs, sent, others });
+  const check =
+    sent.length > listedFilesMax ? await beginCheck(core, { atMs, sent, others }) : undefined;
   const ends = (check?.unchecked ?? sent).map(({ object }) => ({
     ...object,
     chunks: object.chunks.slice(-checkedChunks),

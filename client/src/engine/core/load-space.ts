@@ -1,6 +1,6 @@
 /** Loads the stored state of a space into a tab. */
 import type { LogHead } from "@skein/shared/log/store.ts";
-import { missesMin, readOpeningCache } from "./opening-cache.ts";
+import { missesMin, readOpeningCache, writeOpeningCache } from "./opening-cache.ts";
 import { readReceiptRow } from "./receipt-rows.ts";
 import type { SpaceCore } from "./space-core.ts";
 import type { SpaceMembers } from "./space-members.ts";
@@ -53,10 +53,7 @@ export async function loadSpace(
   members.rules.evaluateBy();
   // A failed cache write only makes the next start slower.
   if (memo.misses >= missesMin) {
-    core.device.shown
-      .then(() => import("./write-opening-cache.ts"))
-      .then(({ writeOpeningCache }) => writeOpeningCache(kv, core.tag, memo))
-      .catch(() => {});
+    core.device.shown.then(() => writeOpeningCache(kv, core.tag, memo)).catch(() => {});
   }
   return head;
 }

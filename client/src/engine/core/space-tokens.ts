@@ -7,6 +7,7 @@ import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import type { Observable } from "../../platform/observable.ts";
 import type { RelayState, RelayTransport } from "../../transport/relay-transport.ts";
+import { advanceRelay } from "./chain-upload.ts";
 import type { DeviceSettingsRecord } from "./device-settings.ts";
 import type { Device } from "./device.ts";
 import {
@@ -180,7 +181,6 @@ export class SpaceTokens {
     const register = (certificate: Uint8Array): Promise<RelayAnswer | undefined> =>
       this.#present(relay, { tag, certificate }, record);
     if (!exceedsHello(device.suite, record)) return register(certificatesToBring(device, record));
-    const { advanceRelay } = await import("./chain-upload.ts");
     return advanceRelay(core, relay, register);
   }
 

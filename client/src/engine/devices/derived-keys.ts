@@ -1,4 +1,4 @@
-/** Derives the keys of the personal space from the seed (personal-keys.ts). Loaded on demand. */
+/** Derives the keys of the personal space from the seed (personal-keys.ts). */
 import { nextPersonalKeys } from "@skein/shared/space/personal-epoch.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { withKeysOfRelay } from "../core/key-record.ts";

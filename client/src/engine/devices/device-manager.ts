@@ -1,6 +1,6 @@
 /**
  * Implements `DeviceManager` of api/devices.ts: revokes or signs out the user's other devices, and
- * chooses where the recovery words are stored. Loaded on demand.
+ * chooses where the recovery words are stored.
  */
 import type { DeviceId, SpaceTag } from "@skein/shared/id/id.ts";
 import { signRevocation } from "@skein/shared/space/revoking.ts";

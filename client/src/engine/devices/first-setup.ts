@@ -1,4 +1,4 @@
-/** Creates identities and spaces locally, with fresh keys. Loaded on demand. */
+/** Creates identities and spaces locally, with fresh keys. */
 import { makeDeviceCertificate, newIdentity, publicKeysOf } from "@skein/shared/crypto/identity.ts";
 import { memberLabels, memberOfSeed, newMemberSeed } from "@skein/shared/crypto/member-seed.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";

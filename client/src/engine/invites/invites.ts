@@ -65,6 +65,7 @@ import type { LeaderLink } from "../core/leader-link.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { OwnIdentity } from "../core/identity.ts";
 import type { SpaceRecord } from "../core/space-records.ts";
+import { rejoin } from "./rejoin.ts";
 import {
   bringWithin,
   certificatesToBring,
@@ -378,7 +379,6 @@ export async function acceptInvite(
   const { tag } = entrance;
   const core = held.space(tag)?.core;
   if (core !== undefined) {
-    const { rejoin } = await import("./rejoin.ts");
     const reason = await rejoin(core, entrance.record, held.personal.get()?.core);
     return reason === undefined ? tag : refusal(reason, "");
   }

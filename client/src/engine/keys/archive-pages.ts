@@ -1,4 +1,4 @@
-/** Reads and publishes the key archive's pages (key-archive.ts). Loaded after many rotations. */
+/** Reads and publishes the key archive's pages (key-archive.ts). */
 import { concatBytes, equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { epochIdOf } from "@skein/shared/crypto/keyring.ts";

@@ -1,4 +1,4 @@
-/** Passes the owner keys on when no current owner has them. Loaded on demand. */
+/** Passes the owner keys on when no current owner has them. */
 import type { Answer, RelayRequest } from "@skein/shared/device/link.ts";
 import { staying } from "@skein/shared/space/epochs.ts";
 import {

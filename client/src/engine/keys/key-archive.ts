@@ -10,7 +10,7 @@ import type { Events } from "../../platform/observable.ts";
 import { exceedsHello } from "../core/key-record.ts";
 import type { LeaderService } from "../core/leader-service.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
-import type { ArchivePages, ArchivePagesOptions } from "./archive-pages.ts";
+import { ArchivePages, type ArchivePagesOptions } from "./archive-pages.ts";
 import { StorageReport } from "../core/storage-report.ts";
 
 interface KeyArchiveOptions extends ArchivePagesOptions {
@@ -84,11 +84,8 @@ export class KeyArchive implements LeaderService {
 
   async #run(): Promise<void> {
     try {
-      // If the download fails, the next entry or register tries again.
-      const loaded = await import("./archive-pages.ts").catch(() => undefined);
-      this.#pages ??=
-        loaded && new loaded.ArchivePages(this.#options, this.#onDue, () => this.#isOver);
-      await this.#pages?.update();
+      this.#pages ??= new ArchivePages(this.#options, this.#onDue, () => this.#isOver);
+      await this.#pages.update();
       this.#storage.report();
     } catch (error) {
       this.#storage.report(this.#isOver ? undefined : error);

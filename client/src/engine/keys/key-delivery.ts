@@ -7,8 +7,10 @@ import { rotationCertificatesMax } from "@skein/shared/protocol/rotation.ts";
 import type { Epochs } from "@skein/shared/space/epochs.ts";
 import { contentKeyOf, encryptGrants, encryptRotation } from "@skein/shared/space/rotation.ts";
 import { hashOf, knownCertificate, withDelivered } from "../core/key-record.ts";
+import { nextDeliveryStep } from "./delivery-step.ts";
 import { type LeaderKeysOptions, turnMs, soonMs, never, skipCertificates } from "./key-options.ts";
 import { recoveryRecipients } from "./recovery-grants.ts";
+import { leaveSkipCommands } from "./skip-commands.ts";
 import { recentlyGone } from "./recently-gone.ts";
 import type { Cancel } from "../../platform/scheduler.ts";
 
@@ -125,11 +127,7 @@ export class KeyDelivery {
     if (undelivered === undefined || !this.#isAtRelay() || this.#now < this.#deliverAtMs) return;
     this.#deliverAtMs = this.#now + soonMs;
     const step =
-      undelivered > rotationCertificatesMax
-        ? await import("./delivery-step.ts").then(({ nextDeliveryStep }) =>
-            nextDeliveryStep(core, held, epochs),
-          )
-        : held;
+      undelivered > rotationCertificatesMax ? await nextDeliveryStep(core, held, epochs) : held;
     if (step === undefined) return;
     const { certificates, seeds } = step;
     const delivered = held.certificates.length - undelivered;
@@ -176,8 +174,7 @@ export class KeyDelivery {
   async leaveSkips(epochs: Epochs): Promise<void> {
     const after = this.#skipsAfter ?? never;
     this.#skipsAfter = undefined;
-    const loaded = await import("./skip-commands.ts").catch(() => undefined);
-    await loaded?.leaveSkipCommands(this.#options, epochs, after);
+    await leaveSkipCommands(this.#options, epochs, after);
   }
 
   get #now(): number {

@@ -26,6 +26,7 @@ import {
   decryptRotation,
   type OwnKeys,
 } from "@skein/shared/space/rotation.ts";
+import { decryptSkip } from "@skein/shared/space/skip-command.ts";
 import { joinedKeys, writingKey } from "@skein/shared/space/writing-key.ts";
 import { denialsAmong, nobody } from "@skein/shared/space/epoch-operation.ts";
 import {
@@ -224,9 +225,8 @@ export class KeyIntake {
     if (handed.older[0]?.recipient === nobody) {
       // A removed device would try every grant of a skip command at each key request.
       if (record.removed !== undefined) return;
-      const loaded = await import("@skein/shared/space/skip-command.ts").catch(() => undefined);
       const owns = [own, (await recoveryKeys(core, own.firstKey)) ?? []].flat();
-      const opened = await loaded?.decryptSkip(suite, core.tag, owns, last, handed);
+      const opened = await decryptSkip(suite, core.tag, owns, last, handed);
       return opened && adopt(opened, opened.skipped);
     }
     let grant = await decryptGrants(suite, core.tag, own, last, handed.grants);

@@ -1,4 +1,4 @@
-/** Answers key requests (key-requests.ts). An owner's device loads this with the first request. */
+/** Answers key requests (key-requests.ts). */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import type { Answer, RelayRequest } from "@skein/shared/device/link.ts";
 import type { KeyRequest } from "@skein/shared/gossip/ephemeral-content.ts";

@@ -1,7 +1,8 @@
-/** Schedules key-checkpoints.ts in the leader tab. It is loaded only from certificate 14 on. */
+/** Schedules key-checkpoints.ts in the leader tab. */
 import type { OpId } from "@skein/shared/crdt/crdt.ts";
 import { isDeletedLocally } from "@skein/shared/space/parting.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import { maintainKeyCheckpoints } from "./key-checkpoints.ts";
 import { exceedsHello } from "../core/key-record.ts";
 import type { LeaderService } from "../core/leader-service.ts";
 
@@ -21,8 +22,7 @@ export function startKeyCheckpoints(
     if (isClosed || isDeletedLocally(record) || record.kind === "personal") return;
     if (!exceedsHello(device.suite, record)) return;
     if (!isCaughtUp()) return task.request();
-    const loaded = await import("./key-checkpoints.ts").catch(() => undefined);
-    const own = await loaded?.maintainKeyCheckpoints(core);
+    const own = await maintainKeyCheckpoints(core);
     if (own !== undefined && !isClosed) await publish(own);
   };
   const task = device.scheduler.coalesce(delayMs, () =>

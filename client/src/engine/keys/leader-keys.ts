@@ -32,8 +32,10 @@ import {
   withdrawOverlooked,
   withdrawOwnInvites,
 } from "../invites/renewed-invites.ts";
+import { renewInvites } from "../invites/stale-invites.ts";
 import { SignedEpochs } from "./signed-epochs.ts";
 import { DepartedMembers } from "../members/departed-members.ts";
+import { handBack } from "./hand-back.ts";
 import {
   type LeaderKeysOptions,
   turnMs,
@@ -43,6 +45,7 @@ import {
   soonMs,
   never,
 } from "./key-options.ts";
+import { answerKeyRequest } from "./key-replies.ts";
 import { KeyIntake } from "./key-intake.ts";
 import { KeyDelivery } from "./key-delivery.ts";
 import { RegisterKeys } from "./register-keys.ts";
@@ -196,13 +199,11 @@ export class LeaderKeys {
   answer(from: ReplicaId, keyRequest: KeyRequest): void {
     if (this.#options.core.record.get().seeds.role !== "owner") return;
     const answered = async (): Promise<void> => {
-      // Load first, since the checks below must be current. An unanswered device asks again.
-      const loaded = await import("./key-replies.ts").catch(() => undefined);
-      if (loaded === undefined || this.#closed) return;
+      if (this.#closed) return;
       const epochs = await this.#epochs;
       if (epochs === undefined || !this.#isAtRelay || !this.#hasReadAll) return;
       if (this.#isExplained(epochs) || this.#areKeysOrphaned) {
-        await loaded.answerKeyRequest(this.#options, epochs, from, keyRequest);
+        await answerKeyRequest(this.#options, epochs, from, keyRequest);
       }
     };
     answered().catch((error: unknown) => this.#failed(error));
@@ -462,13 +463,7 @@ export class LeaderKeys {
     if (!(await withdrawOwnInvites(core, request))) this.#tryAgainAtMs = this.#now + tryAgainMs;
     if (core.record.get().links.length === 0) return;
     const aside = () => keysAside(core, epochs, true);
-    const loaded = await import("../invites/stale-invites.ts").catch(() => undefined);
-    const isRenewed = await loaded?.renewInvites(
-      core,
-      request,
-      () => this.#knowsWhy(epochs),
-      aside,
-    );
+    const isRenewed = await renewInvites(core, request, () => this.#knowsWhy(epochs), aside);
     // No event signals that all entries have arrived, so poll. A rotation reaching the log triggers
     // a run by itself.
     if (!isRenewed && this.#isExplained(epochs)) this.#tryAgainAtMs = this.#now + soonMs;
@@ -532,7 +527,7 @@ export class LeaderKeys {
     }
     const [member] = removed;
     if (this.#allowance.take() === 0) return;
-    if (isToHandBack) return (await import("./hand-back.ts")).handBack(core, this.#options.request);
+    if (isToHandBack) return handBack(core, this.#options.request);
     await changeMember(
       core,
       member && { kind: "remove", member, cut: [], cause: this.#goneOutside.causeOf(member) },

@@ -10,6 +10,7 @@ import { isDeletedLocally } from "@skein/shared/space/parting.ts";
 import type { Network } from "../api/sync.ts";
 import { hashOf, roleAtRelay, shownKeys } from "../core/key-record.ts";
 import { kindOf } from "../core/space-kind.ts";
+import { deriveNextKeys } from "../devices/derived-keys.ts";
 import { hasOutdatedKeys } from "../core/outdated-keys.ts";
 import type { KeyIntake } from "./key-intake.ts";
 import { encryptKeyRequest } from "./key-requests.ts";
@@ -165,7 +166,7 @@ export class RelayReentry {
       core.record.get().entered === undefined ? recoveryStepsMax : limits.certificatesMax - 1;
     const mayDerive =
       isCertain && kindOf(core) === "personal" && certificates.length - entered < stepsMax;
-    if (mayDerive && (await (await import("../devices/derived-keys.ts")).deriveNextKeys(core))) {
+    if (mayDerive && (await deriveNextKeys(core))) {
       this.keyRequests = 0;
       return;
     }

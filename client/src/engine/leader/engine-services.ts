@@ -23,7 +23,7 @@ import { RevocationDelivery } from "../keys/revocation-delivery.ts";
 import { DeviceIntroduction } from "../members/device-introduction.ts";
 import { FirstDevices } from "../members/first-devices.ts";
 import { LeaderTerms } from "../keys/leader-terms.ts";
-import { loadLateEntries } from "../members/load-late-entries.ts";
+import { watchLateEntries } from "../members/late-entries.ts";
 import { SeenEntriesReporter } from "../members/seen-entries-reporter.ts";
 import { ConnectionWatch } from "../peers/connection-watch.ts";
 import { LeaderPresence } from "../peers/leader-presence.ts";
@@ -144,7 +144,7 @@ export class EngineServices extends LeaderServices {
     this.firstDevices.look();
     this.#registerAll(host);
     this.plugIn(
-      loadLateEntries(core, this.replica, this.snapshots.keeper),
+      watchLateEntries(core, this.replica, this.snapshots.keeper),
       loadRetirement(
         { core, replica: this.replica, request: (request) => host.request(request) },
         (...features) => {

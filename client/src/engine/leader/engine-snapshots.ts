@@ -27,7 +27,11 @@ import { applyRebase } from "../core/rebased.ts";
 import { hasOnlyDocuments } from "../core/only-documents.ts";
 import { kindOf } from "../core/space-kind.ts";
 import { addUpkeep, onUpdateBytes, upkeepMsMax } from "../core/upkeep.ts";
+import { deleteBlobs } from "../relays/delete-blobs.ts";
+import { relayStorage } from "../relays/relay-storage.ts";
 import { watchAbsence } from "../spaces/absence-watch.ts";
+import { compress, expand } from "../spaces/object-compression.ts";
+import { signPruning } from "../spaces/prune-commands.ts";
 import type { EngineServices } from "./engine-services.ts";
 
 const finishPollMs = 10;
@@ -124,7 +128,7 @@ export class EngineSnapshots {
       encryptor: core.encryptor,
       ownStoredTo: core.sent.get().storedTo,
       policy,
-      compression: () => import("../spaces/object-compression.ts"),
+      compression: { compress, expand },
       ...(kindOf(core) === "workspace" && { documents: this.#documentPorts() }),
       host: {
         ...content,
@@ -139,10 +143,7 @@ export class EngineSnapshots {
           applyRebase(core, rebased);
         },
         command: (number, snapshot, rows) => this.#sendPruneCommand(number, snapshot, rows),
-        deleteBlobs: async (ids) => {
-          const loaded = await import("../relays/delete-blobs.ts").catch(() => undefined);
-          return (await loaded?.deleteBlobs(core, ids)) === true;
-        },
+        deleteBlobs: (ids) => deleteBlobs(core, ids),
         onArrived: (author, witnesses) => {
           this.#arrived = { author, witnesses };
           content.onArrived?.();
@@ -233,8 +234,7 @@ export class EngineSnapshots {
       share: () => this.#documentShare(),
       relayKeepsSnapshots: async () => {
         if (core.record.get().relays.length > 1) return false;
-        const loaded = await import("../relays/relay-storage.ts").catch(() => undefined);
-        const usage = await (await loaded?.relayStorage(core))?.usage();
+        const usage = await (await relayStorage(core)).usage();
         return typeof usage === "object" && usage.idleFileDays === null;
       },
       trim: async (bases) => {
@@ -281,10 +281,8 @@ export class EngineSnapshots {
     // A closed session no longer knows what its relay holds.
     if (limited === undefined || relays.some(({ isClosed }) => isClosed)) return false;
     if (limited.rows.length === 0) return true;
-    const loaded = await import("../spaces/prune-commands.ts").catch(() => undefined);
-    if (loaded === undefined) return false;
     const statement = { suite: suite.id, space: core.tag, snapshot, ...limited };
-    for (const command of await loaded.signPruning(suite, seeds.admin, statement, relays)) {
+    for (const command of await signPruning(suite, seeds.admin, statement, relays)) {
       // The rows suit only the relay that they were limited for.
       if (relays.some(({ isClosed }) => isClosed)) return false;
       if ((await host.request({ type: "command", command })).kind !== "done") return false;

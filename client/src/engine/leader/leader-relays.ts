@@ -15,6 +15,7 @@ import type { Session } from "@skein/shared/sync/session.ts";
 import { sameValue } from "../../platform/observable.ts";
 import type { RelayOrigin } from "../../transport/address.ts";
 import { fetchConnectionReport, isUsable } from "../../transport/relay-reports.ts";
+import { preserveChain } from "../core/chain-upload.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { exceedsHello } from "../core/key-record.ts";
 import {
@@ -24,6 +25,7 @@ import {
   writeMoveNotice,
 } from "../relays/move-notice.ts";
 import { movedRecord } from "../relays/moved-record.ts";
+import { restoreInvites } from "../relays/restore-invites.ts";
 import { backoffMs, type Cancel } from "../../platform/scheduler.ts";
 import type { LeaderTab } from "./leader-tab.ts";
 
@@ -291,11 +293,7 @@ class RelayFollower {
     if (!isOwner(core, core.me) && !core.membership.get().invites.some(({ by }) => by === core.me))
       return void this.#invitesChecked.add(session);
     this.#start("invites", async () => {
-      const invites = await import("../relays/restore-invites.ts").catch(() => undefined);
-      if (invites === undefined) return false;
-      const isDone = await invites.restoreInvites(core, relay, (each) =>
-        transport.request(core.tag, each),
-      );
+      const isDone = await restoreInvites(core, relay, (each) => transport.request(core.tag, each));
       if (isDone) this.#invitesChecked.add(session);
       return isDone;
     });
@@ -311,7 +309,6 @@ class RelayFollower {
       return;
     if (!exceedsHello(core.device.suite, record) || !this.#isInSync(session)) return;
     this.#start("chain", async () => {
-      const { preserveChain } = await import("../core/chain-upload.ts");
       const isDone = await preserveChain(core, relay);
       if (isDone) this.#chainChecked = { relay, atMs };
       return isDone;

@@ -4,6 +4,7 @@ import type { SpaceAwareness } from "../core/leader-link.ts";
 import type { Question } from "../core/leader-requests.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import type { LeaderCommand } from "../core/tabs.ts";
+import { endSpace } from "./deleted-space.ts";
 import { type LeaderOptions, LeaderTab } from "./leader-tab.ts";
 
 export class Leader {
@@ -115,8 +116,7 @@ export class Leader {
         const { left, isLeftElsewhere } = core.record.get();
         const isOver = within !== undefined || left !== undefined || isLeftElsewhere === true;
         if (isOver || device.env.clock.now() < atMs || !network.transport.session(tag)) continue;
-        const loaded = await import("./deleted-space.ts").catch(() => undefined);
-        await loaded?.endSpace(this.services, tag);
+        await endSpace(this.services, tag);
       }
       device.troubles.storage("deleting", undefined);
     } catch (error) {

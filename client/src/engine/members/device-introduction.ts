@@ -12,6 +12,7 @@ import type { Sleeper } from "../../transport/alarm.ts";
 import { hasLeftBy } from "./members.ts";
 import { joinDependencies } from "../core/admission.ts";
 import type { LedReplica } from "../core/leader-service.ts";
+import { joinAgain } from "./joining-again.ts";
 
 /**
  * If catching up takes longer than this, the device introduces itself anyway. The entry's Lamport
@@ -60,9 +61,7 @@ export class DeviceIntroduction implements Sleeper {
   #introduce(): Promise<void> {
     const { core } = this.#options;
     if ("isAgain" in core.record.get().admission) {
-      return import("./joining-again.ts").then(({ joinAgain }) =>
-        joinAgain(this.#options, () => this.#introduceAsReader()),
-      );
+      return joinAgain(this.#options, () => this.#introduceAsReader());
     }
     return core.mayWrite ? core.introduce() : this.#introduceAsReader();
   }

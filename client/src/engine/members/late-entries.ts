@@ -10,6 +10,7 @@ import type { Dependency } from "@skein/shared/device/store.ts";
 import type { Replica } from "@skein/shared/replica.ts";
 import { sameValue } from "../../platform/observable.ts";
 import { backoffMs, type Timer } from "../../platform/scheduler.ts";
+import type { LeaderFeature } from "../core/leader-feature.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { betweenReads } from "../core/steady-reads.ts";
 import { addUpkeep } from "../core/upkeep.ts";
@@ -19,7 +20,28 @@ const replayPollMs = 20;
 /** A replay that a full disk has stopped must not block reads for ever. */
 const replayMsMax = 120_000;
 
-export class LateEntries {
+/** Starts once this device may only read. */
+export function watchLateEntries(
+  core: SpaceCore,
+  replica: Replica,
+  snapshots: SnapshotCoordinator,
+): LeaderFeature {
+  let late: LateEntries | undefined;
+  const look = (): void => {
+    if (core.mayOnlyRead) late ??= new LateEntries(core, replica, snapshots);
+  };
+  const unsubscribe = core.record.subscribe(look);
+  look();
+  return {
+    connected: look,
+    close() {
+      unsubscribe();
+      late?.close();
+    },
+  };
+}
+
+class LateEntries {
   readonly #core: SpaceCore;
   readonly #replica: Replica;
   readonly #snapshots: SnapshotCoordinator;

@@ -18,6 +18,7 @@ import { recordAfter } from "../core/space-records.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { untilWritten } from "../core/until-written.ts";
 import { hasLeftBy } from "../members/members.ts";
+import { untilFilesAreSent } from "./forget-space.ts";
 
 const registerSendDelayMs = 3_000;
 /** A relay that refuses its rooms must not keep the user from leaving. */
@@ -72,7 +73,6 @@ const listChanges = ({ record }: SpaceCore, { personal }: LeavingContext): Obser
 async function sendRemaining(core: SpaceCore, context: LeavingContext): Promise<void> {
   const { status } = context;
   const isLeaving = core.record.get().left === "leaving";
-  const { untilFilesAreSent } = await import("./forget-space.ts");
   const isStranded = (): boolean =>
     status
       .get()

@@ -17,6 +17,7 @@ import type { LeaderLink } from "../core/leader-link.ts";
 import type { StorageWatch } from "../core/storage-state.ts";
 import type { Engine } from "../engine.ts";
 import type { OpenSpaces } from "../open-spaces.ts";
+import { loadMemberActions, loadRecoveryActions } from "./load-actions.ts";
 
 /** Problems that explain why the device has no identity. They are cleared once it has one. */
 const isMissingIdentityProblem = ({ kind }: Trouble): boolean =>
@@ -68,7 +69,7 @@ export class Account {
 
   async introduce(name: string): Promise<void> {
     assertName(name);
-    const { newPerson } = await import("../devices/first-setup.ts");
+    const { newPerson } = await loadMemberActions();
     const identity = await this.#record.add(await newPerson(this.#device, name));
     this.identity.set(identity);
     this.#storage.rememberKept();
@@ -104,11 +105,11 @@ export class Account {
 
   async #seed(secret: string | undefined): Promise<OwnIdentity["seed"]> {
     if (secret === undefined) return this.custody.get() === "words" ? this.current.seed : undefined;
-    return (await import("../devices/custody.ts")).unlockSeed(this.#device, this.current, secret);
+    return (await loadRecoveryActions()).unlockSeed(this.#device, this.current, secret);
   }
 
   async manager(openAllSpaces?: () => Promise<void>): Promise<DeviceManager> {
-    const { LiveDeviceManager } = await import("../devices/device-manager.ts");
+    const { LiveDeviceManager } = await loadRecoveryActions();
     return new LiveDeviceManager(
       this,
       this.#held.personalSpace()[1],
@@ -123,8 +124,7 @@ export class Account {
       // Untranslated: an error for developers.
       throw new Error("This device has no identity yet.");
     if (value === "" || !/^device\/\w+\/out$/u.test(key)) return personal.set(key, value);
-    const { setSigned } = await import("../devices/signed-settings.ts");
-    const { removeOther } = await import("../devices/removal-lock.ts");
+    const { setSigned, removeOther } = await loadMemberActions();
     await removeOther(personal, () => setSigned(personal, this.current, key, value));
   }
 
@@ -134,7 +134,7 @@ export class Account {
    */
   async recoveryWords(secret?: string): Promise<string | undefined> {
     const seed = await this.#seed(secret);
-    return seed && (await import("@skein/shared/space/linking-secret.ts")).wordsOf(seed);
+    return seed && (await loadRecoveryActions()).wordsOf(seed);
   }
 
   /** Whether the relay refuses to store the list of spaces that recovery depends on. */
@@ -155,7 +155,7 @@ export class Account {
     carried?: string,
     { secret }: LinkOptions = {},
   ): Promise<Linking | LinkingRefusal | "restored"> {
-    const { beginLinking } = await import("../devices/linking.ts");
+    const { beginLinking } = await loadRecoveryActions();
     const identity = this.identity.get() && (await this.unlocked(secret));
     return beginLinking(
       {
@@ -183,6 +183,7 @@ export class Account {
   async readIdentity(): Promise<OwnIdentity | undefined> {
     const identity = await this.#record.read();
     if (custodyOf(identity) !== "words" || identity?.isFurther !== true) return identity;
+    // The first paint waits for this, so it does not load the other recovery actions.
     await (await import("../devices/custody.ts")).markEarlierRecovery(this.#device);
     return this.#record.read();
   }

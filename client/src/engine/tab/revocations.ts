@@ -1,6 +1,6 @@
 /**
  * Backs the screens for revoking a lost device, across all spaces: reviewing what it did, and
- * showing the progress of key rotations. Loaded on demand.
+ * showing the progress of key rotations.
  */
 import type { DeviceId, SpaceTag } from "@skein/shared/id/id.ts";
 import { derived, each, nested, type Observable, sameValue } from "../../platform/observable.ts";

@@ -10,6 +10,7 @@ import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { endSendingOwnEntries } from "@skein/shared/device/unsent-marker.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
 import type { Engine } from "../engine.ts";
+import { loadMemberActions } from "./load-actions.ts";
 
 export type Entrance = Omit<SpaceRecord, "replica">;
 
@@ -61,14 +62,14 @@ export class SpaceEntry {
     more: Partial<SpaceRecord> = {},
     admit?: Admit,
   ): Promise<SpaceCore> {
-    const { foundSpace } = await loadBeginnings();
+    const { foundSpace } = await loadMemberActions();
     const { tag, record } = await foundSpace(this.#device, identity, kind, name);
     await admit?.(this.#device, record);
     return this.#enter(tag, await this.#records.add(tag, { ...record, ...more }));
   }
 
   async takeOffer(offer: Offer): Promise<Deferral | undefined> {
-    const { judgeOffer } = await import("../devices/judge-offer.ts");
+    const { judgeOffer } = await loadMemberActions();
     const personal = this.#engine.held.personal.get();
     if (personal === undefined) return "later";
     return judgeOffer(this.#device, personal, offer, (entrance) =>
@@ -95,6 +96,3 @@ export class SpaceEntry {
     return core;
   }
 }
-
-/** Works offline too, because the service worker caches the module. */
-const loadBeginnings = () => import("../devices/first-setup.ts");

@@ -9,6 +9,7 @@ import { storageTask } from "../core/device.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { SpaceRecords } from "../core/space-records.ts";
 import type { Engine } from "../engine.ts";
+import { loadMemberActions } from "./load-actions.ts";
 
 export class SpaceExit {
   readonly #engine: Engine;
@@ -72,7 +73,7 @@ export class SpaceExit {
     const { left } = core.record.get();
     let isGone = false;
     storageTask(device, `leaving ${core.tag}`, async () => {
-      const { finishLeaving } = await import("../spaces/leaving.ts");
+      const { finishLeaving } = await loadMemberActions();
       // Before a retry, another tab may have finished, or the user may have changed their mind.
       const isWanted = core.record.get().left === left && held.cores.get().includes(core);
       isGone ||= isWanted && (await this.#mayFinish(core)) && (await finishLeaving(core, context));

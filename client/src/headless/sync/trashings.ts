@@ -8,6 +8,7 @@ import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import { authoredChanges } from "@skein/shared/read-models/authored-updates.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { NoteGesture } from "@skein/shared/catalog/catalog-history.ts";
+import { readChange } from "@skein/shared/crdt/engine/automerge-change.ts";
 import type { Space } from "../../engine/space.ts";
 import { Causality } from "../../runtime/notes/causality.ts";
 import type { LastEdit, Position } from "./records.ts";
@@ -53,7 +54,6 @@ export class Trashings {
 
   /** Returns the log position of each catalog change since the last compaction, by hash. */
   async #readPositions(): Promise<Map<string, Position>> {
-    const { readChange } = await import("@skein/shared/crdt/engine/automerge-change.ts");
     const { device, tag, documents } = this.#space.core;
     const positions = new Map<string, Position>();
     for (const update of (await device.models.document(tag, documents.catalog)).updates) {

@@ -8,9 +8,12 @@ import { audiencesOf, guestNoteOf } from "../conversations/note-audiences.ts";
 import type { FileCopyProblems } from "../files/api.ts";
 import type { NoteAudience } from "./api.ts";
 import { guestNameOf } from "./guest-name.ts";
+import { loadCopying } from "./load-copying.ts";
 import type { DeletionPlan, NotePlace } from "./sharing-api.ts";
 import { SpaceGuestLinks } from "./space-guest-links.ts";
 import type { LiveNoteSharing } from "./note-sharing.ts";
+
+const loadLeader = () => import("./leader.ts");
 
 declare module "../../engine/engine.ts" {
   interface Engine {
@@ -59,8 +62,7 @@ export const audiencesFeature: Feature = {
     sharing: {
       open: async (space, note) =>
         (await import("./note-sharing.ts")).LiveNoteSharing.open(held, space, note),
-      planDeletion: async (space, notes) =>
-        (await import("./deletion-plan.ts")).planDeletion(held, space, notes),
+      planDeletion: async (space, notes) => (await loadCopying()).planDeletion(held, space, notes),
       copyFiles: async (from, to, names) =>
         (await import("./copy-files.ts")).copyPastedFiles(held, from, to, names),
     },
@@ -77,7 +79,7 @@ export const audiencesFeature: Feature = {
     };
   },
   async beforeParting({ held }, space, reason) {
-    if (reason === "leaving") await (await import("./leader.ts")).dismissGuestsOf(held, space);
+    if (reason === "leaving") await (await loadLeader()).dismissGuestsOf(held, space);
   },
-  loadLeader: () => import("./leader.ts"),
+  loadLeader,
 };

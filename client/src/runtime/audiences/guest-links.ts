@@ -13,6 +13,7 @@ import { hostsGuests } from "../../engine/core/space-kind.ts";
 import { awaitRevocations } from "../../engine/devices/await-revocations.ts";
 import { changeMember } from "../../engine/keys/key-change.ts";
 import { nameForTitle } from "./guest-name.ts";
+import { loadCopying } from "./load-copying.ts";
 import { type NoteRef, parentOf, requireNote } from "./note-ref.ts";
 import type { Space } from "../../engine/space.ts";
 import type { OpenSpaces } from "../../engine/open-spaces.ts";
@@ -48,6 +49,7 @@ export async function createGuestLink(
   source: NoteRef,
   role: GuestRole,
 ): Promise<string> {
+  const { syncGuestCopy } = await loadCopying();
   const parent = parentOf(held, source.space);
   const { core } = source.space;
   await source.space.catalog.catchUp();
@@ -63,7 +65,7 @@ export async function createGuestLink(
     // Untranslated: an error for programs.
     if (space === undefined) throw new Error(`The space ${tag} is not open on this device.`);
     await space.catalog.createNotes([{ id: guestNoteId(tag), title: row.title }]);
-    await (await import("./guest-copy.ts")).syncGuestCopy(source, space, role);
+    await syncGuestCopy(source, space, role);
     await recordLink(core, tag, { note: source.note, role });
     await endExposedInvites(source.space, space);
     return await inviteGuests([source.space, parent], space, role);
@@ -197,11 +199,11 @@ export async function closeLink(held: OpenSpaces, source: Space, guests: Space):
     // `closer` is the device that claimed the job of closing. Check it only now: a device that
     // leaves the space copies the guests' last entries even without that claim.
     if (!closer.isThisDevice) return false;
-    const { keepGuestWork } = await import("./guest-copy.ts");
+    const { eraseGuestCopy, keepGuestWork } = await loadCopying();
     if (!(await keepGuestWork(held, source, guests, link, isOverdue))) return false;
     // A disconnect may have interrupted a download.
     if (guests.sync.get().network.kind !== "connected") return false;
-    if (!(await (await import("./erase-guest-copy.ts")).eraseGuestCopy(guests))) return false;
+    if (!(await eraseGuestCopy(guests))) return false;
     await recordClosed(source.core, guests.tag);
   }
   await held.exit.part(guests.tag, "leave");
@@ -289,7 +291,7 @@ async function closeNow(held: OpenSpaces, source: Space | undefined, guests: Spa
     if (guests.sync.get().network.kind === "connected") await untilClosed(source, guests);
     const link = await linkOf(source, guests);
     if (link?.isClosed !== false) return held.exit.part(guests.tag, "leave");
-    const { keepGuestWork } = await import("./guest-copy.ts");
+    const { keepGuestWork } = await loadCopying();
     await keepGuestWork(held, source, guests, link, true).catch((error: unknown) => {
       if (!(error instanceof SharingRefused)) throw error;
     });

@@ -3,6 +3,7 @@
  * reach the original afterwards ("late" edits), if that is safe without asking.
  */
 import { lateRowsOf, takesRows } from "./late-rows.ts";
+import { mergeLateText, moveRows } from "./move-note.ts";
 import { canEdit, editsOf, hasNewReaders, type NoteRef } from "./note-ref.ts";
 import type { Space } from "../../engine/space.ts";
 import type { OpenSpaces } from "../../engine/open-spaces.ts";
@@ -31,7 +32,6 @@ export async function forwardLateEdits(
     );
   };
   if (!(await isAllowed())) return;
-  const { mergeLateText } = await import("./move-note.ts");
   await mergeLateText(held, from, { space, note: move.note }, move.note, isAllowed);
 }
 
@@ -44,6 +44,6 @@ async function forwardLateRows(held: OpenSpaces, from: NoteRef, to: NoteRef): Pr
       [creator, ...authors].every((author) => canEdit(to.space, author)) &&
       !hasNewReaders(from.space, to.space)
     )
-      await (await import("./move-note.ts")).moveRows(held, [row], to);
+      await moveRows(held, [row], to);
   }
 }

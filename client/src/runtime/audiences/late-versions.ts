@@ -5,6 +5,7 @@ import { t, withoutIsolates } from "../../language/t.ts";
 import type { Content } from "../../model/content/content.ts";
 import { readNodes } from "../../model/export/space-file.ts";
 import { shownTitle } from "../../model/note/note-labels.ts";
+import { readCatalog } from "../catalog/catalog-engine.ts";
 import { type NotesHolder, type PastVersion, readNoteHistory } from "../notes/past.ts";
 import type { Labels } from "./move-note.ts";
 import type { NoteRef } from "./note-ref.ts";
@@ -53,7 +54,6 @@ export async function lateVersions(
 
 /** The note is no longer listed. */
 export async function lastLabels({ space, note }: NoteRef): Promise<Labels | undefined> {
-  const { readCatalog } = await import("../catalog/catalog-engine.ts");
   const { catalog } = await readCatalog(space.core);
   const [last] = catalog.lastStatesOf(new Set([note]));
   catalog.close();

@@ -9,6 +9,7 @@ import { hostsGuests } from "../../engine/core/space-kind.ts";
 import type { LeaderStatus } from "../../engine/core/status.ts";
 import { startCopyJob, hasSentAll } from "./copy-job.ts";
 import { closeLink, dismissGuests, endExposedInvites } from "./guest-links.ts";
+import { loadCopying } from "./load-copying.ts";
 import { LostRights } from "./lost-rights.ts";
 import { findOriginal, type NoteRef, parentOf } from "./note-ref.ts";
 import type { Space } from "../../engine/space.ts";
@@ -155,7 +156,7 @@ export class LeaderCopies {
         this.#status.subscribe(() => unsent !== undefined && hasSentAll(unsent) && onChange()),
       ],
       run: async () => {
-        const loaded = await import("./retire-original.ts").catch(() => undefined);
+        const loaded = await loadCopying().catch(() => undefined);
         if (loaded === undefined) return false;
         unsent = await loaded.retireOriginal(this.#held, from, target, move);
         return unsent === undefined || "poll";
@@ -170,7 +171,7 @@ export class LeaderCopies {
       target: space,
       isClaimed: () => true,
       watch: () => [],
-      run: async () => (await import("./stopped-rooms.ts")).emptyStoppedRooms(this.#held, space),
+      run: async () => (await loadCopying()).emptyStoppedRooms(this.#held, space),
     });
   }
 
@@ -263,7 +264,7 @@ export class LeaderCopies {
           return true;
         }
         if (trashedAtMs !== undefined) return "poll";
-        const { syncGuestCopy } = await import("./guest-copy.ts");
+        const { syncGuestCopy } = await loadCopying();
         // A revocation can have arrived together with the edit.
         const { links } = await this.#recordsOf(space);
         const isLive = links.some((link) => link.space === target.tag && link.grant !== undefined);

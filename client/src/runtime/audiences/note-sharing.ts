@@ -14,6 +14,7 @@ import {
   SharingRefused,
 } from "./sharing-api.ts";
 import { lateRowsOf } from "./late-rows.ts";
+import { loadCopying } from "./load-copying.ts";
 import { isUnambiguous, type NoteRef, siblingsOf } from "./note-ref.ts";
 import type { Space } from "../../engine/space.ts";
 import type { OpenSpaces } from "../../engine/open-spaces.ts";
@@ -27,6 +28,7 @@ import {
 } from "./records.ts";
 import { watchDocument } from "../../engine/core/watch-document.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
+import { createGuestLink, renewGuestLink } from "./guest-links.ts";
 import { movedHeader } from "../../model/chat/imported.ts";
 import { kindOf } from "../../engine/core/space-kind.ts";
 
@@ -42,8 +44,6 @@ interface LateEdits {
   /** `from` is the private note that keeps the late edits of an erased original. */
   readonly isKept: boolean;
 }
-
-const loadMoves = () => import("./move-note.ts");
 
 export class LiveNoteSharing {
   readonly links: Observable<readonly GuestLink[]>;
@@ -102,7 +102,7 @@ export class LiveNoteSharing {
     const target = this.#held.space(audience);
     if (target === undefined)
       throw new SharingRefused(t("You are no longer in that conversation."));
-    const [{ moveNote }] = await Promise.all([loadMoves(), this.#refresh()]);
+    const [{ moveNote }] = await Promise.all([loadCopying(), this.#refresh()]);
     if (this.links.get().length > 0) throw new SharingRefused(t("Revoke the guest links first."));
     return moveNote(this.#held, this.#ref, target, isFromTrash);
   }
@@ -110,7 +110,7 @@ export class LiveNoteSharing {
   /** Whether a move there would withhold removed columns, because that audience has new readers. */
   async leavesColumnsBehind(audience: SpaceTag): Promise<boolean> {
     const target = this.#held.space(audience);
-    const { leavesColumnsBehind } = await import("./redaction.ts");
+    const { leavesColumnsBehind } = await loadCopying();
     return target !== undefined && leavesColumnsBehind(this.#ref, target);
   }
 
@@ -118,8 +118,14 @@ export class LiveNoteSharing {
   async settle(answer: "merge" | "ignore"): Promise<void> {
     const edited = this.#edited.get();
     if (edited === undefined) return;
-    const { hasLateEdits, ignoreLateEdits, mergeLateLabels, mergeLateText, moveRows } =
-      await loadMoves();
+    const {
+      copyComments,
+      hasLateEdits,
+      ignoreLateEdits,
+      mergeLateLabels,
+      mergeLateText,
+      moveRows,
+    } = await loadCopying();
     const { from, move, isKept } = edited;
     const rows = isKept ? [] : lateRowsOf(from);
     if (answer === "ignore") {
@@ -135,7 +141,7 @@ export class LiveNoteSharing {
       await mergeLateLabels(from, this.#ref, move);
       await moveRows(this.#held, rows, this.#ref);
       if (isKept) {
-        await (await import("./copy-comments.ts")).copyComments(from, this.#ref, movedHeader);
+        await copyComments(from, this.#ref, movedHeader);
         await from.space.catalog.trashNote(from.note, true);
       }
     }
@@ -145,7 +151,6 @@ export class LiveNoteSharing {
 
   /** Needs the relay. Resolves with the link. Can reject with `SharingRefused`. */
   async createLink(role: GuestRole): Promise<string> {
-    const { createGuestLink } = await import("./guest-links.ts");
     try {
       return await createGuestLink(this.#held, this.#ref, role);
     } finally {
@@ -154,8 +159,8 @@ export class LiveNoteSharing {
   }
 
   /** As `createLink`, for one of the user's own links that admits nobody. Its guests stay. */
-  async renewLink(link: GuestLink): Promise<string> {
-    return (await import("./guest-links.ts")).renewGuestLink(this.#held, this.#ref, link);
+  renewLink(link: GuestLink): Promise<string> {
+    return renewGuestLink(this.#held, this.#ref, link);
   }
 
   /** Any editor can. It takes effect when a device of the link's creator learns of it. */
@@ -209,7 +214,7 @@ export class LiveNoteSharing {
     this.#watch("trees", (onChange) =>
       each(this.#held.all, ({ catalog }) => catalog.changed).subscribe(onChange),
     );
-    const { traceOriginals } = await import("./originals.ts");
+    const { traceOriginals } = await loadCopying();
     const { originals } = await traceOriginals(this.#held, this.#ref, {
       onCandidate: ({ space, note }) =>
         this.#watch(note, (onChange) => watchDocument(space.core, note, onChange)),

@@ -6,7 +6,9 @@ import type { NoteMove } from "@skein/shared/catalog/note-move.ts";
 import { dominates } from "@skein/shared/clock/version-vector.ts";
 import { appendMove } from "../erasure/confirm-moves.ts";
 import { lastComments } from "../erasure/note-writers.ts";
+import { copyHistoryFiles } from "./copy-history.ts";
 import { forwardLateEdits } from "./late-edits.ts";
+import { copyPast, hasLateEdits } from "./move-note.ts";
 import { editsOf, type NoteRef, siblingsOf } from "./note-ref.ts";
 import { kindOf } from "../../engine/core/space-kind.ts";
 import type { Space } from "../../engine/space.ts";
@@ -47,14 +49,13 @@ export async function retireOriginal(
   const isDeleted = await isDeletedForGood(held, to);
   if (!isDeleted && !(isNarrowing && space.core.mayWrite)) return undefined;
 
-  const { copyPast, hasLateEdits } = await import("./move-note.ts");
   const [edits, comments] = [await editsOf(from), await lastComments(core, from.note)];
   const isEdited = await hasLateEdits(from, record.note);
   if (isEdited === undefined) return undefined;
   const last = isDeleted ? undefined : await lastCopy(held, to);
   if (last !== undefined) {
     await copyPast(held, from, last);
-    await (await import("./copy-history.ts")).copyHistoryFiles(from, last);
+    await copyHistoryFiles(from, last);
   }
   // Releases up to 0.5.0 copied no history or comments when they moved a note.
   else if (!isDeleted && known === undefined) return undefined;

@@ -4,6 +4,7 @@ import type { NoteGuestLink } from "./sharing-api.ts";
 import { watchDocument } from "../../engine/core/watch-document.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
+import { readGuestLinks } from "./records.ts";
 
 const refreshAfterMs = 50;
 
@@ -37,7 +38,6 @@ export class SpaceGuestLinks implements Observable<readonly NoteGuestLink[] | un
   /** Reads take turns, so that a slow one cannot overwrite a newer result. */
   read(): Promise<readonly NoteGuestLink[]> {
     const reading = this.#reading.then(async () => {
-      const { readGuestLinks } = await import("./records.ts");
       const core = this.#core;
       const ask = (): void => this.#soon.request();
       if (!this.#isClosed) {

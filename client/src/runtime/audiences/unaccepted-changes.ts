@@ -2,7 +2,7 @@
  * Lets a member who was made a reader see the space as the others do, although they had changed it
  * before they knew. Their versions of notes become private notes, and members/late-entries.ts then
  * undoes the changes. These stay in the log, and apply if the member can write again. Messages stay
- * in view, marked as not sent. Loaded on demand.
+ * in view, marked as not sent.
  */
 import { Writer } from "@skein/shared/bytes/writer.ts";
 import { amendmentOf } from "@skein/shared/chat/amendment.ts";

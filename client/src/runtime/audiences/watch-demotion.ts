@@ -4,6 +4,7 @@ import { isCutOff } from "../../engine/core/cut-off.ts";
 import { kindOf } from "../../engine/core/space-kind.ts";
 import { addUpkeep, finishUpkeep } from "../../engine/core/upkeep.ts";
 import type { OpenSpaces } from "../../engine/open-spaces.ts";
+import { loadCopying } from "./load-copying.ts";
 import { forgetOutdatedWarning } from "./undone-warning.ts";
 
 /** A writer who has applied the changes makes them count within this time. */
@@ -22,7 +23,7 @@ export function watchDemotion(held: OpenSpaces, core: SpaceCore): () => void {
     return isStaying && isLate && core.catchUp.isInSync.get();
   };
   const setAside = async (): Promise<void> => {
-    const { setLateChangesAside } = await import("./unaccepted-changes.ts");
+    const { setLateChangesAside } = await loadCopying();
     // Two runs at once would both fill the same private note.
     await core.device.platform.locks.request(`${core.device.name}/late/${core.tag}`, async () => {
       const head = core.head.get();
@@ -42,7 +43,7 @@ export function watchDemotion(held: OpenSpaces, core: SpaceCore): () => void {
     if (core.undoesOwnEntries) await finishUpkeep(core);
   };
   const showing = scheduler.retrying(async () => {
-    await (await import("./unaccepted-changes.ts")).showUnsentMessages(core);
+    await (await loadCopying()).showUnsentMessages(core);
     return true;
   }, "showing unsent messages");
   const schedule = (): void => {

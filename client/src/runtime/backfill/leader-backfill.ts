@@ -7,7 +7,7 @@ import type { Session } from "@skein/shared/sync/session.ts";
 import type { LeaderService } from "../../engine/core/leader-service.ts";
 import type { ApplyOptions } from "./apply-covered.ts";
 import { hasBase, logsToRescan, readBackfillState } from "./backfill-state.ts";
-import type { Backfill, Outcome } from "./backfill.ts";
+import { Backfill, type Outcome } from "./backfill.ts";
 import { backoffMs } from "../../platform/scheduler.ts";
 import type { LedSpace } from "../../engine/leader/led-space.ts";
 
@@ -106,9 +106,7 @@ export class LeaderBackfill implements LeaderService {
   async #attempt(relay: Session, acceptsGaps: boolean): Promise<Outcome> {
     const state = await readBackfillState(this.#options.core);
     if (state?.isComplete === true && logsToRescan(state, relay).length === 0) return "complete";
-    const loaded = await import("./backfill.ts").catch(() => undefined);
-    if (loaded === undefined) return "failed";
-    this.#backfill ??= new loaded.Backfill(this.#options);
+    this.#backfill ??= new Backfill(this.#options);
     const outcome = await this.#backfill.attempt(relay, acceptsGaps);
     // A rescan mostly finds the same pruned relay, which is no reason to show "Syncing".
     return outcome === "failed" && state?.isComplete === true ? "partial" : outcome;

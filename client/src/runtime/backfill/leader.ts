@@ -1,8 +1,10 @@
 /** Runs the backfill after a snapshot, and keeps relays from pruning what it needs. */
 import type { LedSpace } from "../../engine/leader/led-space.ts";
+import { longestLifetimeDays } from "../catalog/longest-lifetime.ts";
 import type { SnapshotContent } from "../../engine/leader/engine-snapshots.ts";
 import { mayCommandDrops } from "../chat/body-drops.ts";
 import { LeaderBackfill } from "./leader-backfill.ts";
+import { limitPruning } from "./prune-limit.ts";
 
 declare module "../../engine/leader/led-space.ts" {
   interface LedSpace {
@@ -13,14 +15,8 @@ declare module "../../engine/leader/led-space.ts" {
 export function snapshots(space: LedSpace): Partial<SnapshotContent> {
   const { core } = space;
   return {
-    async limitPruning(relays, pruning) {
-      const loaded = await import("./prune-limit.ts").catch(() => undefined);
-      return loaded?.limitPruning(core, relays, pruning);
-    },
-    async needsEntries() {
-      const loaded = await import("../catalog/longest-lifetime.ts").catch(() => undefined);
-      return (await loaded?.longestLifetimeDays(core)) !== 0;
-    },
+    limitPruning: (relays, pruning) => limitPruning(core, relays, pruning),
+    needsEntries: async () => (await longestLifetimeDays(core)) !== 0,
     isPending: () => space.backfill.isPending,
     onArrived: () => space.backfill.restart(),
   };

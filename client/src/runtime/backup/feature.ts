@@ -1,6 +1,9 @@
 /** Backs up and restores the running device. */
 import type { Feature } from "../../engine/feature.ts";
 import type { Backup, BackupOptions } from "../api/transfer.ts";
+import { restoreErased } from "./restore-erased.ts";
+
+const loadBackups = () => import("./backup.ts");
 
 declare module "../../engine/engine.ts" {
   interface Engine {
@@ -26,7 +29,7 @@ export const backupFeature: Feature = {
     return {
       backups: {
         async backUp(options, secret) {
-          const { makeBackup } = await import("./backup.ts");
+          const { makeBackup } = await loadBackups();
           const backup = await makeBackup(device, await account.unlocked(secret), options, {
             mend: (space, replica, seq) => link.wish({ kind: "mend", space, replica, seq }),
             isAlone: (space) => (held.space(space)?.core ?? held.core(space))?.isAlone() ?? true,
@@ -36,11 +39,11 @@ export const backupFeature: Feature = {
           return backup;
         },
         async restore(file, options) {
-          const { restoreBackup } = await import("./backup.ts");
+          const { restoreBackup } = await loadBackups();
           await restoreBackup(device, file, options);
           await account.linked();
         },
-        restoreErased: async () => (await import("./restore-erased.ts")).restoreErased(engine),
+        restoreErased: () => restoreErased(engine),
       },
     };
   },

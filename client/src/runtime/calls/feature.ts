@@ -6,6 +6,8 @@ import { Cell, Events } from "../../platform/observable.ts";
 import { chatFeature } from "../chat/feature.ts";
 import type { TabCalls } from "./tab-calls.ts";
 
+const loadLeader = () => import("./leader.ts");
+
 declare module "../../engine/engine.ts" {
   interface Engine {
     /** Returns the same object on every call. */
@@ -28,9 +30,9 @@ export const callsFeature: Feature = {
   name: "calls",
   needs: [chatFeature],
   tab: (engine) => ({
-    calls: lazily(async () => engine.register(new (await import("./leader.ts")).TabCalls(engine))),
+    calls: lazily(async () => engine.register(new (await loadLeader()).TabCalls(engine))),
     chatsWithCall: new Cell<readonly DocumentId[]>([]),
     onCallSignal: new Events(),
   }),
-  loadLeader: () => import("./leader.ts"),
+  loadLeader,
 };

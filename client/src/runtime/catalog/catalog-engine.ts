@@ -27,6 +27,8 @@ import { appendFields, convertedFields, fieldsIn, newFieldStore } from "./stored
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { untilFilled } from "../../engine/core/space-waits.ts";
 
+export { notesTogether } from "@skein/shared/catalog/catalog.ts";
+
 /** Each wait takes up to five seconds. Together they outlast the retry of a snapshot's part. */
 const pendingWaitsMax = 15;
 

@@ -40,6 +40,7 @@ import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { shownMs } from "../../engine/core/shown-ms.ts";
 import { backoffMs, type CoalescedTask, type Timer } from "../../platform/scheduler.ts";
 import { mayHaveLifetime } from "./may-have-lifetime.ts";
+import { withAuthors } from "./note-activity.ts";
 import { newRoom } from "./room-names.ts";
 
 /** Changes within this interval are shown and stored as one batch. */
@@ -197,8 +198,7 @@ export class SpaceCatalog {
    */
   async createNotes(notes: readonly NotePlan[]): Promise<void> {
     const { me } = this.#core;
-    // Imported lazily because it pulls in the engine.
-    const { notesTogether } = await import("@skein/shared/catalog/catalog.ts");
+    const { notesTogether } = await loadEngine();
     for (const together of notesTogether(notes)) {
       const made = together.map((note) => ({ ...note, createdBy: note.createdBy ?? me }));
       await this.#edit((catalog, timeMs) => catalog.createNotes(made, timeMs));
@@ -395,7 +395,6 @@ export class SpaceCatalog {
   async activity(countMax: number): Promise<readonly NoteActivity[]> {
     const engine = await this.#load();
     await engine.pull();
-    const { withAuthors } = await import("./note-activity.ts");
     const gestures = engine.history(countMax).flatMap((gesture) => {
       const notes = gesture.notes.filter(({ id }) => !this.deleted.get().has(id));
       return notes.length === 0 ? [] : [{ ...gesture, notes }];
@@ -555,7 +554,7 @@ export class SpaceCatalog {
 
   #load(): Promise<CatalogEngine> {
     if (this.#engine === undefined) {
-      const loading = import("./catalog-engine.ts").then(async ({ CatalogEngine: Engine }) =>
+      const loading = loadEngine().then(async ({ CatalogEngine: Engine }) =>
         Engine.load(this.#core, () => this.#counter++),
       );
       this.#engine = loading;
@@ -666,3 +665,6 @@ const publishedNote = (relay: RelayOrigin, { room, token, by }: Published): Publ
   address: { server: roomServer(relay), room, token },
   by,
 });
+
+/** The engine needs Automerge, which the first paint does not wait for. */
+const loadEngine = () => import("./catalog-engine.ts");

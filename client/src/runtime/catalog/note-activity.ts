@@ -1,6 +1,6 @@
 /**
  * Finds the member who made each change (`NoteGesture`) to a space's note tree, which is an
- * Automerge document. Loaded on demand.
+ * Automerge document.
  */
 import { automergeActor, peerSeed } from "@skein/shared/crdt/engine/peer.ts";
 import { beginningWith, partOf } from "@skein/shared/device/key.ts";

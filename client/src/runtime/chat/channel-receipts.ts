@@ -20,7 +20,7 @@ import type { MessageInfo, Receipt } from "./api.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
 import { outlineMembersMin } from "../../engine/core/space-preview.ts";
-import type { Ticks } from "./last-ticks.ts";
+import { storeTicks, type Ticks } from "./last-ticks.ts";
 import type { SendingFaults } from "../outbox/sending-faults.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { awaitingPush } from "../../engine/receipts/awaiting-push.ts";
@@ -65,10 +65,8 @@ export class ChannelReceipts {
     this.#sources = [changed, ...known, faults, sharing, awaitingPush(core)];
     this.#progress = derived(this.#sources, () => new Map<ReplicaId, ProgressCache>());
     this.#storeTicks = core.device.scheduler.coalesce(storeTicksAfterMs, () =>
-      import("./store-ticks.ts")
-        .then(({ storeTicks }) => storeTicks(core, options.channel, this.#unstored))
-        // A failure only delays the ticks at the next start.
-        .catch(() => {}),
+      // A failure only delays the ticks at the next start.
+      storeTicks(core, options.channel, this.#unstored).catch(() => {}),
     );
   }
 

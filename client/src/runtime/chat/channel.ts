@@ -20,6 +20,7 @@ import {
 } from "./api.ts";
 import { ChannelAmendments } from "../messages/channel-amendments.ts";
 import { AwaitedHistory } from "./awaited-history.ts";
+import { messageSince } from "./channel-dates.ts";
 import { ChannelDraft, draftTargetOf, stampsOf } from "./channel-draft.ts";
 import { ChannelLoader } from "./channel-loader.ts";
 import { ChannelPages } from "./channel-pages.ts";
@@ -259,7 +260,6 @@ export class LiveChannel implements OpenChannel {
 
   async reachDay(atMs: number): Promise<string | undefined> {
     const { space, core, channel } = this.#options;
-    const { messageSince } = await import("./channel-dates.ts");
     const stored = await messageSince(core, channel, atMs);
     if (stored === undefined) space.want(channel);
     return stored && this.reach(nameOfStamp(this.#amendments.stampOf(stored)));

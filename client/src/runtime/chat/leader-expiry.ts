@@ -20,6 +20,7 @@ import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { Replica } from "@skein/shared/replica.ts";
 import { announceErased } from "../outbox/erased-entries.ts";
 import { dropKeyIn, mayCommandDrops } from "./body-drops.ts";
+import { expireDeferred } from "./deferred-expiry.ts";
 import { eraseDeleted } from "./erase-deleted.ts";
 import { RelayExpiries, type SendCommand } from "./relay-expiries.ts";
 import type { LeaderFeature } from "../../engine/core/leader-feature.ts";
@@ -163,7 +164,6 @@ export class LeaderExpiry implements LeaderFeature {
     const { core, replica } = this.#options;
     if (this.#closed || replica.applier.unapplied === 0 || core.membership.get().reach.size === 0)
       return nowMs + dayMs;
-    const { expireDeferred } = await import("./deferred-expiry.ts");
     return Math.min(await expireDeferred(core, replica, nowMs), nowMs + dayMs);
   }
 

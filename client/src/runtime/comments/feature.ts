@@ -6,7 +6,8 @@ import { derived, type Observable } from "../../platform/observable.ts";
 import type { NoteRow } from "../notes/api.ts";
 import { CommentedNotes } from "../notes/commented-notes.ts";
 import { notesFeature } from "../notes/feature.ts";
-import type { NoteComments } from "./note-comments.ts";
+import { NoteComments } from "./note-comments.ts";
+import { postAssignment, postLeftAssignments } from "./post-assignment.ts";
 import { recordAssignment, recordedAssignments } from "./assignment-records.ts";
 
 declare module "../../engine/space.ts" {
@@ -27,12 +28,11 @@ class SpaceComments {
   }
 
   async open(note: DocumentId): Promise<NoteComments> {
-    const [{ NoteComments: Loaded }, open, channel] = await Promise.all([
-      import("./note-comments.ts"),
+    const [open, channel] = await Promise.all([
       this.#space.notes.loaded.carry(note),
       this.#space.chat.open(this.channels.channelOf(note)),
     ]);
-    return new Loaded({ ...open, id: note }, channel);
+    return new NoteComments({ ...open, id: note }, channel);
   }
 
   unreadCount(note: DocumentId): Observable<number> {
@@ -48,7 +48,6 @@ class SpaceComments {
   /** Posts a comment that announces a task. If the page closes first, the next page posts it. */
   async postAssignment(note: DocumentId, comment: string): Promise<void> {
     const record = recordAssignment(this.#space.core, note, comment);
-    const { postAssignment } = await import("./post-assignment.ts");
     return postAssignment(this.#space, note, comment, record);
   }
 
@@ -56,7 +55,7 @@ class SpaceComments {
     const { core } = this.#space;
     await Promise.all([core.ready, core.device.shown]);
     if (core.isClosed || recordedAssignments(core).length === 0) return;
-    await (await import("./post-assignment.ts")).postLeftAssignments(this.#space);
+    await postLeftAssignments(this.#space);
   }
 }
 

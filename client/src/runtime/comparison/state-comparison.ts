@@ -6,7 +6,7 @@
  */
 import { equalBytes, toHex } from "@skein/shared/bytes/bytes.ts";
 import { RecentMap } from "@skein/shared/bytes/recent-map.ts";
-import type { SpaceDigests } from "@skein/shared/read-models/state-digests.ts";
+import { digestSpace, type SpaceDigests } from "@skein/shared/read-models/state-digests.ts";
 import type { Env } from "@skein/shared/env.ts";
 import {
   type ShownState,
@@ -62,10 +62,7 @@ export function stateComparisonOf(services: EngineServices): StateComparison {
     env,
     onBug,
     digest: async () => {
-      const [{ digestSpace }, engines] = await Promise.all([
-        import("@skein/shared/read-models/state-digests.ts"),
-        enginesOf(core),
-      ]);
+      const engines = await enginesOf(core);
       const records = [documents.membership];
       return digestSpace({ kv, store, suite, space: tag, engines, records });
     },

@@ -1,6 +1,7 @@
 /** Accepts requests for conversations, and opens duplicate conversations ("parts") as one. */
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import type { Observable } from "../../platform/observable.ts";
+import { MergedChannel } from "../api/merged-channel.ts";
 import type { Engine } from "../../engine/engine.ts";
 import type { OpenChannel } from "../chat/api.ts";
 import type { Space } from "../../engine/space.ts";
@@ -27,9 +28,8 @@ export function partsOf(app: Pick<Engine, "space">, space: Space, id: DocumentId
 }
 
 /** Like `SpaceChat.open`, with the messages of all parts. New messages go to the first. */
-export async function openTimeline(parts: readonly ChannelPart[]): Promise<OpenChannel> {
+export function openTimeline(parts: readonly ChannelPart[]): Promise<OpenChannel> {
   const [only] = parts;
   if (only !== undefined && parts.length === 1) return only.space.chat.open(only.id);
-  const { MergedChannel } = await import("../api/merged-channel.ts");
   return MergedChannel.open(parts.map(({ space, id }) => space.chat.open(id)));
 }

@@ -14,7 +14,11 @@ import type { ChatList, ChatScope } from "./chat-list-api.ts";
 import { Conversations, type ListedConversation } from "./conversations.ts";
 import type { IdleConversations } from "./idle-conversations.ts";
 import { innerSpacesOf } from "./inner-spaces.ts";
+import { onlyMe } from "./only-me.ts";
 import { conversationRequests } from "./requests.ts";
+import { startConversation } from "./start-conversation.ts";
+
+const loadLeader = () => import("./leader.ts");
 
 declare module "../../engine/engine.ts" {
   interface Engine {
@@ -60,7 +64,7 @@ declare module "../../engine/space.ts" {
 
 async function findIdle(engine: Engine, records: StoredRecords): Promise<void> {
   const { held, first } = engine;
-  const { IdleConversations: Loaded } = await import("./leader.ts");
+  const { IdleConversations: Loaded } = await loadLeader();
   const settings = held.personal.get();
   // Programs open every conversation.
   if (settings === undefined || held.isClosed || first === undefined) return;
@@ -78,17 +82,14 @@ export const conversationsFeature: Feature = {
     held.findIdle = (records) => findIdle(engine, records);
     return {
       conversations: {
-        async start(within, conversation) {
-          const { startConversation } = await import("./start-conversation.ts");
-          return startConversation(engine, within, conversation);
-        },
+        start: (within, conversation) => startConversation(engine, within, conversation),
         async onlyMe(within) {
           // Untranslated: an error for programs.
           if (engine.isRevoked.get()) throw new Error("This device was revoked.");
-          return (await import("./only-me.ts")).onlyMe(held, within);
+          return onlyMe(held, within);
         },
         async openList(space, scope) {
-          const { LiveChatList } = await import("./leader.ts");
+          const { LiveChatList } = await loadLeader();
           return new LiveChatList(held, space, scope);
         },
       },
@@ -115,5 +116,5 @@ export const conversationsFeature: Feature = {
       requests: conversationRequests(core),
     };
   },
-  loadLeader: () => import("./leader.ts"),
+  loadLeader,
 };

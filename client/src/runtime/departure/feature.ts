@@ -4,6 +4,8 @@ import type { Feature } from "../../engine/feature.ts";
 import { setSpaceEnding } from "../../engine/spaces/ending.ts";
 import { audiencesFeature } from "../audiences/feature.ts";
 
+const loadLeader = () => import("./leader.ts");
+
 declare module "../../engine/engine.ts" {
   interface Engine {
     /** Removes a space from this device only, once all local changes are stored elsewhere. */
@@ -22,16 +24,16 @@ export const departureFeature: Feature = {
   name: "departure",
   needs: [audiencesFeature],
   tab: ({ held }) => ({
-    putAway: async (space) => (await import("./leader.ts")).putAway(held, space),
+    putAway: async (space) => (await loadLeader()).putAway(held, space),
   }),
   space: ({ core }) => ({ setEnding: (ends) => setSpaceEnding(core, ends) }),
   async beforeParting({ held }, space, reason) {
-    const { prepareLeaving, prepareDeletion } = await import("./leader.ts");
+    const { prepareLeaving, prepareDeletion } = await loadLeader();
     await (reason === "leaving" ? prepareLeaving : prepareDeletion)(held, space);
   },
   async beforeDeletingKeys({ held }, space) {
     await (await import("./leader.ts")).renewKeysLeftBehind(held, space);
   },
   // Every tab preloads this, so that leaving also works offline.
-  loadLeader: () => import("./leader.ts").then(() => ({})),
+  loadLeader: () => loadLeader().then(() => ({})),
 };

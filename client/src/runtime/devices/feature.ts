@@ -8,6 +8,8 @@ import type { Feature } from "../../engine/feature.ts";
 import { lazily } from "../../platform/lazy.ts";
 import { type Observable, until } from "../../platform/observable.ts";
 
+const loadServices = () => import("./services.ts");
+
 declare module "../../engine/engine.ts" {
   interface Engine {
     readonly devices: {
@@ -41,7 +43,7 @@ export const devicesFeature: Feature = {
   tab: (engine) => ({
     devices: {
       async own() {
-        const { ownDevices } = await import("../../engine/devices/own-devices.ts");
+        const { ownDevices } = await loadServices();
         return ownDevices(...engine.held.personalSpace(), engine.link.status);
       },
       manager: () =>
@@ -61,26 +63,26 @@ export const devicesFeature: Feature = {
         return recoverWithPasskey(engine.device, engine.account, secret);
       },
       async revocations() {
-        const { LiveRevocations } = await import("../../engine/tab/revocations.ts");
+        const { LiveRevocations } = await loadServices();
         return LiveRevocations.open(engine.held);
       },
       async arrival() {
-        const { arrivalOf } = await import("../../engine/devices/arrival.ts");
+        const { arrivalOf } = await loadServices();
         // After recovery, the user is known before their personal space is open.
         const { personal } = engine.held;
         await until(personal, () => personal.get() !== undefined);
         return arrivalOf(...engine.held.personalSpace(), engine.link.status);
       },
       workJournal: lazily(async () => {
-        const { openWorkJournal } = await import("../../engine/devices/work-journal.ts");
+        const { openWorkJournal } = await loadServices();
         return openWorkJournal(engine.device);
       }),
-      diagnostics: async () => (await import("../../engine/tab/diagnostics.ts")).diagnose(engine),
+      diagnostics: async () => (await loadServices()).diagnose(engine),
     },
   }),
   space: ({ core }) => ({
     async relay() {
-      const { spaceRelay } = await import("../../engine/relays/space-relay.ts");
+      const { spaceRelay } = await loadServices();
       return spaceRelay(core.outer?.() ?? core);
     },
   }),

@@ -3,6 +3,7 @@
  * that was wiped or restored from a backup lacks a passkey, or still serves one that has ended.
  */
 import { passkeyPrefix } from "../../engine/api/passkeys.ts";
+import { listedPasskeys, publishPasskey } from "../../engine/devices/passkey-list.ts";
 import type { Engine } from "../../engine/engine.ts";
 import { derived, nested } from "../../platform/observable.ts";
 import { relayName } from "../../transport/address.ts";
@@ -14,7 +15,6 @@ export function keepPasskeys({ device, held, link }: Engine): { close(): void } 
   const check = device.scheduler.retrying(async () => {
     const personal = held.personal.get();
     if (personal?.core.mayWrite !== true || versions.get() === "") return true;
-    const { listedPasskeys, publishPasskey } = await import("../../engine/devices/passkey-list.ts");
     let isDone = true;
     for (const { id, credential, ending } of listedPasskeys(personal)) {
       if (ending !== undefined) await device.lock.removePasskey(credential);

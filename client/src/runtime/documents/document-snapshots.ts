@@ -6,6 +6,7 @@ import { advanceYjs } from "@skein/shared/device/snapshot/yjs-state.ts";
 import { hasOnlyDocuments } from "../../engine/core/only-documents.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { SnapshotContent } from "../../engine/leader/engine-snapshots.ts";
+import { reclaimSnapshots } from "./reclaim-snapshots.ts";
 
 export function documentSnapshots(core: SpaceCore): SnapshotContent {
   return {
@@ -17,11 +18,7 @@ export function documentSnapshots(core: SpaceCore): SnapshotContent {
           : advanceYjs(core.device.suite, document, snapshot, updates),
     }),
     hasDocuments: () => hasOnlyDocuments(core),
-    async reclaim(relay) {
-      // If the module cannot be loaded, nothing is deleted this time.
-      const loaded = await import("./reclaim-snapshots.ts").catch(() => undefined);
-      await loaded?.reclaimSnapshots(core, relay);
-    },
+    reclaim: (relay) => reclaimSnapshots(core, relay),
     canReplay: () => hasOnlyDocuments(core),
     // An owner prunes only what its own snapshot covers, which here is never a disappearing message.
     limitPruning: async (_, pruning) => pruning,

@@ -19,6 +19,8 @@ import { documentSnapshots } from "./document-snapshots.ts";
 import type { DocumentsErasure } from "./documents-erasure.ts";
 import type * as Erasing from "./documents-erasure.ts";
 
+const loadServices = () => import("./documents-services.ts");
+
 declare module "../../engine/leader/led-space.ts" {
   interface LedSpace {
     documentsErasure?: DocumentsErasure;
@@ -60,7 +62,7 @@ export function startSharing(leader: LeaderTab, erase: () => Promise<void>): voi
   let isSharing = false;
   const { request } = device.scheduler.retrying(async () => {
     if (isSharing || !usesRecovery(held.personal.get())) return true;
-    const { shareSpaces } = await import("./documents-services.ts");
+    const { shareSpaces } = await loadServices();
     if (!leader.isClosed) leader.register(shareSpaces(leader.engine, erase));
     isSharing = true;
     return true;
@@ -104,7 +106,7 @@ function watchForFiles(space: LedSpace): void {
   const task: RetryingTask = core.device.scheduler.retrying(async () => {
     if (files === undefined) {
       if (commands.length === 0 && (await fileOperations(core)).length === 0) return true;
-      const { startFiles } = await import("./documents-services.ts");
+      const { startFiles } = await loadServices();
       if (task.isClosed) return true;
       files = startFiles(space);
     }

@@ -2,6 +2,7 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
+import { duplicateNote } from "../notes/duplicate-note.ts";
 import type { OpenNotes } from "../notes/open-notes.ts";
 
 export interface NotesContext {
@@ -15,7 +16,6 @@ export async function copyNote(
   { core, catalog, openNotes }: NotesContext,
   note: DocumentId,
 ): Promise<DocumentId | undefined> {
-  const { duplicateNote } = await import("../notes/duplicate-note.ts");
   const tree = catalog.tree.get();
   const row = tree.get(note);
   if (row === undefined) return undefined;

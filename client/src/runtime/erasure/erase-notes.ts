@@ -27,6 +27,7 @@ import type { Session } from "@skein/shared/sync/session.ts";
 import { hasBase } from "../backfill/backfill-state.ts";
 import { LogScan } from "../backfill/log-scan.ts";
 import { mayCommandDrops } from "../chat/body-drops.ts";
+import { keepUnseenEdits } from "./kept-documents.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 export interface EraseOptions {
@@ -83,7 +84,7 @@ export async function eraseNotes(options: EraseOptions): Promise<boolean> {
   await scan.readDeferred(vector);
   const documents = [...new Set([...added, ...scan.documents])];
   if (documents.length > 0 && core.rules.deletions.documentCount.get() > 0)
-    await (await import("./kept-documents.ts")).keepUnseenEdits(core, documents);
+    await keepUnseenEdits(core, documents);
   const dropFiles = await prepareFiles?.(documents);
   if (isClosed() || core.rules.deletions.erased.get() !== erased) return false;
   await dropFiles?.();

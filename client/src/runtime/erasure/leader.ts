@@ -2,6 +2,7 @@
 import type { Manifest } from "@skein/shared/device/snapshot/manifest.ts";
 import { betweenReads } from "../../engine/core/steady-reads.ts";
 import type { LedSpace } from "../../engine/leader/led-space.ts";
+import { loadCopying } from "../audiences/load-copying.ts";
 import type { SnapshotContent } from "../../engine/leader/engine-snapshots.ts";
 import { storeHistories } from "../notes/store-histories.ts";
 import { runDeletionTask, runDocumentDeletions } from "./deletion-task.ts";
@@ -44,7 +45,7 @@ async function erase(space: LedSpace, isClosed: () => boolean): Promise<boolean>
     core,
     files,
     async keepLateEdits(notes) {
-      const { keepLateEdits } = await import("../audiences/keep-late-edits.ts");
+      const { keepLateEdits } = await loadCopying();
       return keepLateEdits(leader.engine.held, core.tag, notes);
     },
     isClosed,

@@ -7,6 +7,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { encodeDeletedEdits } from "@skein/shared/catalog/deleted-edits.ts";
 import { type DeletionStep, encodeNoteDeletion } from "@skein/shared/catalog/note-deletion.ts";
 import { roomServer } from "../../transport/address.ts";
+import { readCatalog } from "../catalog/catalog-engine.ts";
 import type { Publishing } from "../notes/api.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
@@ -121,7 +122,6 @@ async function emptyRooms(
   const done = new Set(row as readonly DocumentId[] | undefined);
   const due = new Set(notes.filter((note) => !done.has(note)));
   if (due.size === 0) return true;
-  const { readCatalog } = await import("../catalog/catalog-engine.ts");
   const { catalog } = await readCatalog(core);
   const rooms = catalog.roomsOf(due);
   catalog.close();

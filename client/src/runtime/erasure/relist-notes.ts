@@ -5,6 +5,7 @@
  */
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
+import { readCatalog } from "../catalog/catalog-engine.ts";
 import { readStoredCatalog } from "./stored-catalog.ts";
 
 export async function relistNotes(core: SpaceCore, catalog: SpaceCatalog): Promise<void> {
@@ -15,7 +16,6 @@ export async function relistNotes(core: SpaceCore, catalog: SpaceCatalog): Promi
     .filter((note) => !byNote.get().has(note) && catalog.tree.get().get(note) === undefined);
   if (unlisted.length === 0) return;
   const { channels } = await readStoredCatalog(core);
-  const { readCatalog } = await import("../catalog/catalog-engine.ts");
   const { catalog: stored } = await readCatalog(core);
   const notes = stored.lastStatesOf(new Set(unlisted.filter((note) => !channels.has(note))));
   stored.close();

@@ -11,6 +11,7 @@ import { stores } from "@skein/shared/device/stores.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { NoteFiles } from "../files/note-files.ts";
+import { isProgramDocument } from "../notes/program-documents.ts";
 
 /** The largest limit that IndexedDB accepts. */
 const rowsMax = 0xffff_ffff;
@@ -71,7 +72,6 @@ export async function handOver(
     if (files.size === 0) break;
     for (const { file } of await usedBy(note, [...files.values()], upTo)) {
       // A program's document is never erased, so it would keep the file forever.
-      const { isProgramDocument } = await import("../notes/program-documents.ts");
       if (await isProgramDocument(core, note)) break;
       await new NoteFiles(core, note).attach([file]);
       files.delete(nameOfObject(file.object));

@@ -8,6 +8,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { commentsOn } from "@skein/shared/note/comments-channel.ts";
 import { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
+import { readCatalog } from "../catalog/catalog-engine.ts";
 
 interface StoredCatalog {
   readonly tree: NoteTree;
@@ -19,7 +20,6 @@ interface StoredCatalog {
 }
 
 export async function readStoredCatalog(core: SpaceCore): Promise<StoredCatalog> {
-  const { readCatalog } = await import("../catalog/catalog-engine.ts");
   const { queries, suite } = core.device;
   const withMessages = await queries.channels(core.tag);
   const { catalog } = await readCatalog(core);

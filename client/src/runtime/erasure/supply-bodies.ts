@@ -27,6 +27,7 @@ import {
 import { copyNote, type NotesContext } from "./copy-note.ts";
 import { erasedOnDevice } from "./erase-notes.ts";
 import { appendStep } from "./owner-steps.ts";
+import { rebuildsNote } from "./rebuilds-note.ts";
 import { wasRestored } from "./refused-erasures.ts";
 import { restorableAmong, textOperationsOf } from "./stored-catalog.ts";
 
@@ -63,7 +64,6 @@ export async function supplyBodies(
 async function supplyNotes(context: NotesContext, notes: readonly DocumentId[]): Promise<boolean> {
   const { core } = context;
   const { deletions } = core.rules;
-  const { rebuildsNote } = await import("./rebuilds-note.ts");
   const states = new Map<DocumentId, DocumentState>();
   for (const note of notes) states.set(note, await core.device.models.document(core.tag, note));
   const before = core.catchUp.equalsRelayNow ? await compareBodies(core, notes) : undefined;

@@ -14,6 +14,7 @@ import {
 } from "../../model/events/notices.ts";
 import { ownZone } from "../../model/events/event-time.ts";
 import { sameValue } from "../../platform/observable.ts";
+import { findCard, isCardOf, postNotices } from "./announce.ts";
 import type { Space } from "../../engine/space.ts";
 import { refusedNotice } from "./refused-notices.ts";
 
@@ -64,7 +65,6 @@ async function turnMs(
 ): Promise<number | undefined> {
   const { channel, message } = notice.invitation;
   if (!space.chat.channels.get().some(({ id }) => id === channel)) return undefined;
-  const { findCard, isCardOf } = await import("./announce.ts");
   const open = await space.chat.open(channel);
   try {
     const own = open.messages
@@ -138,7 +138,6 @@ export class Corrections {
     const jitter = 1 + env.random.bytes(1)[0]! / 256;
     const waitMs = jitter * Math.min(...turns.filter((each) => each !== undefined));
     if (await scheduler.poll(pollMs, isOutdated, waitMs)) return;
-    const { postNotices } = await import("./announce.ts");
     await (
       await space.tasks()
     ).write(async () => {

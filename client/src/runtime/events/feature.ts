@@ -1,8 +1,11 @@
 /** Events are notes with a date, which members answer in chat. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Feature } from "../../engine/feature.ts";
+import { restoreWithRows } from "../erasure/restore-rows.ts";
 import { tasksFeature } from "../tasks/feature.ts";
 import type { SpaceEvents } from "./api.ts";
+
+const loadEvents = () => import("./space-events.ts");
 
 declare module "../../engine/space.ts" {
   interface Space {
@@ -26,17 +29,14 @@ export const eventsFeature: Feature = {
   needs: [tasksFeature],
   space: (space) => ({
     async events() {
-      const [{ spaceEvents }, index] = await Promise.all([
-        import("./space-events.ts"),
-        space.tasks(),
-      ]);
+      const [{ spaceEvents }, index] = await Promise.all([loadEvents(), space.tasks()]);
       return spaceEvents(space, index);
     },
     async trashAndAnnounce(note, trashed) {
       const before = space.catalog.tree.get();
       const isList = before.childrenOf(note).some(({ id }) => before.listOf(id));
       if (trashed || !isList) await space.catalog.trashNote(note, trashed);
-      else await (await import("../erasure/restore-rows.ts")).restoreWithRows(space, note);
+      else await restoreWithRows(space, note);
       const after = space.catalog.tree.get();
       const changed = after.notes
         .map(({ id }) => id)
@@ -44,7 +44,7 @@ export const eventsFeature: Feature = {
           (id) => before.is("trashed", id) !== after.is("trashed", id) && after.isWithin(id, note),
         );
       // The note has moved even if the code for events cannot be loaded.
-      return import("./announce-edits.ts")
+      return loadEvents()
         .then(({ announceTrash }) => announceTrash(space, changed, trashed))
         .catch(() => false);
     },

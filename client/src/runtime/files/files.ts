@@ -21,6 +21,7 @@ import type { RelayUsage } from "../../engine/api/relay.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import type { Scheduler } from "../../platform/scheduler.ts";
 import { TabClaims } from "../../engine/core/tab-claims.ts";
+import { relayStorage } from "../../engine/relays/relay-storage.ts";
 import { LocalFiles } from "../../engine/blobs/local-files.ts";
 import { holdInUse, markUsed } from "./used-files.ts";
 
@@ -318,7 +319,6 @@ export class SpaceFiles {
 
   /** Asks the relay for the space's usage, quotas and expiry policy. */
   async relayUsage(): Promise<RelayUsage> {
-    const { relayStorage } = await import("../../engine/relays/relay-storage.ts");
     return (await relayStorage(this.#core)).usage();
   }
 

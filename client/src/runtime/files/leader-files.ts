@@ -13,6 +13,7 @@ import type { BlobId, DocumentId } from "@skein/shared/id/id.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { isFileCommand } from "../../engine/blobs/file-command.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
+import { reclaim } from "./reclaim.ts";
 import type { LeaderFeature } from "../../engine/core/leader-feature.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { setHasRelayBlobs } from "./relay-blobs-flag.ts";
@@ -128,14 +129,12 @@ export class LeaderFiles implements LeaderFeature {
   }
 
   async #reclaim(relay: Session): Promise<void> {
-    // If the module cannot be loaded, nothing is deleted today.
-    const loaded = await import("./reclaim.ts").catch(() => undefined);
     for (
       let count = 0;
       count < reclaimAttemptsMax && !this.keeper.isClosed && !relay.isClosed;
       count++
     ) {
-      if (await loaded?.reclaim(this.#core, relay, () => this.keeper.neededChunks())) return;
+      if (await reclaim(this.#core, relay, () => this.keeper.neededChunks())) return;
     }
   }
 

@@ -3,6 +3,8 @@ import { KvFailure } from "@skein/shared/device/kv.ts";
 import type { LeaderTab } from "../../engine/leader/leader-tab.ts";
 import type { LedSpace } from "../../engine/leader/led-space.ts";
 import { freeFilesRequest } from "./api.ts";
+import { enforceBudget } from "./file-budget.ts";
+import { freeFiles } from "./free-files.ts";
 import { LeaderFiles } from "./leader-files.ts";
 import { applyStorageRequest, readStorageSettings } from "./storage-settings-api.ts";
 
@@ -20,20 +22,18 @@ export function inTab(leader: LeaderTab): void {
   const { device, engine, spaces } = leader;
   leader.answer(freeFilesRequest, async (tag, objects) => {
     const space = await spaces.whenConnected(tag);
-    const loaded = await import("./free-files.ts").catch(() => undefined);
-    return space && loaded?.freeFiles(space, objects);
+    return space && freeFiles(space, objects);
   });
 
   let lastCheck: Promise<void> = Promise.resolve();
   /** Checks never overlap, or each would evict the whole excess. */
   const checkBudget = (): Promise<void> =>
-    (lastCheck = lastCheck.then(async () => {
-      const loaded = await import("./file-budget.ts").catch(() => undefined);
-      await loaded?.enforceBudget(leader).catch((error: unknown) => {
+    (lastCheck = lastCheck
+      .then(() => enforceBudget(leader))
+      .catch((error: unknown) => {
         // The next check tries again.
         if (!leader.isClosed && !(error instanceof KvFailure)) device.onBug(error);
-      });
-    }));
+      }));
   leader.register({ close: device.scheduler.after(firstBudgetCheckMs, () => void checkBudget()) });
   leader.register({ close: device.scheduler.every(budgetCheckEveryMs, () => void checkBudget()) });
 

@@ -6,8 +6,11 @@ import { handRequest } from "../../engine/core/leader-requests.ts";
 import type { Feature } from "../../engine/feature.ts";
 import { askedRows } from "../../engine/invites/asked-rows.ts";
 import { askerRows, inviteRows } from "../../engine/invites/invite-rows.ts";
+import { loadMemberActions } from "../../engine/tab/load-actions.ts";
 import type { Observable } from "../../platform/observable.ts";
 import { answerRequest } from "./api.ts";
+
+const loadLeader = () => import("./leader.ts");
 
 declare module "../../engine/engine.ts" {
   interface Engine {
@@ -51,7 +54,7 @@ export const joiningFeature: Feature = {
     asked: askedRows(engine.held.personal),
     joining: {
       async ask(link) {
-        const { ask } = await import("../../engine/invites/asked.ts");
+        const { ask } = await loadLeader();
         const found = await engine.findInvite(link);
         return "preview" in found
           ? ask(engine.device, engine.held.personalSpace()[1], found)
@@ -59,7 +62,7 @@ export const joiningFeature: Feature = {
       },
       forgetAsked: async (id) => engine.held.personalSpace()[1].set(id, ""),
       async bringBack(tag) {
-        const { listedIn, recordOf } = await import("../../engine/devices/space-list.ts");
+        const { listedIn, recordOf } = await loadMemberActions();
         const space = listedIn(engine.held.personalSpace()[1], tag);
         if (space === "unknown" || space?.state !== "in") return false;
         await engine.held.entry.enterOwn(tag, recordOf(engine.device, space));
@@ -73,16 +76,16 @@ export const joiningFeature: Feature = {
       askers: askerRows(core, link.status),
       answer: (asker, letsIn) => link.ask(answerRequest, tag, { asker, letsIn }),
       async revoke(invite) {
-        const { revokeInvite } = await import("../../engine/invites/revoke-invite.ts");
+        const { revokeInvite } = await loadMemberActions();
         return revokeInvite(core, link, invite);
       },
       makeHandCode: () => link.ask(handRequest, tag, undefined),
       async inviteByHand() {
-        const { inviteByHand } = await import("../../engine/invites/invites.ts");
+        const { inviteByHand } = await loadMemberActions();
         return inviteByHand(core, link);
       },
       takeHandCode: (text) => link.ask(handRequest, tag, text),
     },
   }),
-  loadLeader: () => import("./leader.ts"),
+  loadLeader,
 };

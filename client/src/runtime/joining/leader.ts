@@ -4,12 +4,16 @@ import type { HandAnswer } from "../../engine/api/sync.ts";
 import { handRequest } from "../../engine/core/leader-requests.ts";
 import { JoinRequester } from "../../engine/invites/asked.ts";
 import { JoinRequestInbox } from "../../engine/invites/join-request-inbox.ts";
+import { rejoin } from "../../engine/invites/rejoin.ts";
 import type { LeaderTab } from "../../engine/leader/leader-tab.ts";
 import type { LedSpace } from "../../engine/leader/led-space.ts";
 import { makeCode, takeCode } from "../../engine/peers/hand-codes.ts";
 import { completeReplacements } from "../people/complete-replacements.ts";
 import { passOnBlocks } from "../people/inherited-blocks.ts";
 import { answerRequest } from "./api.ts";
+
+// Every tab loads this file after the first paint.
+export { ask } from "../../engine/invites/asked.ts";
 
 export function inTab(leader: LeaderTab): Partial<LeaderTab> {
   const { device, cores } = leader;
@@ -28,7 +32,6 @@ export function inTab(leader: LeaderTab): Partial<LeaderTab> {
       async enter({ tag, record }) {
         const core = held.core(tag);
         if (core === undefined) return held.entry.enterOwn(tag, record);
-        const { rejoin } = await import("../../engine/invites/rejoin.ts");
         await rejoin(core, record, held.personal.get()?.core);
       },
     }),

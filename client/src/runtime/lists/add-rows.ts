@@ -1,6 +1,6 @@
 /**
  * Creates lists and rows. A note's text is written before the note is listed, so an interruption
- * leaves only whole rows. Importing this file loads Yjs.
+ * leaves only whole rows.
  */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { kindOf } from "../../engine/core/space-kind.ts";

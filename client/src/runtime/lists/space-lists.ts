@@ -1,4 +1,4 @@
-/** A space's lists: read from the note index, with the code that writes them loaded on demand. */
+/** A space's lists, which are read from the note index. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Space } from "../../engine/space.ts";
 import { assignedRowsOf } from "../../model/lists/assigned-rows.ts";
@@ -6,9 +6,12 @@ import { CellCache } from "../../model/lists/cell-cache.ts";
 import { withInferredType } from "../../model/lists/cells.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import { rosterOf } from "../api/roster.ts";
+import { addRows, createList } from "./add-rows.ts";
 import type { AssignedRows, RowForm, SpaceLists } from "./api.ts";
+import { changeList } from "./change-list.ts";
 import { ListReader } from "./list-reader.ts";
 import { type ListContext, watchView } from "./watch-view.ts";
+import { setCells } from "./write-cells.ts";
 
 export async function openLists(space: Space): Promise<SpaceLists> {
   const tasks = await space.tasks();
@@ -39,18 +42,10 @@ export async function openLists(space: Space): Promise<SpaceLists> {
       await catchUp();
       return assigned.get();
     },
-    create: (list, options) =>
-      tasks.write(async () => (await import("./add-rows.ts")).createList(context, list, options)),
-    addRows: (list, rows, options) =>
-      tasks.write(async () =>
-        (await import("./add-rows.ts")).addRows(context, list, rows, options),
-      ),
-    setCells: (edits) =>
-      tasks.write(async () => (await import("./write-cells.ts")).setCells(context, edits)),
-    change: (source, change) =>
-      tasks.write(async () =>
-        (await import("./change-list.ts")).changeList(context, source, change),
-      ),
+    create: (list, options) => tasks.write(() => createList(context, list, options)),
+    addRows: (list, rows, options) => tasks.write(() => addRows(context, list, rows, options)),
+    setCells: (edits) => tasks.write(() => setCells(context, edits)),
+    change: (source, change) => tasks.write(() => changeList(context, source, change)),
   };
 }
 

@@ -186,10 +186,10 @@ export class DeviceLock {
   /** Sets or changes the passphrase. Resolves once all stored data is encrypted. */
   async setPassphrase(passphrase: string, cost?: Cost): Promise<void> {
     const { platform } = this.#options;
-    const [{ encryptKeys }, { rowKeyBytes }] = await Promise.all([
-      loadPassphrase(),
-      loadEncrypted(),
-    ]);
+    const {
+      passphrase: { encryptKeys },
+      rowKeyBytes,
+    } = await loadCiphers();
     const held = await this.#records.get(recordKey);
     const before = this.#keys ?? held?.keys ?? [];
     // Add a new key, so that one previously stored in the clear cannot decrypt future writes.
@@ -212,7 +212,7 @@ export class DeviceLock {
 
   /** Lets a passkey unlock the device. Rejects unless it has a passphrase and is unlocked. */
   async setPasskey(used: UsedPasskey): Promise<void> {
-    const { encryptKeys } = await loadPasskey();
+    const { encryptKeys } = (await loadCiphers()).passkey;
     if (this.#keys === undefined || !this.state.get().hasPassphrase)
       throw new Error("a passkey needs an unlocked device with a passphrase");
     await this.#storePasskey(encryptKeys(this.#random, used, this.#keys));
@@ -242,7 +242,7 @@ export class DeviceLock {
   async isPassphrase(passphrase: string): Promise<boolean> {
     const stored = await this.#records.get(recordKey);
     if (stored?.sealed === undefined) return false;
-    const { decryptKeys } = await loadPassphrase();
+    const { decryptKeys } = (await loadCiphers()).passphrase;
     return (await decryptKeys(this.#random, stored.sealed, passphrase)) !== undefined;
   }
 
@@ -318,7 +318,7 @@ export class DeviceLock {
 
   async #unlock(passphrase: string): Promise<boolean> {
     const stored = await this.#records.get(recordKey);
-    const { decryptKeys } = await loadPassphrase();
+    const { decryptKeys } = (await loadCiphers()).passphrase;
     const keys =
       stored?.keys ??
       (stored?.sealed && (await decryptKeys(this.#random, stored.sealed, passphrase)));
@@ -327,7 +327,7 @@ export class DeviceLock {
 
   async #unlockWithPasskey(secret: Uint8Array): Promise<boolean> {
     const stored = await this.#records.get(recordKey);
-    const { decryptKeys } = await loadPasskey();
+    const { decryptKeys } = (await loadCiphers()).passkey;
     return this.#openWith(
       stored?.keys ?? (stored?.passkey && decryptKeys(this.#random, stored.passkey, secret)),
     );
@@ -393,7 +393,7 @@ export class DeviceLock {
 
   async #use(keys: readonly Uint8Array[], isStillValid = (): boolean => true): Promise<void> {
     if (keys.length === 0) return;
-    const { encryptedKv } = await loadEncrypted();
+    const { encryptedKv } = await loadCiphers();
     const cipher = await this.#cipherOf(keys);
     if (!isStillValid()) return;
     this.#cipher = cipher;
@@ -405,7 +405,7 @@ export class DeviceLock {
   }
 
   async #cipherOf(keys: readonly Uint8Array[]): Promise<RowCipher> {
-    const { RowCipher: Cipher } = await loadEncrypted();
+    const { RowCipher: Cipher } = await loadCiphers();
     return new Cipher(keys, this.#random);
   }
 
@@ -415,7 +415,7 @@ export class DeviceLock {
     const { platform, name, kv } = this.#options;
     if (keys === undefined) return;
     await platform.locks.request(`${name}/sealing`, async () => {
-      const { encryptAll } = await loadEncrypted();
+      const { encryptAll } = await loadCiphers();
       const cipher = await this.#cipherOf(keys);
       for (const store of deviceStores) await encryptAll(kv, store, cipher, isClearRow);
       this.#encryptMarks();
@@ -498,6 +498,4 @@ export class DeviceLock {
   }
 }
 
-const loadPassphrase = () => import("../../model/backup/passphrase.ts");
-const loadPasskey = () => import("./passkey-keys.ts");
-const loadEncrypted = () => import("@skein/shared/device/encrypted-kv.ts");
+const loadCiphers = () => import("./ciphers.ts");

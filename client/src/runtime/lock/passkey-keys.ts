@@ -1,4 +1,4 @@
-/** Encrypts the keys of a device's database with a passkey's secret. Loaded on demand. */
+/** Encrypts the keys of a device's database with a passkey's secret. */
 import { hkdf } from "@noble/hashes/hkdf.js";
 import { sha256 } from "@noble/hashes/sha2.js";
 import { rowKeyBytes, RowCipher } from "@skein/shared/device/encrypted-kv.ts";

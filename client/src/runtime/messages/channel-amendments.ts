@@ -30,6 +30,7 @@ import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { findMessage } from "./find-message.ts";
 import { ChannelReads, keyOfEntry } from "./channel-reads.ts";
+import { isErasedMessage } from "./erased-message.ts";
 import { Cell } from "../../platform/observable.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 
@@ -394,10 +395,7 @@ export class ChannelAmendments {
       const isErased =
         !message &&
         this.#replies.has(nameOfStamp(stamp)) &&
-        (await import("./erased-message.ts").then(
-          ({ isErasedMessage }) => isErasedMessage(this.#core, this.#channel, stamp),
-          () => false,
-        ));
+        (await isErasedMessage(this.#core, this.#channel, stamp));
       if (!stands(message ?? stamp)) return;
       if (isErased) this.#erased.add(keyOfEntry(stamp.id));
       // The message may have been applied during the read.

@@ -1,7 +1,6 @@
 /** Puts messages into snapshots, and shows incoming ones before they are stored. */
-// A newcomer installs a snapshot before the first message shows, so the app loads these at once.
+// A newcomer installs a snapshot before the first message shows, so the app loads this at once.
 import "@skein/shared/device/snapshot/installation.ts";
-import "../../engine/spaces/object-compression.ts";
 import { postKind } from "@skein/shared/chat/post.ts";
 import { readErasures } from "@skein/shared/read-models/erasing.ts";
 import { snapshotRules } from "@skein/shared/read-models/snapshot/snapshot-rules.ts";

@@ -8,6 +8,7 @@ import type { Session } from "@skein/shared/sync/session.ts";
 import type { LeaderService } from "../../engine/core/leader-service.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { RetryingTask } from "../../platform/scheduler.ts";
+import { reviewDeletions } from "./review-deletions.ts";
 
 export class LeaderModeration implements LeaderService {
   readonly #core: SpaceCore;
@@ -57,7 +58,6 @@ export class LeaderModeration implements LeaderService {
     const core = this.#core;
     const reviews = await readReviews(core.device.kv, core.tag);
     if (reviews.length === 0) return true;
-    const { reviewDeletions } = await import("./review-deletions.ts");
     return reviewDeletions(core, reviews, this.#sessions, () => this.#task.isClosed);
   }
 }

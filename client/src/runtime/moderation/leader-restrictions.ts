@@ -3,6 +3,7 @@
  * from where in each log a restriction applies, and the channel's fields.
  */
 import type { RetryingTask } from "../../platform/scheduler.ts";
+import { completeRestrictions } from "./owner-actions.ts";
 import type { Space } from "../../engine/space.ts";
 
 export class LeaderRestrictions {
@@ -17,7 +18,6 @@ export class LeaderRestrictions {
       this.#isLeading && rules.restricted.size > 0 && rules.mayModerate && catchUp.isInSync.get();
     this.#task = core.device.scheduler.retrying(async () => {
       if (!isDue()) return true;
-      const { completeRestrictions } = await import("./owner-actions.ts");
       await completeRestrictions(space);
       return true;
     }, "announcement channels");

@@ -1,6 +1,7 @@
 /** Compacts the stored updates of notes and the catalog, and preserves the notes' histories. */
 import type { TailCompaction } from "../../engine/core/tail-compaction.ts";
 import { hasCarriers } from "./has-carriers.ts";
+import { loadNoteJobs } from "./load-note-jobs.ts";
 import type { Leading, Space } from "../../engine/space.ts";
 
 export function withSnapshots(space: Space, { epoch, onFenced }: Leading): TailCompaction {
@@ -16,12 +17,12 @@ export function withSnapshots(space: Space, { epoch, onFenced }: Leading): TailC
         return undefined;
       // Crossings and the version history are derived from the updates that are about to be replaced.
       await space.notes.crossings.finish();
-      const { storeNoteHistory } = await import("./past.ts");
+      const { noteSnapshot, storeNoteHistory } = await loadNoteJobs();
       await storeNoteHistory(core, document, space.reads.mark(document));
       // Each step can block for half a second in a long note.
       await core.device.typing.longPause();
       if (shouldStop()) return undefined;
-      return (await import("./note-snapshot.ts")).noteSnapshot(core, document);
+      return noteSnapshot(core, document);
     },
   };
 }

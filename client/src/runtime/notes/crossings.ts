@@ -11,6 +11,7 @@ import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { addUpkeep } from "../../engine/core/upkeep.ts";
 import type { Causality } from "./causality.ts";
 import type { Examined } from "./examined-edits.ts";
+import { loadNoteJobs } from "./load-note-jobs.ts";
 import type { OpenNotes } from "./open-notes.ts";
 import type { Occasion } from "./settle-crossings.ts";
 
@@ -138,10 +139,7 @@ export class Crossings {
   async #examine(note: DocumentId, occasion: Occasion): Promise<void> {
     const [core, notes] = [this.#core, this.#notes];
     if (this.#isClosed || !core.mayWrite || !core.isIntroduced || !this.#isNote(note)) return;
-    const [{ settleCrossings }, { Causality: NewCausality }] = await Promise.all([
-      import("./settle-crossings.ts"),
-      import("./causality.ts"),
-    ]);
+    const { settleCrossings, Causality: NewCausality } = await loadNoteJobs();
     const causality = (this.#causality ??= new NewCausality(core));
     this.#forget.start(turnMs, () => (this.#causality = undefined));
     const target = { core, notes, note, causality };

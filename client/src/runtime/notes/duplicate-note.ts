@@ -1,4 +1,4 @@
-/** Copies a note's current content into a new note. Loaded on demand, because it needs Yjs. */
+/** Copies a note's current content into a new note. It needs Yjs. */
 import * as Y from "yjs";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { markInitialText } from "@skein/shared/note/initial-text.ts";

@@ -1,4 +1,5 @@
 import { viewInRow } from "../catalog/catalog-row.ts";
+import { loadNoteJobs } from "./load-note-jobs.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 /** A note is also unlisted while it is imported or deleted, and there can be thousands. */
@@ -16,7 +17,7 @@ export async function hasCarriers(core: SpaceCore): Promise<boolean> {
   const listed = new Set([...catalogDocuments, ...notes, ...rules.deletions.byNote.get().keys()]);
   const unlisted = tails.filter(({ document }) => !listed.has(document));
   for (const { document } of unlisted.slice(0, examinedMax)) {
-    const loaded = await import("./carriers.ts").catch(() => undefined);
+    const loaded = await loadNoteJobs().catch(() => undefined);
     if (!(await loaded?.isStoredCarrier(core, document))) continue;
     withCarriers.add(core);
     return true;

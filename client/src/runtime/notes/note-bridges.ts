@@ -1,10 +1,11 @@
 /** Runs the bridges of the published notes that this device syncs, while its tab is the leader. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { BridgeState, Loss, PublishedNote, RoomAddress } from "./api.ts";
-import type { Bridge } from "../bridge/bridge.ts";
+import { Bridge } from "../bridge/bridge.ts";
 import { isRoomEnded } from "../catalog/room-names.ts";
 import { EndedRooms } from "./ended-rooms.ts";
 import { derived } from "../../platform/observable.ts";
+import { watchRemovedColumns } from "../api/removed-columns.ts";
 import type { Space } from "../../engine/space.ts";
 
 /**
@@ -125,16 +126,12 @@ export class NoteBridges {
       },
     };
     const begin = async (): Promise<void> => {
-      const [note, { Bridge: Begun }, { watchRemovedColumns }] = await Promise.all([
-        notes.loaded.carry(id, { despiteLock: true }),
-        import("../bridge/bridge.ts"),
-        import("../api/removed-columns.ts"),
-      ]);
+      const note = await notes.loaded.carry(id, { despiteLock: true });
       end.push(() => void note.close());
       const { removed, stop } = await watchRemovedColumns(this.#space, id);
       end.push(stop);
       if (isClosed) return carried.close();
-      const bridge = new Begun({
+      const bridge = new Bridge({
         note,
         isLocked: derived([catalog.tree], (tree) => tree.is("locked", id)),
         removed,

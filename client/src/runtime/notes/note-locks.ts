@@ -8,6 +8,7 @@ import { t } from "../../language/t.ts";
 import { shownTitle } from "../../model/note/note-labels.ts";
 import { Cell, type Observable, sameValue } from "../../platform/observable.ts";
 import { Refusal } from "../../platform/refusal.ts";
+import { lateWriters } from "./late-writers.ts";
 
 const readAfterMs = 500;
 
@@ -61,7 +62,6 @@ export class NoteLocks {
     const editors = new Cell<readonly MemberId[]>([]);
     const read = async (): Promise<void> => {
       const seen = seenAtLock(catalog.tree.get(), note);
-      const { lateWriters } = await import("./late-writers.ts");
       const logs = seen === undefined ? [] : await lateWriters(core, note, seen);
       const members = [...new Set(logs.flatMap((log) => core.memberOf(core.signerOf(log)) ?? []))];
       if (!sameValue(members, editors.get())) editors.set(members);

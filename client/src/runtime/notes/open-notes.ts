@@ -6,9 +6,11 @@ import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { BridgedNote } from "../bridge/bridge.ts";
 import type { OpenNote } from "./api.ts";
+import { commitNoteBackups } from "./note-backup.ts";
 import { namesBeside } from "../../engine/core/beside-database.ts";
 import { StorageReport } from "../../engine/core/storage-report.ts";
 import type { LiveNote } from "./note.ts";
+import { cursorLink } from "./tell-cursor.ts";
 import { Cell, derived, type Observable } from "../../platform/observable.ts";
 import type { Space } from "../../engine/space.ts";
 
@@ -151,11 +153,8 @@ export class OpenNotes {
   async #begin(document: DocumentId): Promise<LiveNote> {
     // A failed write is reported to the caller that closed the note.
     await this.#closing.get(document)?.catch(() => {});
-    // Yjs and the encoders for ephemeral messages are loaded with the first note.
-    const [{ LiveNote: Note }, { cursorLink }] = await Promise.all([
-      import("./note.ts"),
-      import("./tell-cursor.ts"),
-    ]);
+    // Yjs is loaded with the first note.
+    const { LiveNote: Note } = await import("./note.ts");
     const space = this.#space;
     const cursors = cursorLink(space, document);
     return Note.open({ space, core: space.core, document, renamedAt: this.#renamedAt, ...cursors });
@@ -167,7 +166,7 @@ export class OpenNotes {
     const { report } = this.#backupReport;
     if (namesBeside(core, "note/").length === 0) return report();
     this.#committingBackups = this.#committingBackups
-      .then(async () => (await import("./note-backup.ts")).commitNoteBackups(core))
+      .then(() => commitNoteBackups(core))
       .then(() => report(), report);
   }
 

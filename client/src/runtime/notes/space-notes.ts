@@ -6,6 +6,7 @@ import { derived, type Observable, sameValue } from "../../platform/observable.t
 import type { OpenNote } from "./api.ts";
 import { Crossings } from "./crossings.ts";
 import { favouriteKey, favouritesIn, favouriteValue } from "./favourites.ts";
+import { loadNoteJobs } from "./load-note-jobs.ts";
 import type { NoteLocks } from "./note-locks.ts";
 import { noteTimes } from "./note-times.ts";
 import { OpenNotes } from "./open-notes.ts";
@@ -64,12 +65,12 @@ export class SpaceNotes {
    * a newer app wrote.
    */
   async duplicate(note: DocumentId, title: string): Promise<DocumentId | undefined> {
-    return (await import("./duplicate-rows.ts")).duplicateAfter(this.#space, note, title);
+    return (await loadNoteJobs()).duplicateAfter(this.#space, note, title);
   }
 
   /** Resolves with undefined in the same case as `duplicate`. */
   async newFromTemplate(template: DocumentId): Promise<DocumentId | undefined> {
-    return (await import("./duplicate-rows.ts")).duplicateWithRows(this.#space, template);
+    return (await loadNoteJobs()).duplicateWithRows(this.#space, template);
   }
 
   async locks(): Promise<NoteLocks> {

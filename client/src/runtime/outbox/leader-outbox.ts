@@ -4,6 +4,7 @@ import type { Listed } from "@skein/shared/sync/comparison.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import type { LeaderFeature } from "../../engine/core/leader-feature.ts";
 import type { Handing } from "./handing.ts";
+import { restoreCancelledEntries } from "./restore-cancelled.ts";
 import type { LedSpace } from "../../engine/leader/led-space.ts";
 
 export class LeaderOutbox implements LeaderFeature {
@@ -45,7 +46,6 @@ export class LeaderOutbox implements LeaderFeature {
     const { core } = this.#space;
     const doubt = await readAlreadySentRange(core.device.kv, core.tag);
     if (doubt === undefined) return;
-    const { restoreCancelledEntries } = await import("./restore-cancelled.ts");
     const entries = await restoreCancelledEntries(core, doubt);
     if (entries.length > 0) this.#space.announce(entries);
   }

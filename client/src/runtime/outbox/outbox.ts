@@ -30,6 +30,8 @@ import { availableTo } from "../../engine/core/unsent-entries.ts";
 import { translateMarkers } from "../../model/chat/markers.ts";
 import { noMentions, wordStatement } from "../../model/chat/statements.ts";
 
+export { takeBack } from "./taking-back.ts";
+
 /**
  * Only this many of the newest entries are listed, which covers hours of note editing. The
  * displayed count is always complete.

@@ -1,7 +1,7 @@
 /**
  * Restores entries that were cancelled here but had already been sent, which can happen when a
  * browser profile is restored from a copy. Peers have resent them, and they must have the same
- * effect here as elsewhere. Loaded on demand.
+ * effect here as elsewhere.
  */
 import { readyOf } from "@skein/shared/device/delivery.ts";
 import { isErasableEntry } from "@skein/shared/read-models/erasure.ts";

@@ -6,6 +6,8 @@ import type { Space } from "../../engine/space.ts";
 import type { Waiting } from "./outbox.ts";
 import { type SendingFaults, sendingFaultsOf } from "./sending-faults.ts";
 
+const loadOutbox = () => import("./outbox.ts");
+
 export class SpaceOutbox {
   readonly waiting = new Cell<Waiting>({ items: [], silent: 0 });
   /** Includes those of the space's conversations. */
@@ -47,7 +49,7 @@ export class SpaceOutbox {
   async takeBack(item: string): Promise<TakenBack> {
     const [replica, seq] = item.split(":");
     if (replica !== this.#core.log) return { kind: "too late" };
-    const { takeBack } = await import("./taking-back.ts");
+    const { takeBack } = await loadOutbox();
     return takeBack(this.#core, Number(seq));
   }
 
@@ -59,7 +61,7 @@ export class SpaceOutbox {
   async #watchOutbox(space: Space): Promise<void> {
     const { troubles } = this.#core.device;
     try {
-      const { Outbox } = await import("./outbox.ts");
+      const { Outbox } = await loadOutbox();
       if (this.#closed) return;
       const outbox = new Outbox(space, this.waiting);
       this.#undo.push(() => outbox.close());

@@ -1,4 +1,4 @@
-/** Cancels an entry that has never left this device. Loaded on demand. */
+/** Cancels an entry that has never left this device. */
 import { amendmentOf } from "@skein/shared/chat/amendment.ts";
 import { fileKind, fileOf, objectsOf, authoredText } from "@skein/shared/chat/file.ts";
 import { postOf } from "@skein/shared/chat/post.ts";

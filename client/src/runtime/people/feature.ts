@@ -11,14 +11,20 @@ import type { Engine } from "../../engine/engine.ts";
 import type { Feature } from "../../engine/feature.ts";
 import { removedMembers, removers } from "../../engine/members/members.ts";
 import { reversibleMembers } from "../../engine/members/ownership.ts";
+import { safetyNumberOf } from "../../engine/members/safety-numbers.ts";
 import { namesakesIn, verifiedKey, verifiedValue } from "../../engine/members/safety.ts";
 import type { Space } from "../../engine/space.ts";
+import { loadMemberActions, loadRecoveryActions } from "../../engine/tab/load-actions.ts";
 import type { RosterMember } from "../../model/chat/roster.ts";
 import type { SpaceEvent } from "../../model/chat/space-events.ts";
 import { Cell, derived, nested, type Observable, sameValue } from "../../platform/observable.ts";
-import { lazily } from "../../platform/lazy.ts";
-import type { MemberNotices } from "./member-notices.ts";
+import { deviceTrace } from "../moderation/device-trace.ts";
+import { memberHistory } from "../moderation/member-history.ts";
+import { MemberNotices } from "./member-notices.ts";
+import { readSpaceEvents } from "./space-events.ts";
 import { followSuccessors } from "./successors.ts";
+
+const loadReplacement = () => import("./replace-member.ts");
 
 declare module "../../engine/space.ts" {
   interface Space {
@@ -52,7 +58,7 @@ class SpacePeople {
   readonly #core: SpaceCore;
   readonly #engine: Engine;
   readonly #space: Space;
-  readonly #notices: () => Promise<MemberNotices>;
+  readonly #notices: () => MemberNotices;
 
   constructor(space: Space) {
     const { core, engine } = space;
@@ -64,15 +70,13 @@ class SpacePeople {
     this.removers = removers(core);
     this.reversible = reversibleMembers(core);
     const notices = new Cell<MemberNotices | undefined>(undefined);
-    this.#notices = lazily(async () => {
-      const loaded = new (await import("./member-notices.ts")).MemberNotices(space);
-      notices.set(loaded);
-      return loaded;
-    });
-    // If the code fails to load, the notices wait for the next start.
-    core.device.shown
-      .then(() => core.device.scheduler.track("member notices", this.#notices()))
-      .catch(() => {});
+    this.#notices = () => {
+      const made = notices.get() ?? new MemberNotices(space);
+      notices.set(made);
+      return made;
+    };
+    // The first paint does not wait for them.
+    void core.device.shown.then(this.#notices);
     this.furtherDevices = derived(
       [nested(notices, (all) => all?.furtherDevices)],
       (members = []) => members,
@@ -111,19 +115,19 @@ class SpacePeople {
    * device of this user calls `replace`.
    */
   async inviteSuccessor(lost: MemberId): ReturnType<Space["createInvite"]> {
-    const { inviteSuccessor } = await import("./replace-member.ts");
+    const { inviteSuccessor } = await loadReplacement();
     return inviteSuccessor(this.#space, lost);
   }
 
   /** Owners only. Vouches that `successor` is the same person as `lost`, who loses access. */
   async replace(lost: MemberId, successor: MemberId): Promise<void> {
-    const { replaceMember } = await import("./replace-member.ts");
+    const { replaceMember } = await loadReplacement();
     return replaceMember(this.#core, lost, successor);
   }
 
   /** Adds members to a conversation. They can read its full history. */
   async admit(members: readonly MemberId[]): Promise<void> {
-    const { admit } = await import("../../engine/keys/member-changes.ts");
+    const { admit } = await loadMemberActions();
     return admit(this.#core, members);
   }
 
@@ -132,35 +136,35 @@ class SpacePeople {
    * role, and naming an owner who has asked agrees to it. For `secret`, see `DeviceManager`.
    */
   async namePrimary(member: MemberId, secret?: string): Promise<void> {
-    const { namePrimary } = await import("../../engine/keys/ownership-changes.ts");
+    const { namePrimary } = await loadRecoveryActions();
     return namePrimary(this.#core, member, secret);
   }
 
   async restrictInvites(ownersOnly: boolean): Promise<void> {
-    const { restrictInvites } = await import("../../engine/keys/ownership-changes.ts");
+    const { restrictInvites } = await loadRecoveryActions();
     return restrictInvites(this.#core, ownersOnly);
   }
 
   /** The history of joins, departures and devices. */
-  async history(): Promise<MemberHistory> {
-    return (await import("../moderation/member-history.ts")).memberHistory(this.#core);
+  history(): Promise<MemberHistory> {
+    return memberHistory(this.#core);
   }
 
   /** The membership changes and renames that the first channel shows between its messages. */
-  async events(): Promise<readonly SpaceEvent[]> {
-    return (await import("./space-events.ts")).readSpaceEvents(this.#space);
+  events(): Promise<readonly SpaceEvent[]> {
+    return readSpaceEvents(this.#space);
   }
 
-  async deviceTrace(replica: ReplicaId): Promise<DeviceTrace> {
-    return (await import("../moderation/device-trace.ts")).deviceTrace(this.#core, replica);
+  deviceTrace(replica: ReplicaId): Promise<DeviceTrace> {
+    return deviceTrace(this.#core, replica);
   }
 
-  async acknowledgeReturn(): Promise<void> {
-    return (await this.#notices()).acknowledgeReturn();
+  acknowledgeReturn(): Promise<void> {
+    return this.#notices().acknowledgeReturn();
   }
 
-  async knowDevices(): Promise<void> {
-    return (await this.#notices()).knowDevices();
+  knowDevices(): Promise<void> {
+    return this.#notices().knowDevices();
   }
 
   /**
@@ -168,10 +172,7 @@ class SpacePeople {
    * member, or 30 for the whole member list. Undefined while the member's keys are unknown.
    */
   async safetyNumber(member: MemberId | undefined): Promise<string | undefined> {
-    const [{ safetyNumberOf }] = await Promise.all([
-      import("../../engine/members/safety-numbers.ts"),
-      this.#core.ready,
-    ]);
+    await this.#core.ready;
     return safetyNumberOf(this.#core, member);
   }
 

@@ -1,4 +1,4 @@
-/** The notices about members that stay until the user closes them. Loaded after the first paint. */
+/** The notices about members that stay until the user closes them. */
 import type { MembershipEvent } from "@skein/shared/space/membership-events.ts";
 import type { FurtherDevice } from "../../engine/api/members.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";

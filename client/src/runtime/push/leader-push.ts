@@ -15,6 +15,7 @@ import { derived, nested, sameValue } from "../../platform/observable.ts";
 import type { PushDevice, PushKeys, PushPort } from "../../platform/push-port.ts";
 import type { Engine } from "../../engine/engine.ts";
 import type { Space } from "../../engine/space.ts";
+import { pushTexts } from "../../model/chat/push-texts.ts";
 import type { PersonalSettings } from "../../engine/core/settings.ts";
 import { blockedIds, ownPreferences, signOutsOnly } from "./own-preferences.ts";
 import { preferencesOf, subscribedSpaceOf } from "./recipients.ts";
@@ -26,9 +27,6 @@ import type { RetryingTask } from "../../platform/scheduler.ts";
 import type { LeaderTab } from "../../engine/leader/leader-tab.ts";
 
 const renewEveryMs = 3_600_000;
-
-const loadTexts = async (): Promise<NonNullable<PushDevice["texts"]>> =>
-  (await import("../../model/chat/push-texts.ts")).pushTexts();
 
 export class LeaderPush {
   readonly #leader: LeaderTab;
@@ -156,7 +154,7 @@ export class LeaderPush {
       page: platform.replica === undefined ? "/" : `/?replica=${platform.replica}`,
       shows: lock?.state.get().hasPassphrase === true ? "nothing" : notifies,
       spaces: keys,
-      texts: this.#own?.texts ?? (await loadTexts()),
+      texts: this.#own?.texts ?? pushTexts(),
       blocking: {
         secret: device.privacy.blockSecret,
         ids: [...new Set(held.all.get().flatMap(({ core }) => blockedIds(core)))],

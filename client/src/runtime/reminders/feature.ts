@@ -5,6 +5,8 @@ import { eventsFeature } from "../events/feature.ts";
 import type { ReminderState } from "./api.ts";
 import type { TabReminders } from "./tab-reminders.ts";
 
+const loadLeader = () => import("./leader.ts");
+
 declare module "../../engine/engine.ts" {
   interface Engine {
     /** Returns the same object on every call. */
@@ -25,7 +27,7 @@ export const remindersFeature: Feature = {
   name: "reminders",
   needs: [eventsFeature],
   tab: (engine) => ({
-    reminders: lazily(async () => new (await import("./leader.ts")).TabReminders(engine)),
+    reminders: lazily(async () => new (await loadLeader()).TabReminders(engine)),
   }),
-  loadLeader: () => import("./leader.ts"),
+  loadLeader,
 };

@@ -2,6 +2,7 @@
 import { t } from "../../language/t.ts";
 import { addDays, instantOf } from "../../model/events/event-time.ts";
 import { lineageOf } from "../../model/note/derived-ids.ts";
+import { eventReminders } from "../../model/reminders/event-reminders.ts";
 import { morningOf, type RemindersIn } from "../../model/reminders/reminder.ts";
 import {
   aheadDays,
@@ -38,19 +39,16 @@ export async function readNoteReminders(
   if (list === undefined) return { sources: [], isComplete: true };
   const tasks = wantsTasks ? await withAssignedRows(space, list) : undefined;
   return {
-    sources: [
-      ...(await eventSources(space, list, chosen)),
-      ...(tasks ? taskSources(space, tasks) : []),
-    ],
+    sources: [...eventSources(space, list, chosen), ...(tasks ? taskSources(space, tasks) : [])],
     isComplete: (tasks ?? list).state === "current",
   };
 }
 
-async function eventSources(
+function eventSources(
   space: Space,
   { eventsByNote }: TaskList,
   chosen: ReadonlyMap<string, EventChoices>,
-): Promise<RemindersIn[]> {
+): RemindersIn[] {
   const reminded = [...eventsByNote].flatMap(([note, event]) => {
     const choices = chosen.get(eventReminderKey(space, note));
     if (choices === undefined) return [];
@@ -62,7 +60,6 @@ async function eventSources(
     };
   });
   if (reminded.length === 0) return [];
-  const { eventReminders } = await import("../../model/reminders/event-reminders.ts");
   const nowMs = space.core.device.env.clock.now();
   return reminded.map((each) => (zone) => eventReminders(each, nowMs, zone));
 }

@@ -7,7 +7,7 @@ import {
   SearchIndexStore,
 } from "@skein/shared/read-models/search-index-store.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { NoteWords } from "./note-indexer.ts";
+import { type NoteWords, noteWords } from "./note-indexer.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 /** The cache's schema version. Raise it when the output of `noteWords` changes. */
@@ -28,7 +28,6 @@ export async function searchTextOfNotes(
       wordsByNote.set(note, known);
       continue;
     }
-    const { noteWords } = await import("./note-indexer.ts");
     const read = await noteWords(core, note);
     if (read === undefined) continue;
     const { upTo, ...words } = read;

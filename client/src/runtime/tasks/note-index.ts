@@ -4,6 +4,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Space } from "../../engine/space.ts";
 import { Cell, Events, type Observable, sameValue } from "../../platform/observable.ts";
 import type { TaskList } from "./api.ts";
+import { readTasks } from "./read-tasks.ts";
 import { type IndexedNote, saveTasks } from "./stored-tasks.ts";
 
 /** The batch size. `prepare` leaves fewer changed notes than this until a view is opened. */
@@ -193,20 +194,20 @@ export class NoteIndex {
 
   #read(note: DocumentId): Promise<void> {
     this.#stale.delete(note);
-    const reading: Promise<void> = import("./read-tasks.ts")
-      .then(({ readTasks }) => readTasks(this.#space.core, note, () => this.withCopies.add(note)))
-      .then(
-        (now) => {
-          if (this.#reading.get(note) !== reading) return this.#reading.get(note);
-          this.#reading.delete(note);
-          return this.#store(note, now);
-        },
-        (error: unknown) => {
-          if (this.#reading.get(note) === reading) this.#reading.delete(note);
-          this.#stale.add(note);
-          throw error;
-        },
-      );
+    const reading: Promise<void> = readTasks(this.#space.core, note, () =>
+      this.withCopies.add(note),
+    ).then(
+      (now) => {
+        if (this.#reading.get(note) !== reading) return this.#reading.get(note);
+        this.#reading.delete(note);
+        return this.#store(note, now);
+      },
+      (error: unknown) => {
+        if (this.#reading.get(note) === reading) this.#reading.delete(note);
+        this.#stale.add(note);
+        throw error;
+      },
+    );
     this.#reading.set(note, reading);
     return reading;
   }

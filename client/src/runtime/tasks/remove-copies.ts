@@ -1,4 +1,4 @@
-/** Deletes what concurrent ticks or calendar imports have left twice in a note. It loads Yjs. */
+/** Deletes what concurrent ticks or calendar imports have left twice in a note. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { eventIn } from "../../model/events/event-content.ts";
 import { repeatedLines } from "../../model/events/repeated-lines.ts";

@@ -9,7 +9,11 @@ import { Cell, derived, type Observable, sameValue } from "../../platform/observ
 import type { TaskChange, TaskList, TaskResult } from "./api.ts";
 import { NoteFiles } from "../files/note-files.ts";
 import { appliedWithinMs, NoteIndex } from "./note-index.ts";
+import { readTasks } from "./read-tasks.ts";
+import { removeCopiesIn } from "./remove-copies.ts";
 import { type IndexedNote, loadTasks } from "./stored-tasks.ts";
+import { addTask, changeTask } from "./task-edits.ts";
+import { trashTwins } from "./trash-twins.ts";
 import type { Space } from "../../engine/space.ts";
 
 export class TaskIndex {
@@ -80,15 +84,13 @@ export class TaskIndex {
   /** It reads the note only if the index lacks it, or knows that it has changed. */
   async isEvent(note: DocumentId): Promise<boolean> {
     const known = this.notes.isStale(note) ? undefined : this.notes.indexed.get(note);
-    const indexed =
-      known ?? (await (await import("./read-tasks.ts")).readTasks(this.#space.core, note));
+    const indexed = known ?? (await readTasks(this.#space.core, note));
     return indexed?.[3] !== undefined;
   }
 
   watchEvent(note: DocumentId): Observable<CalendarEvent | "reading" | "none" | "failed"> {
     const event = new Cell<CalendarEvent | "reading" | "none" | "failed">("reading");
     const read = async (): Promise<void> => {
-      const { readTasks } = await import("./read-tasks.ts");
       const indexed = await readTasks(this.#space.core, note);
       const now = indexed === undefined ? "reading" : (indexed[3] ?? "none");
       if (!sameValue(now, event.get())) event.set(now);
@@ -123,19 +125,13 @@ export class TaskIndex {
   }
 
   /** Resolves once `list` shows the change. */
-  async change(note: DocumentId, task: Task, change: TaskChange): Promise<TaskResult> {
-    const { changeTask } = await import("./task-edits.ts");
+  change(note: DocumentId, task: Task, change: TaskChange): Promise<TaskResult> {
     const nowMs = this.#space.core.device.env.clock.now();
     return this.#edit(note, () => changeTask(this.#space.notes.loaded, note, task, change, nowMs));
   }
 
   /** Appends a task, with `files` below it. Queue their upload first, with `SpaceFiles.say`. */
-  async add(
-    note: DocumentId,
-    line: Content,
-    files: readonly AttachedFile[] = [],
-  ): Promise<TaskResult> {
-    const { addTask } = await import("./task-edits.ts");
+  add(note: DocumentId, line: Content, files: readonly AttachedFile[] = []): Promise<TaskResult> {
     return this.#edit(note, async () => {
       if (files.length > 0) await new NoteFiles(this.#space.core, note).attach(files);
       return addTask(
@@ -160,7 +156,6 @@ export class TaskIndex {
     const twins = [...this.#twins].filter(([note]) => !this.#checkedTwins.has(note));
     if (twins.length === 0) return;
     for (const [note] of twins) this.#checkedTwins.add(note);
-    const { trashTwins } = await import("./trash-twins.ts");
     await trashTwins(this.#space, twins);
   }
 
@@ -168,7 +163,7 @@ export class TaskIndex {
     for (const note of this.notes.withCopies) {
       this.notes.withCopies.delete(note);
       if (!this.#space.core.mayWrite || !this.#space.catalog.tree.get().isListed(note)) continue;
-      await (await import("./remove-copies.ts")).removeCopiesIn(this.#space.notes.loaded, note);
+      await removeCopiesIn(this.#space.notes.loaded, note);
     }
   }
 }

@@ -9,6 +9,7 @@ import { compareStamps, keyOfId } from "@skein/shared/crdt/crdt.ts";
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { Cell } from "../../platform/observable.ts";
+import { farMessages } from "./far-messages.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { unreadSince } from "../../engine/core/unread-since.ts";
 import { type UnreadHere, unreadMessages } from "./unread-messages.ts";
@@ -146,7 +147,6 @@ export class FirstUnread {
 
   /** The first of the old messages that arrived late. */
   async #firstOf({ far, since }: UnreadHere): Promise<StoredMessage | undefined> {
-    const { farMessages } = await import("./far-messages.ts");
     return firstOf(await farMessages(this.#core, this.#channel, far, since));
   }
 

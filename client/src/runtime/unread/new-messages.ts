@@ -17,6 +17,7 @@ import { topics } from "../../model/chat/statements.ts";
 import { amendedMessages, textOf } from "../messages/amended-messages.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import { nameOfStamp } from "../messages/message-views.ts";
+import { concernsMe } from "./event-attendance.ts";
 import { farMessages } from "./far-messages.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { type UnreadQuery, unreadMessages } from "./unread-messages.ts";
@@ -83,7 +84,6 @@ export async function newsIn(
   const me = { id: core.me, name: core.nameOf(core.me) };
   const attended = new Set<unknown>();
   for (const each of amended.filter(({ statement }) => statement?.topic === topics.event)) {
-    const { concernsMe } = await import("./event-attendance.ts");
     if (await concernsMe(core, each.statement)) attended.add(each);
   }
   const messages = amended

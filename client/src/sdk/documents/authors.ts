@@ -1,4 +1,4 @@
-/** Finds the member whose device signed a remote change or a cursor. Import it lazily. */
+/** Finds the member whose device signed a remote change or a cursor. */
 import * as Y from "yjs";
 import type { TailUpdate } from "@skein/shared/device/tail-rows.ts";
 import { NoteAuthors } from "@skein/shared/device/update-authors.ts";

@@ -1,4 +1,4 @@
-/** Exchanges changes with a program's automerge-repo `DocHandle`. Import it lazily. */
+/** Exchanges changes with a program's automerge-repo `DocHandle`. */
 import type * as library from "@automerge/automerge/slim";
 import { Writer } from "@skein/shared/bytes/writer.ts";
 import { updateFormats } from "@skein/shared/crdt/engine/update-carrier.ts";

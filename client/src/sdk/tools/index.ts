@@ -22,6 +22,7 @@ import { moveTo, relayOf } from "./move.ts";
 import { untilListed } from "./personal-space.ts";
 import { forgetRecoveryWords, recover, recoveryWords } from "./recovery.ts";
 
+export { handOver, untilMayHandOver } from "./hand-over.ts";
 export { unchangedRole } from "./invites.ts";
 export { joinError } from "./join-error.ts";
 

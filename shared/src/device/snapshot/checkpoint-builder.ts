@@ -28,6 +28,7 @@ import { DamagedEntries } from "../../log/damage.ts";
 import { bodyBytes, lastSeq, type Batch } from "../../log/entry.ts";
 import type { LogHead } from "../../log/store.ts";
 import { grantsToNobody } from "../../space/epoch-operation.ts";
+import { retireGrants } from "../../space/key-checkpoint.ts";
 import { parentOf } from "../branch-parent.ts";
 import { type DeliveredEntry, Delivery, type DecryptedEntry, readyOf } from "../delivery.ts";
 import type { Gate } from "../gate.ts";
@@ -69,7 +70,7 @@ import {
   type PartRef,
   type Stored,
 } from "./manifest.ts";
-import { type LoadCompression, decryptPart } from "./decrypt-part.ts";
+import { type Compression, decryptPart } from "./decrypt-part.ts";
 
 /** The state of a CRDT document after applying updates. */
 export interface EngineState {
@@ -114,7 +115,7 @@ export interface CheckpointPorts {
   readonly gate: Pick<Gate, "admitted" | "passes" | "examine">;
   readonly engines: SnapshotEngines;
   readonly random: Random;
-  readonly compression?: LoadCompression | undefined;
+  readonly compression?: Compression | undefined;
   /** Who wrote a log. Without it, only the device that wrote a message can erase it. */
   readonly authorOf?: ((log: ReplicaId) => MemberId | undefined) | undefined;
   readonly isByOwner?: ((operation: Stamp) => boolean) | undefined;
@@ -580,8 +581,6 @@ class Step {
   ): Promise<readonly SnapshotOperation[]> {
     const all = [...(await this.#operationsOf(held)), ...operations].sort(compareStamps);
     if (!all.some(({ payload }) => grantsToNobody(payload))) return all;
-    // Only a space with many rotations has key checkpoints.
-    const { retireGrants } = await import("../../space/key-checkpoint.ts");
     return retireGrants(this.#ports.keyring.suite, all);
   }
 
@@ -613,7 +612,7 @@ class Step {
   async #encryptObject(document: DocumentId | undefined, plain: Uint8Array): Promise<PartRef> {
     if (plain.length > objectBytesMax) throw new Halt({ kind: "too large", document });
     const { keyring, random, blobs, compression } = this.#ports;
-    const smaller = await (await compression?.())?.compress(plain);
+    const smaller = await compression?.compress(plain);
     const key = random.bytes(objectKeyBytes);
     const { ref, blobs: pieces } = await encryptObject(keyring.suite, key, smaller ?? plain);
     await blobs.put(pieces);

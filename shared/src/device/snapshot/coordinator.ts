@@ -35,7 +35,7 @@ import { PendingPartQueue } from "./pending-part-queue.ts";
 import type { Installation } from "./installation.ts";
 import type { Manifest } from "./manifest.ts";
 import type { MemberOf, Offer } from "./offers.ts";
-import type { LoadCompression } from "./decrypt-part.ts";
+import type { Compression } from "./decrypt-part.ts";
 import { type SnapshotPolicy, snapshotPolicy } from "./policy.ts";
 import type { RebaseRules } from "./rebase.ts";
 import { rewind } from "./rewind.ts";
@@ -128,7 +128,7 @@ export interface KeeperOptions {
   readonly encryptor?: EntryEncryptor;
   readonly policy?: SnapshotPolicy;
   /** Only a test whose devices all lack it may leave it out. */
-  readonly compression?: LoadCompression;
+  readonly compression?: Compression;
   /** For tests with small channels only. All devices must use the same limits. */
   readonly cutLimits?: CutLimits;
   /** What snapshots do with an application's operations. CRDT documents need none. */

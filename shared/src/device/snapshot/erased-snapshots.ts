@@ -1,4 +1,4 @@
-/** Replaces the snapshots that hold erased messages or notes. Loaded once a space has any. */
+/** Replaces the snapshots that hold erased messages or notes. */
 import { isMalformed } from "../../bytes/malformed.ts";
 import { dominates } from "../../clock/version-vector.ts";
 import { type DoneErasure, hasErasedPart, predatesErasure } from "./erasures.ts";

@@ -10,6 +10,7 @@ import {
   type Stored,
 } from "./manifest.ts";
 import type { PendingPart } from "./pending-rows.ts";
+import { prefetch } from "./prefetch.ts";
 import type { SnapshotSource } from "./source.ts";
 import type { KeeperOptions, SnapshotCoordinator } from "./coordinator.ts";
 
@@ -64,11 +65,10 @@ export class PartLoader {
     return given;
   }
 
-  /** See prefetch.ts. Also false if that fails to load. */
-  async prefetch(manifest: Manifest, certificate?: Uint8Array): Promise<boolean> {
-    const loaded = await import("./prefetch.ts").catch(() => undefined);
+  /** See prefetch.ts. */
+  prefetch(manifest: Manifest, certificate?: Uint8Array): Promise<boolean> {
     const { suite } = this.#options.keyring;
-    return loaded !== undefined && loaded.prefetch(this, suite, manifest, certificate);
+    return prefetch(this, suite, manifest, certificate);
   }
 
   async fill(part: PendingPart): Promise<boolean> {

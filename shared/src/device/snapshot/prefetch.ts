@@ -1,4 +1,4 @@
-/** Downloads a whole snapshot before it is installed. Only a long-absent device loads this. */
+/** Downloads a whole snapshot before it is installed. */
 import { equalBytes } from "../../bytes/bytes.ts";
 import { isMalformed } from "../../bytes/malformed.ts";
 import type { VerifyingSuite } from "../../log/suite.ts";

@@ -1,4 +1,4 @@
-/** Compares the content of two snapshots whose digests differ. Few devices ever load this. */
+/** Compares the content of two snapshots whose digests differ. */
 import { equalBytes } from "../../bytes/bytes.ts";
 import { isMalformed } from "../../bytes/malformed.ts";
 import type { DocumentId } from "../../id/id.ts";

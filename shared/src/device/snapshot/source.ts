@@ -17,12 +17,12 @@ import {
   type PartRef,
 } from "./manifest.ts";
 import type { Published } from "./notice.ts";
-import { type LoadCompression, decryptPart } from "./decrypt-part.ts";
+import { type Compression, decryptPart } from "./decrypt-part.ts";
 import type { SnapshotStore } from "./stored-snapshots.ts";
 
 export interface SourceOptions {
   readonly suite: Suite;
-  readonly compression?: LoadCompression | undefined;
+  readonly compression?: Compression | undefined;
   readonly space: SpaceTag;
   readonly shelf: SnapshotStore;
   readonly sessions: () => Iterable<Session>;

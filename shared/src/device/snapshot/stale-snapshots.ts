@@ -1,6 +1,7 @@
 /** Withdraws or replaces snapshots that hold erased content, or a log since split in two. */
 import { isMalformed } from "../../bytes/malformed.ts";
 import type { Session } from "../../sync/session.ts";
+import { replaceErased } from "./erased-snapshots.ts";
 import type { Leases } from "./leases.ts";
 import { decodeManifest, type Manifest } from "./manifest.ts";
 import type { Published } from "./notice.ts";
@@ -55,10 +56,8 @@ export class StaleSnapshots {
     const isKnown = manifest !== undefined && !isMalformed(manifest);
     if (isKnown && !(await checkpoints.isOfOurLogs(manifest))) this.#options.withdraw();
     const erasures = (await host.erasures?.()) ?? [];
-    if (erasures.length + erasedIn(host).size > 0) {
-      const loaded = await import("./erased-snapshots.ts").catch(() => undefined);
-      if (!(await loaded?.replaceErased(this.#options, erasures))) return false;
-    }
+    const hasErasures = erasures.length + erasedIn(host).size > 0;
+    if (hasErasures && !(await replaceErased(this.#options, erasures))) return false;
     this.#splitsChecked = splits;
     this.#publishedChecked = published;
     return true;

@@ -9,11 +9,12 @@ import { equalBytes, toHex } from "../../bytes/bytes.ts";
 import { dominates } from "../../clock/version-vector.ts";
 import type { ReplicaId } from "../../id/id.ts";
 import { signerOf } from "../../log/branch.ts";
-import type { Reproduced } from "./bare-segments.ts";
+import { type Reproduced, withBareSegments } from "./bare-segments.ts";
 import { hasErasedPart, predatesErasure } from "./erasures.ts";
 import { canonicalDigest, isBareChannel, type Manifest, vectorOf } from "./manifest.ts";
 import type { SnapshotNotice } from "./notice.ts";
 import { type Offer, offerKey, verdictsOn, withVerdict } from "./offers.ts";
+import { hasSameContent } from "./same-content.ts";
 import type { InstalledSnapshot } from "./stored-snapshots.ts";
 import { erasedIn, isSameVector, type LocalCheckpoints } from "./local-checkpoints.ts";
 import type { SnapshotMaintenanceOptions } from "./maintenance.ts";
@@ -150,8 +151,7 @@ export class Witnessing {
     const isBare = theirs.parts.some(isBareChannel);
     if (ours.parts.some(isBareChannel)) return isBare ? { manifest: ours } : undefined;
     if (!isBare) return { manifest: ours };
-    const loaded = await import("./bare-segments.ts").catch(() => undefined);
-    return loaded?.withBareSegments(suite, ours, theirs, (ref) => source.object(ref, false));
+    return withBareSegments(suite, ours, theirs, (ref) => source.object(ref, false));
   }
 
   /** Compares the content of snapshots whose digests differ. Undefined if not decidable yet. */
@@ -163,9 +163,7 @@ export class Witnessing {
     const erasures = (await host.erasures?.()) ?? [];
     if (predatesErasure(theirs, erasures)) return "never known";
     if ([ours, theirs].some((each) => hasErasedPart(each, erasedIn(host)))) return "never known";
-    // If the module cannot be loaded, the verdict is given later.
-    const loaded = await import("./same-content.ts").catch(() => undefined);
-    return loaded?.hasSameContent(
+    return hasSameContent(
       suite,
       ours,
       theirs,
