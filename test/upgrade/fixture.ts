@@ -19,6 +19,7 @@ const commits = {
   "0.3.0": "960c3210",
   "0.4.0": "5fdb4257",
   "0.5.0": "d20b0075",
+  "0.6.0": "9c93985c",
 };
 export const releases = Object.values(commits);
 
