@@ -1,4 +1,4 @@
-/** The examples of the user docs of 0.5.0, which every later package must run unchanged. */
+/** The examples of the user docs of 0.6.0, which every later package must run unchanged. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
@@ -7,7 +7,7 @@ function examplesOf<const Name extends string>(
   page: string,
   names: readonly Name[],
 ): Record<Name, string> {
-  const text = readFileSync(join(import.meta.dirname, "../../examples/docs-0.5.0", page), "utf8");
+  const text = readFileSync(join(import.meta.dirname, "../../examples/docs-0.6.0", page), "utf8");
   const blocks = [...text.matchAll(/^```\w+\n(.*?)^```$/gms)].map(([, code = ""]) => code);
   if (blocks.length !== names.length) throw new Error(`${page} has ${blocks.length} examples`);
   return Object.fromEntries(names.map((name, at) => [name, blocks[at]])) as Record<Name, string>;
@@ -15,6 +15,7 @@ function examplesOf<const Name extends string>(
 
 export const sdkExamples = examplesOf("sdk.md", [
   "bot",
+  "lists",
   "events",
   "changes",
   "commands",

@@ -46,7 +46,7 @@ export function codeMirrorCases(install: InstallExample): void {
     const files = ["main.js", "index.html"].map((file) =>
       readFileSync(join(project, file), "utf8"),
     );
-    // If the example changes, that of 0.5.0 needs a run of its own.
+    // If the example changes, that of 0.6.0 needs a run of its own.
     expect(files).toEqual([editorExamples.main, editorExamples.page]);
     const { dependencies } = readManifest(project);
     const named = /\.tgz (.*)/.exec(editorExamples.install)?.[1]?.split(" ") ?? [];

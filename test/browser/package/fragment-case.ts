@@ -124,7 +124,7 @@ const results = {
 
 /** @param project returns the folder of test/examples/bindings, with the package installed. */
 export function fragmentCase(project: () => string): void {
-  test("the fragments in docs/editors.md of 0.5.0 run unchanged", async ({ browser }) => {
+  test("the fragments in docs/editors.md of 0.6.0 run unchanged", async ({ browser }) => {
     const folder = join(project(), "fragments");
     mkdirSync(folder);
     writeFileSync(

@@ -69,7 +69,7 @@ export function relayCases(installed: Installed): void {
     expect(await skein("admin", "spaces").output()).toContain(hers.id);
   });
 
-  test("the relay command in docs/editors.md of 0.5.0 accepts the page's origin", async () => {
+  test("the relay command in docs/editors.md of 0.6.0 accepts the page's origin", async () => {
     const [serve = ""] = editorExamples.serve.split("\n");
     const relay = installed.run("env", "SKEIN_PORT=0", ...serve.split(" "));
     const address = await relay.address();

@@ -77,7 +77,7 @@ export function scriptCases(installed: Installed): void {
     expect((await space.readNote("Todo")).match(/task \d+/g)).toEqual(numbered("task", 25));
   });
 
-  test("the examples for events and changes in docs/sdk.md of 0.5.0 run unchanged", async ({
+  test("the examples for events and changes in docs/sdk.md of 0.6.0 run unchanged", async ({
     open,
     link,
     folder,
@@ -101,7 +101,22 @@ export function scriptCases(installed: Installed): void {
     await poll(texts).toContain("Welcome, Cy");
   });
 
-  test("the commands in docs/sdk.md of 0.5.0 run unchanged", async ({ space, link, texts }) => {
+  test("the example for lists in docs/sdk.md of 0.6.0 runs unchanged", async ({ link, folder }) => {
+    const program = `
+      import { openSkein } from "skein";
+      const skein = await openSkein({ data: "lists", relayOnly: true });
+      const space = await skein.join(process.argv[2]);
+      ${sdkExamples.lists}
+      console.log(JSON.stringify(rows));
+      await skein.close();`;
+    writeFileSync(join(folder, "lists.mjs"), program);
+    const printed = await installed.run("env", "-C", folder, "node", "lists.mjs", link).output();
+    expect(JSON.parse(printed)).toMatchObject([
+      { title: "Seeds", cells: { Amount: 12.5, Paid: true } },
+    ]);
+  });
+
+  test("the commands in docs/sdk.md of 0.6.0 run unchanged", async ({ space, link, texts }) => {
     const shell = (line: string, ...variables: string[]) => {
       const script = `exec ${line.replace("INVITE_LINK", link)}`;
       return installed.run("env", ...variables, "sh", "-c", script);
