@@ -7,7 +7,6 @@ import type { CopyName } from "../blobs/blob-bytes.ts";
 import { BlobFiles } from "../blobs/blob-files.ts";
 import { type Bucket, withBucket } from "../blobs/bucket.ts";
 import type { LabelKey, StateName } from "../store/registry.ts";
-import { isWithin, readWithin } from "../store/sqlite/blobs-within.ts";
 import { openFile, openShared } from "../store/sqlite/file.ts";
 import { initState, readState, setState } from "../store/sqlite/registry.ts";
 import { blob, integer, Rows } from "../store/sqlite/rows.ts";
@@ -45,13 +44,7 @@ export class SqliteAdmin implements AdminStore {
     database.function("room_address", (name) => bytesOfId(addressOfRoom(String(name))));
     if (access === "read") database.exec("BEGIN");
     const files = new BlobFiles(join(folder, "blobs"), { isShared: access !== "exclusive" });
-    const { bytes } = withBucket(files, bucket);
-    this.blobBytes = {
-      put: (name, content) => bytes.put(name, content),
-      delete: (names) => bytes.delete(names),
-      get: async (name) =>
-        (await bytes.get(name)) ?? (isWithin(name) ? readWithin(this.#rows, name) : undefined),
-    };
+    this.blobBytes = withBucket(files, bucket).bytes;
   }
 
   hasTable(name: string): boolean {
@@ -115,7 +108,7 @@ export class SqliteAdmin implements AdminStore {
   async beginImport(fingerprint: string): Promise<void> {
     const names = tables.filter((table) => table !== certificates).map(({ name }) => name);
     this.#transact(() => {
-      for (const name of [...names.toReversed(), "blobs_within", "spaces", "store_state"]) {
+      for (const name of [...names.toReversed(), "spaces", "store_state"]) {
         this.#rows.run(`DELETE FROM ${name}`);
       }
       this.#database.exec(`DROP TABLE IF EXISTS temp.room_ids`);
@@ -171,7 +164,6 @@ export class SqliteAdmin implements AdminStore {
     );
     const copies = this.#rows.all(`SELECT copy FROM blobs WHERE space = ? AND copy NOT NULL`, id);
     await this.blobBytes.delete(copies.map((row) => row["copy"] as CopyName));
-    await this.#deleteGradually("blobs_within", "space = ?", id);
     for (const table of spaceTables.toReversed()) {
       if (table === certificates || !this.hasTable(table.name)) continue;
       const condition = table.sqlite?.ofSpace ?? "space = ?";

@@ -37,10 +37,10 @@ test("blobs stay readable during a migration, and end up in the new backend", as
   const { moving, files, left, names, read } = house;
   expect(await read()).toEqual([0, 1, 2]);
   expect(await moving.move(2)).toBe(2);
-  expect([left.size, await moving.isDone()]).toEqual([1, false]);
+  expect(left.size).toBe(1);
   expect(await read()).toEqual([0, 1, 2]);
   expect(await moving.move(2)).toBe(1);
-  expect([left.size, await moving.isDone()]).toEqual([0, true]);
+  expect(left.size).toBe(0);
   expect(await read()).toEqual([0, 1, 2]);
   expect(await files.list(9)).toEqual(names);
 });

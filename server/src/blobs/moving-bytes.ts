@@ -4,7 +4,7 @@
  */
 import type { BlobBytes, CopyName } from "./blob-bytes.ts";
 
-export interface FormerPlace extends Pick<BlobBytes, "get" | "delete"> {
+interface FormerPlace extends Pick<BlobBytes, "get" | "delete"> {
   /** Lists some of the remaining names. Empty once all have moved. */
   some(countMax: number): Promise<readonly CopyName[]>;
 }
@@ -27,10 +27,6 @@ export class MovingBytes implements BlobBytes {
     }
     await this.#from.delete(names);
     return names.length;
-  }
-
-  async isDone(): Promise<boolean> {
-    return (await this.#from.some(1)).length === 0;
   }
 
   put(name: CopyName, bytes: Uint8Array): Promise<void> {

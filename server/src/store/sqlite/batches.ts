@@ -27,8 +27,6 @@ const isRead: Record<Call["verb"], boolean> = {
   copyOfBlob: true,
   copiesOfSpace: true,
   namedCopies: true,
-  readWithin: true,
-  someWithin: true,
   command: true,
   rotations: true,
   dueCommands: true,
@@ -54,7 +52,6 @@ const isRead: Record<Call["verb"], boolean> = {
   sweepBlobs: false,
   reclaimBlobs: false,
   loseCopies: false,
-  deleteWithin: false,
   dropBodies: false,
   putExpiries: false,
   eraseExpired: false,
@@ -172,12 +169,6 @@ export class Batches {
         return tables.loseCopies(...call.args);
       case "namedCopies":
         return tables.namedCopies(...call.args);
-      case "readWithin":
-        return tables.readWithin(...call.args);
-      case "deleteWithin":
-        return tables.deleteWithin(...call.args);
-      case "someWithin":
-        return tables.someWithin(...call.args);
       case "dropBodies":
         return tables.dropBodies(...call.args);
       case "putExpiries":

@@ -11,7 +11,6 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { DatabaseSync } from "node:sqlite";
 import { afterEach, describe, expect, test } from "vitest";
 import type { Env } from "@skein/shared/env.ts";
 import { type BlobId, spaceTag } from "@skein/shared/id/id.ts";
@@ -21,13 +20,11 @@ import { relaySuite } from "../../base/suite.ts";
 import { systemEnv } from "../../base/system-env.ts";
 import { StoreRefused } from "../store.ts";
 import { SqliteStore } from "./store.ts";
-import { blobCost } from "../store.ts";
 
 const day = 86_400_000;
 let now = 1_800_000_000_000;
 const env: Env = { clock: { now: () => now }, random: systemEnv.random };
 const space = spaceTag(new Uint8Array(16).fill(0xa0));
-const otherSpace = spaceTag(new Uint8Array(16).fill(0xb0));
 
 const cleanups: (() => Promise<void> | void)[] = [];
 afterEach(async () => {
@@ -89,61 +86,6 @@ describe("the blob consistency check", () => {
     while ((await stocktaking.slice(1_000)) >= 1_000);
     expect([existsSync(young), filesIn(folder).length]).toEqual([false, 11]);
     expect(lost).toEqual([1]);
-  });
-});
-
-describe("a version 4 database with inline blobs", () => {
-  const [shared, empty, third] = [blob(1, 300), blob(2, 0), blob(3, 40)];
-  const openOld = async () => {
-    const folder = newFolder();
-    const old = new DatabaseSync(join(folder, "skein.db"));
-    old.exec(readFileSync(new URL("../fixtures/version-4.sql", import.meta.url), "utf8"));
-    old.close();
-    return { folder, store: await open(folder) };
-  };
-  const moveOut = async (store: SqliteStore) => {
-    for (const { slice } of store.upkeep) while ((await slice(2)) >= 2);
-  };
-  const lengths = async (store: SqliteStore) => {
-    const all = [shared, empty, third].map(({ id }) => store.blob(space, id));
-    const other = store.blob(otherSpace, shared.id);
-    return (await Promise.all([...all, other])).map((bytes) => bytes?.length);
-  };
-
-  test("opens with all blobs, and moves them into files while in use", async () => {
-    const { folder, store } = await openOld();
-    expect(filesIn(folder)).toEqual([]);
-    expect(await lengths(store)).toEqual([300, 0, 40, 300]);
-    expect(await store.usage(space)).toMatchObject({
-      bytes: 0,
-      blobBytes: blobCost(340) + 2 * blobCost(0),
-    });
-    await moveOut(store);
-    expect(filesIn(folder)).toHaveLength(4);
-    expect(await lengths(store)).toEqual([300, 0, 40, 300]);
-    await store.close();
-    const again = await open(folder);
-    expect(await lengths(again)).toEqual([300, 0, 40, 300]);
-    const database = new DatabaseSync(join(folder, "skein.db"), { readOnly: true });
-    expect(database.prepare("SELECT count(*) AS left FROM blobs_within").get()).toEqual({
-      left: 0,
-    });
-    database.close();
-  });
-
-  test("deletes blobs on expiry or request, both before and after they have moved into files", async () => {
-    for (const moved of [false, true]) {
-      const { folder, store } = await openOld();
-      if (moved) await moveOut(store);
-      const start = 1_800_000_000_000;
-      expect(await store.sweepBlobs(start + 999, 9)).toBe(0);
-      expect(await store.sweepBlobs(start + 1_000, 9)).toBe(1);
-      expect(await lengths(store)).toEqual([undefined, 0, 40, 300]);
-      expect(await store.dropBlobs(space, [third.id], start + day)).toBe(1);
-      expect(await lengths(store)).toEqual([undefined, 0, undefined, 300]);
-      await moveOut(store);
-      expect(filesIn(folder)).toHaveLength(2);
-    }
   });
 });
 

@@ -101,8 +101,7 @@ const migrations: readonly string[] = [
   `ALTER TABLE logs ADD COLUMN branch_signer BLOB;
    ALTER TABLE logs ADD COLUMN branch_seq INTEGER;
    ALTER TABLE logs ADD COLUMN branch_hash BLOB;`,
-  // Blob contents move to files. Existing ones stay in `blobs_within` until moved, named with time
-  // 0 and their row id (`sqlite/blobs-within.ts`). This script reads no contents.
+  // Blob contents are files. `blobs_within` is empty in every release, and unused.
   `DROP INDEX blobs_by_lease;
    ALTER TABLE blobs RENAME TO blobs_within;
    CREATE TABLE blobs (

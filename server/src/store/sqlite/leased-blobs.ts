@@ -1,7 +1,4 @@
-/**
- * Sets up blob storage for SQLite: leases in the database, and contents in files or a bucket.
- * Contents that older versions stored in the database are moved out in the background.
- */
+/** Sets up blob storage for SQLite: leases in the database, and contents in files or a bucket. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { Env } from "@skein/shared/env.ts";
@@ -9,10 +6,8 @@ import { blobId, bytesOfId } from "@skein/shared/id/id.ts";
 import { BlobFiles } from "../../blobs/blob-files.ts";
 import { type Bucket, withBucket } from "../../blobs/bucket.ts";
 import { type BlobTable, LeasedBlobs } from "../../blobs/leased-blobs.ts";
-import { type FormerPlace, MovingBytes } from "../../blobs/moving-bytes.ts";
 import { relaySuite } from "../../base/suite.ts";
 import type { Job } from "../../base/sweeper.ts";
-import { isWithin } from "./blobs-within.ts";
 import { explain } from "./file.ts";
 import { StoreRefused } from "../store.ts";
 import type { StoreThread } from "./thread.ts";
@@ -36,8 +31,7 @@ export async function openBlobs(
 ): Promise<SqliteBlobs | StoreRefused> {
   const path = join(folder, "blobs");
   const [named] = await thread.call("namedCopies", [1, undefined]);
-  const [left] = await thread.call("someWithin", [1]);
-  if (bucket === undefined && named !== undefined && left === undefined && !existsSync(path)) {
+  if (bucket === undefined && named !== undefined && !existsSync(path)) {
     return new StoreRefused(
       `${path} is missing, but the database refers to files in it. Restore the folder from ` +
         `a backup, or create an empty one to continue; devices will then upload ` +
@@ -51,28 +45,9 @@ export async function openBlobs(
     return new StoreRefused(explain(error, path));
   }
   const { bytes, upkeep } = withBucket(files, bucket);
-  const place = { ...options, table: tableOf(thread), suite: relaySuite() };
-  if (left === undefined) {
-    const blobs = new LeasedBlobs({ ...place, bytes });
-    return { blobs, upkeep: [blobs.stocktaking, ...upkeep] };
-  }
-  const moving = new MovingBytes(withinRows(thread), bytes);
-  const blobs = new LeasedBlobs({ ...place, bytes: moving });
-  return { blobs, upkeep: [movingOut(moving), whenMoved(moving, blobs.stocktaking), ...upkeep] };
+  const blobs = new LeasedBlobs({ ...options, table: tableOf(thread), suite: relaySuite(), bytes });
+  return { blobs, upkeep: [blobs.stocktaking, ...upkeep] };
 }
-
-const movingOut = (moving: MovingBytes): Job => ({
-  name: "blobs in the database, which belong in files",
-  everyMs: 86_400_000,
-  countMax: 8,
-  slice: (countMax) => moving.move(countMax),
-});
-
-/** Skips the daily reconciliation until all blobs have left the database. */
-const whenMoved = (moving: MovingBytes, stocktaking: Job): Job => ({
-  ...stocktaking,
-  slice: async (countMax) => ((await moving.isDone()) ? stocktaking.slice(countMax) : 0),
-});
 
 const tableOf = (thread: StoreThread): BlobTable => ({
   async keep(space, ids, untilMs) {
@@ -94,13 +69,4 @@ const tableOf = (thread: StoreThread): BlobTable => ({
     ]),
   lose: (copies) => thread.call("loseCopies", [copies]),
   copies: (countMax, after) => thread.call("namedCopies", [countMax, after]),
-});
-
-const withinRows = (thread: StoreThread): FormerPlace => ({
-  get: async (name) => (isWithin(name) ? thread.call("readWithin", [name]) : undefined),
-  async delete(names) {
-    const within = names.filter(isWithin);
-    if (within.length > 0) await thread.call("deleteWithin", [within]);
-  },
-  some: (countMax) => thread.call("someWithin", [countMax]),
 });

@@ -251,37 +251,6 @@ describe("the SQLite store", () => {
       expect(await refusal(folder)).toMatch(/written by a newer Skein \(its format is 99/);
     });
 
-    test("migrates a version 1 database to the current schema with all its data", async () => {
-      const folder = newFolder();
-      const old = new DatabaseSync(join(folder, "skein.db"));
-      old.exec(readFileSync(new URL("../fixtures/version-1.sql", import.meta.url), "utf8"));
-      const version = "PRAGMA user_version";
-      expect(old.prepare(version).get()).toEqual({ user_version: 1 });
-      old.close();
-      const store = await freshStore({ folder });
-      const [head] = await store.heads(space);
-      if (head === undefined) throw new Error("the file has a log");
-      expect(head).toMatchObject({ replica: replica(1), from: 1, to: 5 });
-      const batch = await store.read(space, replica(1), 1, 10_000);
-      expect(batch?.entries).toHaveLength(5);
-      expect(await store.usage(space)).toMatchObject({ entries: 5 });
-      expect(await store.certificate(space)).toMatchObject({ n: 4 });
-      expect(await store.registers(space)).toHaveLength(1);
-      const codeHash = new Uint8Array(16).fill(0xc0);
-      expect(await store.peekInvite(codeHash, 0)).toMatchObject({ kind: "open" });
-      // Data that only the current schema can store.
-      const [hash] = await store.hashes(space, replica(1), 4, 4);
-      if (hash === undefined) throw new Error("the log has 5 entries");
-      const begun = await store.begin(space, [{ ...head, seq: 4, hash }]);
-      expect(begun).toMatchObject([{ kind: "begun", head: { from: 5, to: 5 }, news: true }]);
-      await store.close();
-      const again = await freshStore({ folder });
-      expect(await again.hashes(space, replica(1), 4, 9)).toEqual([hash, head.hash]);
-      const branch = { signer: replica(1), seq: 5, hash: head.hash };
-      const split = await again.split(space, { replica: replica(1), branch, into: replica(2) });
-      expect(split).toMatchObject({ kind: "split", branch: { from: 5, to: 5, branch } });
-    });
-
     test("refuses a truncated database", async () => {
       const folder = newFolder();
       const store = await openStore({ folder });

@@ -10,7 +10,6 @@ import type { Copy, Naming, SweptBlobs } from "../../blobs/leased-blobs.ts";
 import type { HeadRow, BatchRow } from "../packing.ts";
 import type { StateKey } from "../registry.ts";
 import type { LeasedPush, Replaced, Schedule } from "../scheduled-pushes.ts";
-import { deleteWithin, readWithin, someWithin } from "./blobs-within.ts";
 import {
   copiesOfSpace,
   copyOfBlob,
@@ -213,18 +212,6 @@ export class Tables {
 
   namedCopies(countMax: number, after: CopyName | undefined): CopyName[] {
     return namedCopies(this.#rows, countMax, after);
-  }
-
-  readWithin(name: CopyName): Uint8Array | undefined {
-    return readWithin(this.#rows, name);
-  }
-
-  deleteWithin(names: readonly CopyName[]): void {
-    deleteWithin(this.#rows, names);
-  }
-
-  someWithin(countMax: number): CopyName[] {
-    return someWithin(this.#rows, countMax);
   }
 
   // Sponsors and key rotations
