@@ -9,7 +9,6 @@ import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import { orderKey } from "@skein/shared/crdt/order-key.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import { amendmentStores, putAmendment } from "@skein/shared/read-models/amendment-rows.ts";
-import { indexReplies } from "@skein/shared/read-models/reply-indexing.ts";
 import { appStore } from "@skein/shared/read-models/device-store.ts";
 import { putExpiry } from "@skein/shared/read-models/expiry-rows.ts";
 import {
@@ -40,7 +39,6 @@ import { Records } from "@skein/shared/device/records.ts";
 import { dump, story, testSuite } from "@skein/shared/device/store.contract.ts";
 import { encodeSessions } from "@skein/shared/device/snapshot/contents.ts";
 import { type Manifest, partDigest, type Stored } from "@skein/shared/device/snapshot/manifest.ts";
-import type { PendingPart } from "@skein/shared/device/snapshot/pending-rows.ts";
 import { SnapshotStore } from "@skein/shared/device/snapshot/stored-snapshots.ts";
 import { deviceStores, stores } from "@skein/shared/device/stores.ts";
 import { blobId, epochId, registerName, type SpaceTag, spaceTag } from "@skein/shared/id/id.ts";
@@ -111,7 +109,6 @@ export async function fillDevice(kv: Kv): Promise<void> {
     const op = { kind: "answer", message: amended } as const;
     putAmendment(tx, space, documents.channel, { ...answering, op });
   });
-  await indexReplies(kv, space);
   await kv.write([stores.files], "relaxed", async (tx) => {
     putFileRow(tx, space, documents.channel, { ...amended, file: attached });
   });
@@ -225,45 +222,41 @@ export async function readDevice(kv: Kv, version: number): Promise<unknown> {
     nonces: await Promise.all([1, 2, 3, 4].map((seq) => store.sessionNonce(space, ana, seq))),
     registers: await store.registers(space),
     base: await store.writerBase(space, ana),
-    models: version >= 9 ? await readAll(kv) : withoutTimes(await readAll(kv)),
+    models: await readAll(kv),
     draft: await models.draft(space, documents.channel),
     receipts: await kv.read([stores.receipts], (tx) => tx.get(stores.receipts, space)),
     identity: await new Records(kv, "meta", plainRecord).get("identity"),
     spaces: await new Records<SpaceTag, unknown>(kv, "spaces", plainRecord).all(),
     leader: await store.takeLeadership(),
-    snapshot: version >= 2 && {
+    snapshot: {
       applied: await store.applied(snapshotSpace),
-      pending: (await models.documents.pending(snapshotSpace)).map((part) =>
-        version >= 11 ? part : openEnded(part),
-      ),
+      pending: await models.documents.pending(snapshotSpace),
       page: await models.messagesBefore(snapshotSpace, documents.channel, undefined, 9),
       note: await models.documents.document(snapshotSpace, documents.note),
       chunk: await new SnapshotStore(kv, snapshotSpace).get(blobId(filled(32, 0x72))),
       checkpoint: await new SnapshotStore(kv, snapshotSpace).checkpoint(),
       held: await new SnapshotStore(kv, snapshotSpace).held(),
     },
-    begun: version >= 2 && {
+    begun: {
       heads: await store.heads(otherSpace),
       batch: await store.read(otherSpace, ben, 3, 1_000_000),
       hashes: await store.hashes(otherSpace, ben, 2, 3),
     },
-    amendments: version >= 5 && {
+    amendments: {
       messages: await models.amendments(space, documents.channel, 5, 5),
       pins: await models.pins(space, documents.channel),
     },
-    answers: version >= 13 && (await models.answersAfter(space, documents.channel, 5, 9)),
-    files: version >= 6 && {
+    answers: await models.answersAfter(space, documents.channel, 5, 9),
+    files: {
       messages: await models.files(space, documents.channel, 5, 5),
       outgoing: await new DeviceFileStore(kv, space).outgoing(),
       kept: await new DeviceFileStore(kv, space).all(),
       chunk: await new DeviceFileStore(kv, space).chunk(fileObject.chunks[0]),
     },
-    expiries:
-      version >= 7 &&
-      (await kv.read([stores.expiries], (tx) => dueEntries(tx, space, 7 * dayMs + 4_000, 9))),
-    leftEntries: version >= 8 && (await dueRelayErasures(kv, space, 6_000, 9)),
-    draftFiles: version >= 8 && (await new DraftFiles(kv, space).of(documents.channel)),
-    versions: version >= 9 && {
+    expiries: await kv.read([stores.expiries], (tx) => dueEntries(tx, space, 7 * dayMs + 4_000, 9)),
+    leftEntries: await dueRelayErasures(kv, space, 6_000, 9),
+    draftFiles: await new DraftFiles(kv, space).of(documents.channel),
+    versions: {
       kept: await readStoredVersions(kv, space, documents.note),
       text: await versionText(kv, space, documents.note, 1),
     },
@@ -271,8 +264,8 @@ export async function readDevice(kv: Kv, version: number): Promise<unknown> {
       messages: await new SearchIndexStore(kv, space).stretches(documents.channel, 9, 9),
       notes: await new SearchIndexStore(kv, space).notes([documents.note]),
     },
-    spares: version >= 4 && (await store.readSpares(space, ana, 4, 9)),
-    forked: version >= 3 && {
+    spares: await store.readSpares(space, ana, 4, 9),
+    forked: {
       heads: await store.heads(forkedSpace),
       batch: await store.read(forkedSpace, branchIdOf(testSuite, forkedBranch()), 1, 1_000_000),
     },
@@ -299,16 +292,6 @@ function entry(seq: number, kind: "opens" | "continues" | "erased"): Entry {
         ? { kind: "erased", hash: filled(32, seq), length: 100 }
         : { kind: "encrypted", encrypted: filled(20 + seq, seq) },
   };
-}
-
-/**
- * A channel's newest segment as versions before 11 stored it: later messages are hidden until it
- * loads.
- */
-function openEnded(part: PendingPart): PendingPart {
-  const { row } = part;
-  const isNewest = row.kind === "segment" && row.before?.endsWith("\0") === true;
-  return isNewest ? { ...part, row: { ...row, before: undefined } } : part;
 }
 
 // Rows as text
@@ -341,9 +324,3 @@ export function fromJson(json: unknown): unknown {
   if (kind === "map") return new Map(fromJson(rows) as [unknown, unknown][]);
   return Object.fromEntries(Object.entries(json).map(([key, item]) => [key, fromJson(item)]));
 }
-
-/** A note's modification time is stored only since version 9. */
-const withoutTimes = ({ tails, ...others }: Record<string, unknown>) => ({
-  ...others,
-  tails: (tails as readonly object[]).map((tail) => ({ ...tail, changedMs: undefined })),
-});

@@ -4,7 +4,7 @@ import { type Kv, KvFailure, type Writing } from "@skein/shared/device/kv.ts";
 import { deviceStores } from "@skein/shared/device/stores.ts";
 import { afterEach, beforeAll, describe, expect, test, vi } from "vitest";
 import { databaseName, type DatabaseEnd, openIdbKv, type OpeningOptions } from "./idb-kv.ts";
-import { type Migration, migrations } from "./schema.ts";
+import { databaseVersion, type Migration, migrations } from "./schema.ts";
 
 let counter = 0;
 const freshName = () => `test-${Date.now()}-${counter++}`;
@@ -185,7 +185,7 @@ describe("when promise callbacks run late, as in Firefox while a window opens", 
     const steps: Migration[] = [
       { version: 0.5, migrate: () => queueMicrotask(() => void (hasWaited = true)) },
       ...migrations,
-      { version: migrations.length + 1, migrate: () => void (wasWhole = !hasWaited) },
+      { version: databaseVersion + 1, migrate: () => void (wasWhole = !hasWaited) },
     ];
     (await opened({ name, migrations: steps })).close();
     expect(wasWhole).toBe(true);
@@ -200,7 +200,7 @@ async function plainDatabase(name: string, version: number): Promise<IDBPDatabas
 
 /** A hypothetical next version, which adds one store and rewrites every row of another. */
 const nextVersion: Migration = {
-  version: migrations.length + 1,
+  version: databaseVersion + 1,
   async migrate(database, transaction) {
     database.createObjectStore("added");
     const rows = wrap(transaction.objectStore("drafts"));
@@ -246,8 +246,8 @@ describe("opening a database", () => {
     }
   });
 
-  test("lists migrations in ascending versions from 1", () => {
-    expect(migrations.map(({ version }) => version)).toEqual(migrations.map((_, at) => at + 1));
+  test("lists migrations in ascending versions from that of the first release", () => {
+    expect(migrations.map(({ version }) => version)).toEqual(migrations.map((_, at) => at + 13));
   });
 
   test("runs the migrations from the stored version to the newest, and keeps the rows", async () => {
@@ -268,7 +268,7 @@ describe("opening a database", () => {
     await before.write(["drafts"], "strict", async (tx) => tx.put("drafts", ["s", "d"], "words"));
     before.close();
     const broken: Migration = {
-      version: migrations.length + 1,
+      version: databaseVersion + 1,
       async migrate(database, transaction) {
         await nextVersion.migrate(database, transaction);
         throw new Error("a bug in the migration");
@@ -297,7 +297,7 @@ describe("opening a database", () => {
       tx.put("drafts", "x", "kept");
     });
     const onBlocked = vi.fn<() => void>();
-    const next = [...migrations, { version: migrations.length + 1, migrate: () => undefined }];
+    const next = [...migrations, { version: databaseVersion + 1, migrate: () => undefined }];
     const newer = keep(await opened({ name, onBlocked, migrations: next }));
     await running;
     expect(ends).toEqual(["outdated"]);

@@ -15,42 +15,15 @@ import {
   readDevice,
   type Rows,
 } from "./fixture.contract.ts";
-import version1 from "./fixtures/version-1.json";
-import version2 from "./fixtures/version-2.json";
-import version3 from "./fixtures/version-3.json";
-import version4 from "./fixtures/version-4.json";
-import version5 from "./fixtures/version-5.json";
-import version6 from "./fixtures/version-6.json";
-import version7 from "./fixtures/version-7.json";
-import version8 from "./fixtures/version-8.json";
-import version9 from "./fixtures/version-9.json";
-import version10 from "./fixtures/version-10.json";
-import version11 from "./fixtures/version-11.json";
-import version12 from "./fixtures/version-12.json";
 import version13 from "./fixtures/version-13.json";
 import version14 from "./fixtures/version-14.json";
 import version15 from "./fixtures/version-15.json";
 import { openIdbKv } from "./idb-kv.ts";
-import { type Migration, migrations } from "./schema.ts";
+import { databaseVersion, type Migration, migrations } from "./schema.ts";
 
-/** By schema version, ascending. */
-const fixtures: readonly unknown[] = [
-  version1,
-  version2,
-  version3,
-  version4,
-  version5,
-  version6,
-  version7,
-  version8,
-  version9,
-  version10,
-  version11,
-  version12,
-  version13,
-  version14,
-  version15,
-];
+/** By schema version. */
+const fixtures: Readonly<Record<number, unknown>> = { 13: version13, 14: version14, 15: version15 };
+const versions = migrations.map(({ version }) => version);
 
 const name = "schema-test";
 const connections: Kv[] = [];
@@ -66,9 +39,9 @@ async function opened(steps: readonly Migration[] = migrations): Promise<Kv> {
 
 /** Creates a database as an app version left it, using no current code except the schema. */
 async function leave(version: number): Promise<void> {
-  (await opened(migrations.slice(0, version))).close();
+  (await opened(migrations.filter((step) => step.version <= version))).close();
   const database = await openDB(name);
-  const rows = fromJson(fixtures[version - 1]) as Rows;
+  const rows = fromJson(fixtures[version]) as Rows;
   for (const [store, kept] of Object.entries(rows)) {
     for (const { key, value } of kept) await database.put(store, value, key as IDBValidKey);
   }
@@ -77,7 +50,7 @@ async function leave(version: number): Promise<void> {
 
 /** A hypothetical next version, which adds a time to drafts and one more store. */
 const next: Migration = {
-  version: migrations.length + 1,
+  version: databaseVersion + 1,
   async migrate(database, transaction) {
     database.createObjectStore("added");
     const drafts = wrap(transaction.objectStore("drafts"));
@@ -96,15 +69,15 @@ describe("the schema", () => {
   });
 
   test("has a fixture of each version", () => {
-    expect(fixtures).toHaveLength(migrations.length);
+    expect(Object.keys(fixtures).map(Number)).toEqual(versions);
   });
 
   test("matches the newest fixture, so that a changed row format requires a new version", async () => {
     const kv = await opened();
     await fillDevice(kv);
     const rows = (await dump(kv)) as Rows;
-    expect(asJson(rows)).toEqual(fixtures.at(-1));
-    expect(JSON.parse(await fixtureText())).toEqual(fixtures.at(-1));
+    expect(asJson(rows)).toEqual(fixtures[databaseVersion]);
+    expect(JSON.parse(await fixtureText())).toEqual(fixtures[databaseVersion]);
     // A store that the fixture leaves empty would not be pinned.
     const empty = Object.keys(rows).filter((store) => rows[store]?.length === 0);
     expect(empty).toEqual([]);
@@ -115,7 +88,7 @@ describe("the schema", () => {
       for (const kv of connections.splice(0)) kv.close();
       await deleteDB(name);
     };
-    for (let version = 1; version <= migrations.length; version++) {
+    for (const version of versions) {
       const fresh = await opened();
       await fillDevice(fresh);
       const expected = await readDevice(fresh, version);
@@ -126,7 +99,7 @@ describe("the schema", () => {
     }
   });
 
-  test.each([10, 11, 12, 13, 14])(
+  test.each([13, 14])(
     "drops the stored search index when migrating from version %i",
     async (version) => {
       await leave(version);
@@ -135,7 +108,7 @@ describe("the schema", () => {
   );
 
   test("keeps and converts every row when migrating to a future version", async () => {
-    await leave(migrations.length);
+    await leave(databaseVersion);
     const before = (await dump(await opened())) as Rows;
     connections.splice(0).forEach((kv) => kv.close());
     const kv = await opened([...migrations, next]);

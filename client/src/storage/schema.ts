@@ -26,90 +26,10 @@ export interface Migration {
  */
 export const migrations: readonly Migration[] = [
   {
-    version: 1,
-    migrate(database) {
-      for (const store of version1) database.createObjectStore(store);
-    },
-  },
-  {
-    // Snapshots. A log's head gains a `base`, which is absent unless its start was pruned.
-    version: 2,
-    migrate(database) {
-      for (const store of ["blobs", "checkpoints", "pending"]) database.createObjectStore(store);
-    },
-  },
-  {
-    // Forks. Heads gain a `branch`, which is absent for logs that have not forked.
-    version: 3,
-    migrate() {},
-  },
-  {
-    // Spare copies of the device's own entries.
-    version: 4,
-    migrate(database) {
-      database.createObjectStore("spares");
-    },
-  },
-  {
-    // Edits, reactions and pins. Those stored earlier are applied now, as after every upgrade.
-    version: 5,
-    migrate(database) {
-      for (const store of ["amendments", "pins"]) database.createObjectStore(store);
-    },
-  },
-  {
-    // Files.
-    version: 6,
-    migrate(database) {
-      for (const store of ["files", "keptFiles", "outgoing", "pieces"]) {
-        database.createObjectStore(store);
-      }
-    },
-  },
-  {
-    // Disappearing messages.
-    version: 7,
-    migrate(database) {
-      database.createObjectStore("expiries");
-    },
-  },
-  {
-    // Files in drafts.
-    version: 8,
-    migrate(database) {
-      database.createObjectStore("draftFiles");
-    },
-  },
-  {
-    // Note history. From this version on, rows may be encrypted.
-    version: 9,
-    migrate(database) {
-      database.createObjectStore("versions");
-    },
-  },
-  {
-    // The search index of messages and notes.
-    version: 10,
-    migrate(database) {
-      database.createObjectStore("words");
-    },
-  },
-  {
-    // Tokenization changed, so the search index is rebuilt. A channel's newest pending segment now
-    // records where it ends, which older rows omit.
-    version: 11,
-    migrate: clearSearchIndex,
-  },
-  {
-    // Search now keeps vowel signs, and also indexes multi-part words as a whole.
-    version: 12,
-    migrate: clearSearchIndex,
-  },
-  {
-    // Replies indexed by parent message. The leader tab indexes existing ones (`indexReplies`).
+    // The schema of the first release.
     version: 13,
     migrate(database) {
-      database.createObjectStore("answers");
+      for (const store of version13) database.createObjectStore(store);
     },
   },
   {
@@ -125,14 +45,14 @@ export const migrations: readonly Migration[] = [
   },
 ];
 
-export const databaseVersion = migrations.length;
+export const databaseVersion = migrations.at(-1)!.version;
 
 /** Clears the search index. If that fails, the whole upgrade fails. */
 function clearSearchIndex(...[, transaction]: Parameters<Migration["migrate"]>): void {
   transaction.objectStore("words").clear();
 }
 
-const version1 = [
+const version13 = [
   "meta",
   "spaces",
   "leadership",
@@ -153,4 +73,19 @@ const version1 = [
   "catalogs",
   "receipts",
   "drafts",
+  "blobs",
+  "checkpoints",
+  "pending",
+  "spares",
+  "amendments",
+  "pins",
+  "files",
+  "keptFiles",
+  "outgoing",
+  "pieces",
+  "expiries",
+  "draftFiles",
+  "versions",
+  "words",
+  "answers",
 ];

@@ -57,10 +57,7 @@ export const stores = {
    * (amendment-rows.ts). Derived.
    */
   amendments: "amendments",
-  /**
-   * [space, channel, Lamport time of a message, order key] → a reply to it. space → the progress of
-   * indexing older replies (reply-rows.ts). Derived.
-   */
+  /** [space, channel, Lamport time of a message, order key] → a reply to it (reply-rows.ts). Derived. */
   answers: "answers",
   /** [space, channel, order key] → a pin or unpin (amendment-rows.ts). Derived. */
   pins: "pins",

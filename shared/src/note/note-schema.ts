@@ -119,6 +119,4 @@ export function defineNote(doc: Y.Doc): void {
   // Comment anchors (comment-places.ts).
   doc.getMap("comments");
   noteCopies(doc);
-  // The equivalent of `copies` before schema version 5. Its content is unreliable.
-  doc.getMap("cuts");
 }

@@ -33,8 +33,6 @@ import {
 } from "../device/ready-entries.contract.ts";
 import type { AppliedState, Operation, ReadyEntry } from "../device/store.ts";
 import { testSuite } from "../device/store.contract.ts";
-import { replyRowKey } from "./reply-rows.ts";
-import { indexReplies } from "./reply-indexing.ts";
 import type { Stamp } from "../crdt/crdt.ts";
 import type { Amendment } from "../crdt/op/amendment.ts";
 import { encodeAmendment } from "../chat/amendment.ts";
@@ -667,17 +665,14 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
       expect(await models.channel(space, channel)).toMatchObject({ count: 4 });
     });
 
-    test("finds replies by parent message, including those applied before the reply index existed", async () => {
+    test("finds replies by parent message", async () => {
       const device = await leader();
-      const { kv, models } = device;
+      const { models } = device;
       const { channel } = documents;
       const told = new TestSpace();
       const { seq, lamport } = told.write(ana, channel, [post("?")]);
       const answered = { id: { replica: ana, seq, index: 0 }, lamport };
       const answer = (message: Stamp) => encodeAmendment({ kind: "answer", message });
-      // More rows precede it than one step scans.
-      const reaction = encodeAmendment({ kind: "react", message: answered, emoji: "👍" });
-      for (let entry = 0; entry < 4; entry++) told.write(ana, channel, Array(251).fill(reaction));
       const yes = told.write(ana, channel, [post("Yes"), answer(answered)]);
       // Neither is a reply: one belongs to no message, and the other's parent is not earlier.
       told.write(ana, channel, [answer(answered), post("!"), answer({ ...answered, lamport: 99 })]);
@@ -689,15 +684,6 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
       const beside = (time: number) => models.besideMessages(space, channel, time, time);
       expect((await beside(lamport)).answers).toEqual([row]);
       expect((await beside(yes.lamport)).answers).toEqual([]);
-
-      await kv.write([stores.answers], "relaxed", async (tx) =>
-        tx.delete(stores.answers, replyRowKey(space, channel, row)),
-      );
-      const step = () => indexReplies(kv, space);
-      expect(await step()).toEqual({ isDone: false, channels: new Set() });
-      expect(await step()).toEqual({ isDone: true, channels: new Set([channel]) });
-      expect(await all()).toEqual([row]);
-      expect(await step()).toEqual({ isDone: true, channels: new Set() });
     });
 
     describe("operations of unknown kinds", () => {

@@ -59,12 +59,3 @@ export async function repliesAfter(
   const rows = await tx.range(stores.answers, { from: [space, channel, ...place], before, limit });
   return rows.map(({ value }) => value as ReplyRow);
 }
-
-/** Indexing progress, keyed by the space tag: true when done, or else the key to resume from. */
-export type IndexProgress = true | Key;
-
-export interface IndexStep {
-  readonly isDone: boolean;
-  /** The channels in which this step found replies. */
-  readonly channels: ReadonlySet<DocumentId>;
-}

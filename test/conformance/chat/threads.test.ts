@@ -336,22 +336,6 @@ it("a message's reply count includes replies on other pages", async () => {
   expect((await answersCounted(await another(ana), question))()).toBe(2);
 });
 
-it("a missing index of replies is rebuilt when another tab takes over syncing, restoring threads and reply counts", async () => {
-  const [ana] = await talking(world, "Ana");
-  const question = await farApart(ana);
-  const { kv } = ana.space.core.device;
-  await kv.write([stores.answers], "strict", async (tx) =>
-    tx.deleteRange(stores.answers, "", ["\uffff"]),
-  );
-  const other = await another(ana);
-  const count = await answersCounted(other, question);
-  const thread = await threadAt(other, "Plums?");
-  expect([count(), thread.texts()]).toEqual([0, ["Plums?"]]);
-  ana.tab.die();
-  await expect.poll(count, eventually).toBe(2);
-  await thread.shows("Plums?", "Yes", "No");
-});
-
 it("an old thread is complete despite many later replies to other messages", async () => {
   const [ana] = await talking(world, "Ana");
   ana.channel.close();

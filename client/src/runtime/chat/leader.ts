@@ -2,7 +2,6 @@
 import type { LedSpace } from "../../engine/leader/led-space.ts";
 import type { SnapshotContent } from "../../engine/leader/engine-snapshots.ts";
 import type { FilesInUse } from "../erasure/unused-files.ts";
-import { indexEarlierAnswers } from "./earlier-answers.ts";
 import { forgetEdits, forgetEditsIn } from "./forget-edits.ts";
 import { LeaderExpiry } from "./leader-expiry.ts";
 
@@ -48,6 +47,6 @@ export function inSpace(space: LedSpace): Partial<LedSpace> {
     request: (request) => host.request(request),
     onDue: () => host.onDue(),
   });
-  services.plugIn(expiry, { close: indexEarlierAnswers(core) });
+  services.plugIn(expiry);
   return { expiry };
 }
