@@ -10,10 +10,12 @@ const spaceFileBytesMax = 200_000_000;
 /** Reduces an export of a whole space to its notes and their comments, without channels. */
 export async function notesOfSpace(vault: Vault): Promise<Vault> {
   const space = vault.files.find(({ path }) => path === spaceFileName);
-  if (space === undefined || !vault.files.some(({ path }) => path.startsWith("notes/"))) {
-    return vault;
-  }
+  if (space === undefined) return vault;
   const notes = await commentedNotes(space);
+  // An export's folders identify it if its space file cannot be read.
+  const isExport =
+    notes !== undefined || vault.files.some(({ path }) => /^(?:notes|channels)\//u.test(path));
+  if (!isExport) return vault;
   const files = vault.files
     .filter(({ path }) => /^(?:notes|files\/notes)\//u.test(path))
     .map((file) => (file.path.startsWith("files/") ? { ...file, isAttachment: true } : file));

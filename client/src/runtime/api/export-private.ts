@@ -30,9 +30,6 @@ export async function exportWithPrivate(
   options: ExportOptions,
 ): Promise<ExportedWithPrivate> {
   const own = await space.exportTo(target, options);
-  // Skein 0.2 and earlier import every file as a note unless the export has this folder.
-  if (space.catalog.tree.get().notes.every(({ kind }) => kind === "folder"))
-    await target.write("notes/.keep", "");
   await until(app.isWhole, () => app.isWhole.get());
   const inner = space.innerSpaces.get().filter(({ kind }) => isExported[kind]);
   const rest = await exportEach(app, inner, `${privateFolder}/`, target, options);

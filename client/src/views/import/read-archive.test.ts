@@ -55,6 +55,13 @@ const garden = {
   ...conversation("Garden/private/Ben"),
 };
 
+it("imports no channel as a note from the export of a space without notes", async () => {
+  const files = { "Garden/space.json": text, "Garden/channels/general.md": text };
+  const vault = await readChosen([await zip("Garden.zip", files)]);
+  expect(vault.files).toEqual([]);
+  expect(vault.leftOut).toMatchObject([{ path: "channels/general.md" }]);
+});
+
 it.each<[string, () => Promise<File[]>]>([
   ["an archive", async () => [await zip("Garden.zip", garden)]],
   ["the folder above an export", async () => folder(garden)],
