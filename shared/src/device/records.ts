@@ -8,16 +8,11 @@ import type { Key, Kv, Reading, Writing } from "./kv.ts";
 export interface RecordFormat<Value> {
   /** The format version. Increment it with every change to `Value`. */
   readonly form: number;
-  /** Converts a value from an earlier format version. */
-  readonly upgrade: (value: unknown, form: number) => Value;
+  /** Converts a value from an earlier format version, if a release wrote one. */
+  readonly upgrade?: (value: unknown, form: number) => Value;
 }
 
-const firstFormat: RecordFormat<never> = {
-  form: 1,
-  upgrade: () => {
-    throw new Error("the record's format version is below 1");
-  },
-};
+const firstFormat: RecordFormat<never> = { form: 1 };
 
 /** Thrown for a record that a newer app version wrote. This tab must be reloaded. */
 export class NewerRecord extends Error {
@@ -86,6 +81,9 @@ export class Records<RecordKey extends Key, Value> {
         `a record has format ${form}, but this version reads only up to ${this.#format.form}; reload the app`,
       );
     }
-    return form === this.#format.form ? (value as Value) : this.#format.upgrade(value, form);
+    if (form === this.#format.form) return value as Value;
+    if (this.#format.upgrade === undefined)
+      throw new Error(`a record has format ${form}, which no release wrote`);
+    return this.#format.upgrade(value, form);
   }
 }

@@ -100,7 +100,7 @@ const writeKeys = (writer: Writer, { signing, agreement }: IdentityKeys): Writer
 
 export interface LinkingGrant {
   readonly deviceCertificate: Uint8Array;
-  /** Undefined for identities that were created before seeds existed. */
+  /** Undefined unless the new device is to store the recovery words. */
   readonly seed: Uint8Array | undefined;
   /** The user's name. */
   readonly name: string;

@@ -3,16 +3,8 @@
  * @module-tag slow
  */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import {
-  makeDeviceCertificate,
-  memberIdOf,
-  newIdentity,
-  publicKeysOf,
-} from "@skein/shared/crypto/identity.ts";
-import { deviceStores } from "@skein/shared/device/stores.ts";
 import type { MemberId } from "@skein/shared/id/id.ts";
 import { wordsOf } from "@skein/shared/space/linking-secret.ts";
-import { storeKeys } from "@skein/client/engine/core/identity.ts";
 import type { OpenChannel } from "@skein/client/runtime/chat/api.ts";
 import type { Space } from "@skein/client/engine/space.ts";
 import {
@@ -293,39 +285,4 @@ it("a device linked after a member's removal changed the keys reads all messages
   await vi.waitFor(() => expect(textsIn(channel)).toEqual(all), eventually);
   await channel.post("On three devices");
   await vi.waitFor(() => expect(textsIn(ben.channel)).toContain("On three devices"), eventually);
-});
-
-it("an account created before recovery words existed still works, but only its first device can link new devices", async () => {
-  const browser = world.browser("Ana");
-  const before = await browser.tab();
-  await before.app.introduce("Somebody");
-  const { suite } = spaceOf(before, await before.app.createSpace("Nothing")).core.device;
-  before.die();
-  // As in the first version of the record: separate member keys, which the browser does not export.
-  const [member, own] = [await newIdentity(suite), await newIdentity(suite)];
-  const deviceCertificate = await makeDeviceCertificate(suite, member, publicKeysOf(own));
-  const keys = { member: storeKeys(suite, member), device: storeKeys(suite, own) };
-  const old = { form: 1, value: { name: "Ana", deviceCertificate, ...keys } };
-  const disk = [...browser.disks.values()][0]?.open();
-  if (disk === undefined) throw new Error("no disk");
-  await disk.write(deviceStores, "strict", async (tx) => {
-    for (const store of deviceStores) tx.deleteRange(store, Number.NEGATIVE_INFINITY, ["\uffff"]);
-    tx.put("meta", "identity", old);
-  });
-
-  const first = await browser.tab();
-  const me = { name: "Ana", member: memberIdOf(suite, publicKeysOf(member)) };
-  expect(first.app.me.get()).toMatchObject(me);
-  expect(await first.app.account.recoveryWords()).toBeUndefined();
-  const garden = await first.app.createSpace("Garden");
-  const second = await linked(first, world.browser("Ana’s telephone"));
-  await vi.waitFor(() => spaceOf(second, garden), eventually);
-  expect(second.app.me.get()).toMatchObject(me);
-  expect(await second.app.account.link()).toEqual({ kind: "refusal", reason: "not from here" });
-
-  const { deviceId } = spaceOf(second, garden).core.identity();
-  expect(await (await first.app.devices.manager()).revoke(deviceId)).toBe("revoked");
-  await expect
-    .poll(() => second.app.troubles.get(), eventually)
-    .toContainEqual(expect.objectContaining({ space: garden, why: "revoked" }));
 });

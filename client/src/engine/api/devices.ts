@@ -64,11 +64,8 @@ export interface OwnDevice {
   readonly isForgetting?: boolean;
 }
 
-/**
- * How a device stores the recovery words: unencrypted, under their own passphrase, or not at all.
- * `keys`: the first device of an identity that has member keys but no words.
- */
-export type Custody = "words" | "passphrase" | "none" | "keys";
+/** How a device stores the recovery words: unencrypted, under their own passphrase, or not at all. */
+export type Custody = "words" | "passphrase" | "none";
 
 /** Revoked, or signed out and erased. */
 export interface FormerDevice extends Pick<OwnDevice, "device" | "name" | "custody"> {

@@ -27,8 +27,8 @@ export const isLive = ({ state }: Pick<OwnPasskey, "state">): boolean =>
 export interface RecoveryMeans {
   /** Oldest first. */
   readonly passkeys: readonly OwnPasskey[];
-  /** `kept`: the user has shown that they have a copy. `none`: the identity predates words. */
-  readonly words: "kept" | "unsaved" | "none";
+  /** `kept`: the user has shown that they have a copy. */
+  readonly words: "kept" | "unsaved";
   /** The relay refuses the list of the user's spaces, so a recovery would find none. */
   readonly isListRefused: boolean;
 }

@@ -100,7 +100,7 @@ export class FileKeeper implements LeaderFeature {
     this.#options = options;
     this.#attachments = attachments;
     this.shelf = new DeviceFileStore(device.kv, tag);
-    this.#renewals = new Records(device.kv, "meta", { form: 1, upgrade: () => 0 });
+    this.#renewals = new Records(device.kv, "meta");
     this.transfers = new FileTransfers({
       clock: device.env.clock,
       suite: device.suite,

@@ -23,16 +23,12 @@ import type { StorableKey, WebSuite } from "../crypto/web-suite.ts";
 
 export interface OwnIdentity {
   readonly name: string;
-  /**
-   * The seed from which the member keys are derived. Undefined on a linked device, and for
-   * identities that predate seeds. For those, `member` holds the keys, on the first device only.
-   */
+  /** The seed from which the member keys are derived. Undefined on a linked device. */
   readonly seed: Uint8Array<ArrayBuffer> | undefined;
   /** The seed encrypted with a passphrase, in the format of a backup file. */
   readonly sealedSeed?: Uint8Array<ArrayBuffer> | undefined;
   /** The seed only serves a recovery that has not finished (finish-recovery.ts). */
   readonly isSeedTemporary: boolean;
-  readonly member: Identity | undefined;
   readonly memberKeys: IdentityKeys;
   /** This is not the user's first device. */
   readonly isFurther: boolean;
@@ -58,8 +54,6 @@ export interface StoredIdentity {
   readonly sealedSeed?: Uint8Array<ArrayBuffer>;
   /** Releases up to 0.5.0 omit it, also after a recovery. */
   readonly isSeedTemporary?: boolean;
-  /** Always present in schema version 1. Identities created since then omit it. */
-  readonly member?: StoredKeys;
   readonly device: StoredKeys;
   readonly deviceCertificate: Uint8Array;
   readonly isFurther?: boolean;
@@ -67,14 +61,13 @@ export interface StoredIdentity {
 
 export function custodyOf(me: OwnIdentity | undefined): Custody {
   if (me?.seed !== undefined && !me.isSeedTemporary) return "words";
-  if (me?.sealedSeed !== undefined) return "passphrase";
-  return me?.member === undefined ? "none" : "keys";
+  return me?.sealedSeed === undefined ? "none" : "passphrase";
 }
 
 const key = "identity";
 
 export const identityRecords = (kv: Kv): Records<typeof key, StoredIdentity> =>
-  new Records(kv, "meta", { form: 2, upgrade: (value) => value as StoredIdentity });
+  new Records(kv, "meta", { form: 2 });
 
 export class IdentityRecord {
   readonly #suite: WebSuite;
@@ -107,10 +100,7 @@ export async function restoreIdentity(
   suite: WebSuite,
   stored: StoredIdentity,
 ): Promise<OwnIdentity> {
-  const [member, device] = await Promise.all([
-    stored.member && restoreKeys(suite, stored.member),
-    restoreKeys(suite, stored.device),
-  ]);
+  const device = await restoreKeys(suite, stored.device);
   const { name, seed, sealedSeed: encryptedSeed, deviceCertificate } = stored;
   const certificate = parseDeviceCertificate(deviceCertificate);
   if (isMalformed(certificate)) throw certificate;
@@ -119,7 +109,6 @@ export async function restoreIdentity(
     seed,
     sealedSeed: encryptedSeed,
     isSeedTemporary: stored.isSeedTemporary ?? false,
-    member,
     device,
     deviceCertificate,
     memberKeys: certificate.member,

@@ -13,14 +13,14 @@ import { endsAlike, newestOf } from "./personal-keys.ts";
  */
 export async function updateAdminKey(core: SpaceCore): Promise<void> {
   await core.ready;
-  const [{ seed, member }, before] = [core.identity(), core.record.get()];
+  const [{ seed }, before] = [core.identity(), core.record.get()];
   const { suite } = core.device;
   if (seed !== undefined && before.seeds.role !== "owner") {
     const { n } = knownCertificate(suite, newestOf(before));
     const { seeds } = await personalKeysAt(suite, seed, n);
     if (!equalBytes(seeds.read, before.seeds.read)) return;
     await core.changeRecord((held) => (endsAlike(core, held, before) ? { ...held, seeds } : held));
-  } else if (seed === undefined && member === undefined && hasUnusedAdminKey(before)) {
+  } else if (seed === undefined && hasUnusedAdminKey(before)) {
     await core.changeRecord((held) =>
       hasUnusedAdminKey(held) ? { ...held, seeds: seedsForRole(held.seeds, "editor") } : held,
     );

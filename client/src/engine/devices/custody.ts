@@ -46,14 +46,15 @@ export async function unlockSeed(
   }
 }
 
-/**
- * Returns the member's key pairs. Rejects unless the device has the seed or, for an identity
- * without a seed, the member keys.
- */
+/** Throws unless the device has the seed. */
+export function requireSeed({ seed }: OwnIdentity): Seed {
+  if (seed === undefined) throw new Error("this needs the recovery words or a managing device");
+  return seed;
+}
+
+/** Returns the member's key pairs. Rejects unless the device has the seed. */
 export async function memberOf({ suite }: Device, me: OwnIdentity): Promise<Identity> {
-  const member = me.seed === undefined ? me.member : await memberOfSeed(suite, me.seed);
-  if (member === undefined) throw new Error("this needs the recovery words or a managing device");
-  return member;
+  return memberOfSeed(suite, requireSeed(me));
 }
 
 export async function storeSeed(
@@ -94,16 +95,9 @@ export function settleSeed(personal: PersonalSettings): Promise<void> {
   return replaceSeed(device, isNeeded && seed !== undefined ? { seed } : {});
 }
 
-/**
- * Only a device that was given the words writes `forget` (see `protect`) or, for an identity that
- * has words, `words-settled`.
- */
+/** Only a device that was given the words writes `forget` (see `protect`) or `words-settled`. */
 export function wordsState(personal: PersonalSettings): RecoveryMeans["words"] {
   const keys = personal.keysWritten().filter((key) => key.startsWith("device/"));
-  const hasNone = keys.some(
-    (key) => key.endsWith("/custody") && personal.written(key)?.value === "keys",
-  );
-  if (hasNone) return "none";
   return keys.some((key) => /\/(forget|words-settled)$/u.test(key)) ? "kept" : "unsaved";
 }
 

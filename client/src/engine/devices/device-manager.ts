@@ -18,7 +18,7 @@ import {
 import type { OwnIdentity } from "../core/identity.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import type { LeaderStatus } from "../core/status.ts";
-import { memberOf, seedOfWords, storeSeed } from "./custody.ts";
+import { memberOf, requireSeed, seedOfWords, storeSeed } from "./custody.ts";
 import { custodyKey, forgetKey, hasErasedItself } from "./device-requests.ts";
 import { lostSpaces, relistSpace } from "./lost-spaces.ts";
 import { reportedCustody } from "./own-devices.ts";
@@ -75,7 +75,7 @@ export class LiveDeviceManager implements DeviceManager {
     await this.#openAllSpaces?.();
     if (isRevoked && (await isPersonalSafe(core))) return "revoked";
     const proof = await signRevocation(core.device.suite, member, device);
-    await removeOther(this.#personal, () => rotateWithout(core, me.seed, device, proof));
+    await removeOther(this.#personal, () => rotateWithout(core, requireSeed(me), device, proof));
     return "revoked";
   }
 

@@ -73,7 +73,7 @@ export async function beginLinking(
   carried: string | undefined,
 ): Promise<Linking | LinkingRefusal | "restored"> {
   const { device, identity } = place;
-  if (identity !== undefined && identity.seed === undefined && identity.member === undefined) {
+  if (identity !== undefined && identity.seed === undefined) {
     return { kind: "refusal", reason: "not from here" };
   }
   const given = carried === undefined ? undefined : parseCarried(carried);

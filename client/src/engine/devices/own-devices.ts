@@ -5,7 +5,6 @@
 import type { DeviceId } from "@skein/shared/id/id.ts";
 import { t, withoutIsolates } from "../../language/t.ts";
 import type { Device } from "../core/device.ts";
-import { custodyOf } from "../core/identity.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import { custodyKey, forgetKey, hasErasedItself } from "./device-requests.ts";
@@ -78,11 +77,7 @@ export function reportedCustody(personal: PersonalSettings, device: DeviceId): C
   const key = custodyKey(device);
   if (authorOf(personal, key) !== device) return undefined;
   const value = personal.get(key).get();
-  // Only one device of an identity without a seed has the member keys. A thief would claim them to
-  // look irrevocable.
-  const me = personal.core.identity();
-  if (value === "keys" && device !== me.deviceId && custodyOf(me) !== "none") return undefined;
-  return (["words", "passphrase", "none", "keys"] as const).find((each) => each === value);
+  return (["words", "passphrase", "none"] as const).find((each) => each === value);
 }
 
 // Untranslated: product names.

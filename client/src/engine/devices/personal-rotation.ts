@@ -5,7 +5,7 @@ import { staying } from "@skein/shared/space/epochs.ts";
 import { membershipKinds } from "@skein/shared/space/membership-operation.ts";
 import { revocationOperations } from "@skein/shared/space/revoking.ts";
 import { nextPersonalKeys } from "@skein/shared/space/personal-epoch.ts";
-import { type NewKeys, newKeys, encryptGrants } from "@skein/shared/space/rotation.ts";
+import { encryptGrants } from "@skein/shared/space/rotation.ts";
 import { withKeysAhead } from "../core/key-record.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { endsAlike, newestOf, ownRevoked } from "./personal-keys.ts";
@@ -13,13 +13,13 @@ import { endsAlike, newestOf, ownRevoked } from "./personal-keys.ts";
 /** Appends the revocation and new keys as one entry. The leader tab delivers them to the relay. */
 export const rotateWithout = (
   core: SpaceCore,
-  seed: Uint8Array | undefined,
+  seed: Uint8Array,
   device: DeviceId,
   proof: Uint8Array,
 ): Promise<void> =>
   core.device.platform.locks.request(`${core.device.name}/keys/${core.tag}`, async () => {
     const { suite } = core.device;
-    const keys = await nextKeys(core, seed);
+    const keys = await nextPersonalKeys(suite, seed, newestOf(core.record.get()));
     const membership = core.membership.get();
     const recipients = new Map(
       staying(membership).map((each) => [each.device, { ...each, role: "editor" as const }]),
@@ -48,13 +48,3 @@ export const rotateWithout = (
     );
     await core.untilApplied(head.to);
   });
-
-function nextKeys({ device, record }: SpaceCore, seed: Uint8Array | undefined): Promise<NewKeys> {
-  const [certificate, { seeds }] = [newestOf(record.get()), record.get()];
-  if (seed !== undefined) return nextPersonalKeys(device.suite, seed, certificate);
-  // An identity without a seed has the admin key on its first device.
-  if (seeds.role !== "owner")
-    // Untranslated: an error for developers.
-    throw new Error("This device lacks the admin key of the personal space.");
-  return newKeys(device.suite, device.env.random, { certificate, admin: seeds.admin }, false);
-}

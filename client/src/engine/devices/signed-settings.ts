@@ -50,8 +50,8 @@ export async function setSigned(
 ): Promise<void> {
   const { suite } = personal.core.device;
   const bytes = typeof value === "string" ? new TextEncoder().encode(value) : value;
-  const member = me.seed === undefined ? me.member : await memberOfSeed(suite, me.seed);
-  if (member !== undefined) {
+  if (me.seed !== undefined) {
+    const member = await memberOfSeed(suite, me.seed);
     const statement = statementOf(me.deviceId, key, bytes);
     const signature = await suite.sign(member.signing.secret, label, statement);
     await personal.set(proofKey(me.deviceId, key), signature);

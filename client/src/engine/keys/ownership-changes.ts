@@ -71,10 +71,10 @@ async function appendCharter(core: SpaceCore, primary: MemberId, secret?: string
  * without the user's member key, which must sign the change.
  */
 export async function handOverToSenior(core: SpaceCore, secret?: string): Promise<void> {
-  const { seed, member } = core.identity();
+  const { seed } = core.identity();
   const { seeds, removed, isLeftElsewhere } = core.record.get();
   const isOut = core.hasLeft || removed !== undefined || isLeftElsewhere === true;
-  if (isOut || seeds.role !== "owner" || (secret ?? seed ?? member) === undefined) return;
+  if (isOut || seeds.role !== "owner" || (secret ?? seed) === undefined) return;
   await untilOwnApplied(core);
   const others = [...core.membership.get().members.values()].filter(
     ({ id, hasLeft }) => id !== core.me && !hasLeft,

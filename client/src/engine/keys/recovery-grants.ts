@@ -26,7 +26,7 @@ export const recoveryRecipients = (
     return [{ device: recipientId(id), agreement: keys.agreement, role }];
   });
 
-/** Undefined for identities that have no recovery words. */
+/** Undefined on a device that does not store the recovery words. */
 export async function recoveryKeys(
   core: SpaceCore,
   firstKey: Uint8Array,

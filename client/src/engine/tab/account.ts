@@ -129,8 +129,8 @@ export class Account {
   }
 
   /**
-   * The twelve words that recover this identity on a new device. Undefined if the identity predates
-   * recovery words, if `secret` is wrong, or if `secret` is omitted and `custody` is not `words`.
+   * The twelve words that recover this identity on a new device. Undefined if `secret` is wrong,
+   * or if `secret` is omitted and `custody` is not `words`.
    */
   async recoveryWords(secret?: string): Promise<string | undefined> {
     const seed = await this.#seed(secret);

@@ -45,7 +45,6 @@ export async function restoreErased({
         name: me.name,
         ...(me.seed && { seed: me.seed }),
         ...(me.sealedSeed && { sealedSeed: me.sealedSeed }),
-        ...(me.member && { member: storeKeys(suite, me.member) }),
         device: storeKeys(suite, me.device),
         deviceCertificate: me.deviceCertificate,
         isFurther: true,

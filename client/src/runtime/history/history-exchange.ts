@@ -77,11 +77,7 @@ export class HistoryExchange {
   constructor({ services }: LedSpace) {
     this.#space = services;
     const { kv } = services.core.device;
-    this.#progress = new Records(kv, "meta", {
-      form: 3,
-      upgrade: (looks, form) =>
-        form === 2 ? (looks as ReadonlyMap<ReplicaId, ReadProgress>) : new Map(),
-    });
+    this.#progress = new Records(kv, "meta", { form: 3 });
   }
 
   close(): void {

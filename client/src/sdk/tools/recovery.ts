@@ -103,7 +103,7 @@ export async function forgetRecoveryWords({ start }: DeviceContext, words: strin
 /** Rejects unless `words` are this person's, or are omitted on a device that stores them. */
 export async function checkMayManage(app: Engine, words: string | undefined): Promise<void> {
   if (words !== undefined) return checkOwnWords(app, words);
-  if (!["words", "keys"].includes(app.account.custody.get()))
+  if (app.account.custody.get() !== "words")
     throw new SkeinError(
       "invalid-input",
       "This device does not store the recovery words. Pass them as `words`.",

@@ -6,7 +6,6 @@ const byCustody: Readonly<Record<Custody | "older", string>> = {
   none: t("Can be fully revoked"),
   passphrase: t("Managing device with a recovery passphrase. Can be fully revoked"),
   words: t("Managing device. Stores your recovery words, so it cannot be fully revoked"),
-  keys: t("Managing device. Stores your identity’s keys, so it cannot be revoked"),
   older: t("May store your recovery words, so it cannot be fully revoked. Update Skein on it"),
 };
 

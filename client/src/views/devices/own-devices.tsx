@@ -8,7 +8,7 @@ import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
 import { Disclosure } from "../../ui/disclosure.tsx";
 import { TextField } from "../../ui/field.tsx";
-import { useMaybeObservable, useNow, useObservable } from "../../ui/observable.ts";
+import { useMaybeObservable, useNow } from "../../ui/observable.ts";
 import { formatTimeAgo } from "../../ui/time-text.ts";
 import { outKey, deviceNameKey, type OwnDevice } from "../../engine/api/devices.ts";
 import { Form } from "../../ui/form.tsx";
@@ -29,7 +29,6 @@ export function OwnDevices({ children }: { readonly children?: ReactNode }): Rea
     );
   }, [app]);
   const devices = useMaybeObservable(source) ?? [];
-  const custody = useObservable(app.account.custody);
   const isRevoked = useIsRevoked();
   if (isRevoked) return <RevokedHere />;
   return (
@@ -57,9 +56,7 @@ export function OwnDevices({ children }: { readonly children?: ReactNode }): Rea
       <Disclosure label={t("Advanced")}>
         <div className="button-row">
           <Button onPress={() => show({ kind: "backup" })}>{t("Back up")}</Button>
-          {custody !== "keys" && (
-            <Button onPress={() => show({ kind: "protect words" })}>{t("Protect words …")}</Button>
-          )}
+          <Button onPress={() => show({ kind: "protect words" })}>{t("Protect words …")}</Button>
           <Button onPress={() => show({ kind: "new keys" })}>{t("Reset identity …")}</Button>
         </div>
         <p className="field-hint">

@@ -37,7 +37,7 @@ export function RecoverySettings(): ReactNode {
         </ul>
       )}
       <div className="button-row">
-        {hasWebAuthn() && custody !== "keys" && means?.words !== "none" && (
+        {hasWebAuthn() && (
           <Button isBusy={isBusy} onPress={() => (custody === "words" ? add() : setDialog("add"))}>
             {t("Add a passkey")}
           </Button>

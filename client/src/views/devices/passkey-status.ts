@@ -10,8 +10,6 @@ export function recoveryText(means: RecoveryMeans, host: string): string {
   const { words, isListRefused } = means;
   const here = passkeysAt(means, host);
   const ready = here.filter(({ state }) => state === "ready");
-  if (words === "none")
-    return t("You can recover only from a backup: your identity has no recovery words.");
   if (isListRefused && (words === "kept" || here.length > 0))
     return t("You cannot recover your spaces yet: the server does not store your list of them.");
   if (ready.some(({ isSynced }) => isSynced)) {

@@ -15,7 +15,7 @@ import { useRecoveryMeans } from "./passkey-hooks.ts";
 import { passkeysAt } from "./passkey-status.ts";
 import { KeepWords } from "./keep-words.tsx";
 import { copyText } from "../../ui/clipboard.ts";
-import { endWordsReminder, useAreWordsUnsaved } from "./words-reminder.ts";
+import { useAreWordsUnsaved } from "./words-reminder.ts";
 import { FormError } from "../../ui/form.tsx";
 import "./recovery-words.css";
 
@@ -34,8 +34,6 @@ export function RecoveryWords({ onClose }: { readonly onClose: () => void }) {
   const isUnsaved = useAreWordsUnsaved() || means?.words === "unsaved";
   const isToConfirm = isUnsaved && shown.kind === "words";
   const show = (secret: string | undefined) => {
-    // If this is not saved, the reminder just appears again.
-    if (custody === "keys") endWordsReminder(app).catch(() => {});
     app.account.recoveryWords(secret).then(
       (words) =>
         setShown(
@@ -91,11 +89,7 @@ export function RecoveryWords({ onClose }: { readonly onClose: () => void }) {
               <KeepWords words={shown.words} onCopied={() => setCopied(true)} />
             )}
             {shown.kind === "none" && (
-              <FormError>
-                {t(
-                  "Your identity was created before Skein supported recovery words. Link a second device in case you lose this one.",
-                )}
-              </FormError>
+              <FormError>{t("This could not be read from the device.")}</FormError>
             )}
             <div className="dialog-actions">
               {shown.kind === "asking" && (

@@ -88,7 +88,7 @@ export function Unlocked({ to, onClose, children }: UnlockedProps): ReactNode {
   const [problem, setProblem] = useState<string>();
   const { means, isLoading } = useRecoveryMeans();
   const [isTyping, setTyping] = useState(false);
-  if (secret !== undefined || custody === "words" || custody === "keys") return children(secret);
+  if (secret !== undefined || custody === "words") return children(secret);
   if (isLoading) return null;
   const isEncrypted = custody === "passphrase";
   const passkeys = passkeysAt(means, location.hostname);

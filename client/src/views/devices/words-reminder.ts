@@ -5,7 +5,7 @@ import { useApp } from "../common/app-context.ts";
 
 const settledKey = ({ me }: Engine): string => `device/${me.get()?.device}/words-settled`;
 
-/** For a device that keeps its secret: by the user's choice, or because the identity has no words. */
+/** For a device that keeps the words by the user's choice. */
 export const endWordsReminder = (app: Engine): Promise<void> =>
   app.setSetting(settledKey(app), "1");
 
@@ -13,5 +13,5 @@ export function useAreWordsUnsaved(): boolean {
   const app = useApp();
   const custody = useObservable(app.account.custody);
   const isSettled = useObservable(app.setting(settledKey(app))) === "1";
-  return (custody === "words" || custody === "keys") && !isSettled;
+  return custody === "words" && !isSettled;
 }
