@@ -34,7 +34,7 @@ export const sdkBench: Bench = {
     say(`packaging this code and ${version}`);
     await using ours = await startBuild(repository);
     await using theirs = await startBuild(
-      await buildRelease(repository, releases.get(version ?? "")),
+      await buildRelease(repository, releases.get(version ?? "")!),
     );
     const run: Run = { say, isShort, builds: [ours, theirs] };
     const all = Object.keys(groups) as GroupName[];

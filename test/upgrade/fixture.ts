@@ -12,8 +12,8 @@ import {
 
 export const fixtures = join(import.meta.dirname, "fixtures");
 
-/** The folder of each release's fixtures, oldest first. */
-const commits = {
+/** Each release's commit, which names the folder of its fixtures. Oldest first. */
+export const commits = {
   "0.1.0": "c4390acb",
   "0.2.0": "cf74387b",
   "0.3.0": "960c3210",

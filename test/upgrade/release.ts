@@ -3,11 +3,8 @@ import { existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { UserCommand } from "../support/command.ts";
 
-/** 0.5.0, the last release with an older protocol version. */
-const lastRelease = "d20b0075";
-
 /** Returns the folder, which is reused by later runs. Not safe to call concurrently. */
-export async function buildRelease(repository: string, commit = lastRelease): Promise<string> {
+export async function buildRelease(repository: string, commit: string): Promise<string> {
   const folder = join(repository, "build/releases", commit);
   const stamp = join(folder, ".built");
   if (existsSync(stamp)) return folder;
