@@ -25,14 +25,17 @@ export const conversation = spaceTag(bytes(16, 0xb0));
 export const blocked = spaceTag(bytes(16, 0xc0));
 const room = "notes/'ü'";
 
-export async function openRelayStore(settings: Settings): Promise<SqliteStore | PostgresStore> {
+export async function openRelayStore(
+  settings: Settings,
+  env = systemEnv,
+): Promise<SqliteStore | PostgresStore> {
   const verdict = readConfig(settings);
   if (verdict.kind === "refused") throw new Error(verdict.problems.join());
   const { databaseUrl: url, dataFolder: folder, s3 } = verdict.config;
   const bucket = s3 && new (await import("@skein/server/blobs/s3-bucket.ts")).S3Bucket(s3);
   const store = await (url === undefined
-    ? SqliteStore.open({ folder, bucket, onDied: () => {} })
-    : PostgresStore.open({ url, bucket, clock: systemEnv.clock, startingWithinMs: 0 }));
+    ? SqliteStore.open({ folder, bucket, env, onDied: () => {} })
+    : PostgresStore.open({ url, bucket, clock: env.clock, startingWithinMs: 0 }));
   if (store instanceof StoreRefused) throw store;
   return store;
 }

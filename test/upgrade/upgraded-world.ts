@@ -49,6 +49,7 @@ export class UpgradedWorld {
   constructor(release: string, relayOrigin = origin) {
     this.#release = release;
     const [now, offsetMs] = [Date.now, clockOffsetMs(release)];
+    // The relay's own clock never goes back, so the stores and relays here get the world's.
     // A spy would record every call.
     Date.now = () => now() + offsetMs;
     this.relay = this.world.relay(relayOrigin);
@@ -81,7 +82,7 @@ export class UpgradedWorld {
   async serve(source: string | Settings): Promise<void> {
     this.#settings =
       typeof source === "string" ? { SKEIN_DATA: await this.folder(source) } : source;
-    const store = await openRelayStore(this.#settings);
+    const store = await openRelayStore(this.#settings, this.world.env);
     this.#opened.push(store);
     restart(this.relay, { store });
   }
@@ -90,7 +91,9 @@ export class UpgradedWorld {
   async listen(): Promise<void> {
     this.relay.stop();
     this.world.realRelay = origin;
-    this.#opened.push(await startRelay({ store: this.relay.store, config: { port } }));
+    this.#opened.push(
+      await startRelay({ store: this.relay.store, config: { port }, env: this.world.env }),
+    );
   }
 
   /** Ends the retention period. Afterwards the relay has the history only in the snapshot. */
