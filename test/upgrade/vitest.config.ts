@@ -1,4 +1,4 @@
 /** Only main.ts uses it. */
 import { defineConfig } from "vitest/config";
 
-export default defineConfig({ test: { include: ["record-team.ts"] } });
+export default defineConfig({ test: { include: ["record-*.ts"] } });
