@@ -936,10 +936,11 @@ describe("pasted content", () => {
       });
     };
     paste(at, { "text/plain": lines.join("\n") });
-    // Inserts text before the first chunk and directly after it.
+    // The first chunk is inserted at once. The edits come after it, and after the second one.
+    expect(at.news).toMatchObject([{ kind: "pasting" }]);
     disturb("above", "below");
     await new Promise((came) => editor.once("update", came));
-    expect(at.news).toMatchObject([{ kind: "pasting" }]);
+    expect(at.news).toMatchObject([{ kind: "pasting" }, { kind: "pasting" }]);
     disturb("top", "bottom");
     await expect.poll(done(at), { timeout: 15_000 }).toBe("done");
     expect([...prose(at).children].map(({ textContent }) => textContent)).toEqual([
