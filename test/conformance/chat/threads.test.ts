@@ -9,7 +9,6 @@ import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import type { RawOperation, Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
-import { stores } from "@skein/shared/device/stores.ts";
 import { readUnsentMarker } from "@skein/shared/device/unsent-marker.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import {

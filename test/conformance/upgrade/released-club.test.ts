@@ -107,10 +107,9 @@ async function expectNotes(person: Person): Promise<void> {
 
   const { note: hall } = await noteNamed(space, "Hall");
   const versions = [await notesOf(person).readNote(hall), ...(await commentsIn(space, hall))];
-  expect(versions.map((text) => text.match(/We need \d+ chairs\./g)?.at(-1)).toSorted()).toEqual([
-    chairs(30),
-    chairs(35),
-  ]);
+  expect(
+    versions.map((text) => text.match(/We need \d+ chairs\./g)?.at(-1) ?? "").toSorted(),
+  ).toEqual([chairs(30), chairs(35)]);
 
   const { note: staff } = await noteNamed(space, "Staff");
   expect(await (await space.lists()).read({ note: staff })).toMatchObject({
