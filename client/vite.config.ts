@@ -130,10 +130,7 @@ export default defineConfig({
               name: "note-parts",
               test: /ui[\\/]pick-files\.ts$|note[\\/](?:link|mention)-address\.ts$|catalog[\\/]note-view\.ts$/,
             },
-            {
-              name: "avatars",
-              test: /avatar-pictures\.ts$|profiles[\\/](?:profiles|picture-key)\.ts$/,
-            },
+            { name: "avatars", test: /profiles[\\/](?:profiles|picture-key)\.ts$/ },
             // The note schema, with the editor engine that it needs.
             {
               name: "note-kit",

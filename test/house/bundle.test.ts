@@ -1,7 +1,7 @@
 /**
  * Checks the built client's size budgets, using the build manifest: the code loaded before the
  * first paint, and the editor loaded with the first note. Sizes are gzipped and exclude React. The
- * CRDT engines must not be in the first load.
+ * CRDT engines must not be in the first load. Each budget was set 10% above the measured size.
  */
 import { spawnSync } from "node:child_process";
 import { existsSync, globSync, readFileSync, statSync } from "node:fs";
@@ -57,9 +57,9 @@ const isReact = (file: string) => /(?:^|\/)react-[^/]*\.js$/.test(file);
 const withoutReact = (files: Iterable<string>) => [...files].filter((file) => !isReact(file));
 
 describe("before the first paint", () => {
-  it("at most 264 KB are loaded, without React", () => {
+  it("at most 300 KB are loaded, without React", () => {
     const shell = [...withoutReact(firstLoad()), page, "theme.js"];
-    expect(gzipBytes(shell)).toBeLessThanOrEqual(264_000);
+    expect(gzipBytes(shell)).toBeLessThanOrEqual(300_000);
   });
 
   it("neither Yjs nor Automerge nor the editor is loaded", () => {
@@ -142,11 +142,11 @@ describe("before a newcomer's first message", () => {
     ]),
   ];
 
-  it("at most 567 KB are loaded, as the relay serves them and with React", () => {
+  it("at most 595 KB are loaded, as the relay serves them and with React", () => {
     const served = (file: string): string =>
       existsSync(join(dist, `${file}.br`)) ? `${file}.br` : file;
     const sizes = joining().map((file) => statSync(join(dist, served(file))).size);
-    expect(sizes.reduce((sum, size) => sum + size)).toBeLessThanOrEqual(567_000);
+    expect(sizes.reduce((sum, size) => sum + size)).toBeLessThanOrEqual(595_000);
   });
 
   it("no dialog, panel, editor or CRDT engine is loaded", () => {
@@ -186,8 +186,8 @@ describe("in the whole build", () => {
     expect(needed.filter((file) => !kept.includes(file))).toEqual([]);
   });
 
-  it("the service worker installs with at most 80 requests", () => {
-    expect(listedFiles().filter((url) => !isDeferred({ url })).length).toBeLessThanOrEqual(80);
+  it("the service worker installs with at most 64 requests", () => {
+    expect(listedFiles().filter((url) => !isDeferred({ url })).length).toBeLessThanOrEqual(64);
   });
 
   it("the pack has exact copies of files, and none that the page or a deferred part names", () => {

@@ -6,7 +6,8 @@
 import { Epochs } from "@skein/shared/space/epochs.ts";
 import { revokedDevices } from "@skein/shared/space/membership-revocation.ts";
 import type { RevokedDevice } from "@skein/shared/space/membership.ts";
-import { hashOf } from "../core/key-record.ts";
+import { nextPersonalKeys } from "@skein/shared/space/personal-epoch.ts";
+import { hashOf, withKeysOfRelay } from "../core/key-record.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { SpaceRecord } from "../core/space-records.ts";
 
@@ -30,3 +31,17 @@ export const newestOf = ({ certificates }: Chain): Uint8Array =>
 
 export const endsAlike = ({ device: { suite } }: SpaceCore, one: Chain, other: Chain): boolean =>
   hashOf(suite, newestOf(one)) === hashOf(suite, newestOf(other));
+
+/** For a device whose personal keys the relay has refused. False if it cannot derive newer ones. */
+export async function deriveNextKeys(core: SpaceCore): Promise<boolean> {
+  const [{ seed }, before] = [core.identity(), core.record.get()];
+  if (seed === undefined || !core.mayWrite) return false;
+  const keys = await nextPersonalKeys(core.device.suite, seed, newestOf(before));
+  const coming = { ...keys, contentKeys: [keys.contentKey] };
+  await core.changeRecord((record) =>
+    endsAlike(core, record, before)
+      ? withKeysOfRelay(record, record.certificates.length - 1, coming)
+      : record,
+  );
+  return true;
+}

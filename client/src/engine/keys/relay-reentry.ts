@@ -10,7 +10,7 @@ import { isDeletedLocally } from "@skein/shared/space/parting.ts";
 import type { Network } from "../api/sync.ts";
 import { hashOf, roleAtRelay, shownKeys } from "../core/key-record.ts";
 import { kindOf } from "../core/space-kind.ts";
-import { deriveNextKeys } from "../devices/derived-keys.ts";
+import { deriveNextKeys } from "../devices/personal-keys.ts";
 import { hasOutdatedKeys } from "../core/outdated-keys.ts";
 import type { KeyIntake } from "./key-intake.ts";
 import { encryptKeyRequest } from "./key-requests.ts";

@@ -4,6 +4,7 @@
  */
 import type { MemberId } from "@skein/shared/id/id.ts";
 import type { Member } from "@skein/shared/space/membership.ts";
+import { memberListNumber, safetyNumber } from "@skein/shared/space/safety-number.ts";
 import { folded, type MemberRow } from "../api/members.ts";
 import { derived, type Observable } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
@@ -63,4 +64,19 @@ export function namesakesIn(core: SpaceCore): Namesakes {
     });
   namesakesBySpace.set(space, known);
   return known.get();
+}
+
+/**
+ * Returns undefined if the member's keys are not known yet.
+ * @param member undefined for the number of the whole member list.
+ */
+export function safetyNumberOf(core: SpaceCore, member: MemberId | undefined): string | undefined {
+  const { suite } = core.device;
+  const { members } = core.membership.get();
+  if (member === undefined) {
+    const here = [...members.values()].filter(({ hasLeft }) => !hasLeft);
+    return memberListNumber(suite, core.tag, here);
+  }
+  const [mine, theirs] = [members.get(core.me)?.keys, members.get(member)?.keys];
+  return mine && theirs && safetyNumber(suite, mine, theirs);
 }

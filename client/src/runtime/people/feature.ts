@@ -11,8 +11,12 @@ import type { Engine } from "../../engine/engine.ts";
 import type { Feature } from "../../engine/feature.ts";
 import { removedMembers, removers } from "../../engine/members/members.ts";
 import { reversibleMembers } from "../../engine/members/ownership.ts";
-import { safetyNumberOf } from "../../engine/members/safety-numbers.ts";
-import { namesakesIn, verifiedKey, verifiedValue } from "../../engine/members/safety.ts";
+import {
+  namesakesIn,
+  safetyNumberOf,
+  verifiedKey,
+  verifiedValue,
+} from "../../engine/members/safety.ts";
 import type { Space } from "../../engine/space.ts";
 import { loadMemberActions, loadRecoveryActions } from "../../engine/tab/load-actions.ts";
 import type { RosterMember } from "../../model/chat/roster.ts";
