@@ -26,7 +26,7 @@ import { replicaIdOf } from "./replica-key.ts";
 
 const suite = nobleSuite({ bytes: (length) => new Uint8Array(length).fill(7), fraction: () => 0 });
 const space = spaceTag(fromHex("a0".repeat(16)));
-const body = new TextEncoder().encode("encrypted, as far as a relay can tell");
+const body = new TextEncoder().encode("sealed, as far as a relay can tell");
 
 let pair: SigningPair;
 let fields: RegisterFields;

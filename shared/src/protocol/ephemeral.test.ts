@@ -24,7 +24,7 @@ const suite = nobleSuite({ bytes: (length) => new Uint8Array(length).fill(7), fr
 const space = spaceTag(fromHex("a0".repeat(16)));
 const to = replicaId(fromHex("b0".repeat(16)));
 const nonce = fromHex("d0".repeat(16));
-const body = new TextEncoder().encode("encrypted presence");
+const body = new TextEncoder().encode("sealed presence");
 
 let pair: SigningPair;
 let fields: EphemeralFields;
