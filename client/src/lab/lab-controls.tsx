@@ -13,7 +13,7 @@ import {
   Snowflake,
   StepForward,
 } from "lucide-react";
-import { saveBlob } from "../views/files/save-file.ts";
+import { saveBlob } from "../views/files/save-blob.ts";
 import { Button, IconButton } from "../ui/button.tsx";
 import { copyText } from "../ui/clipboard.ts";
 import { Choice, Switch } from "../ui/field.tsx";

@@ -1,7 +1,7 @@
 /** A dialog that downloads everything on this device as one file, encrypted with a passphrase. */
 import { useState } from "react";
 import { t } from "../../language/t.ts";
-import { saveBlob } from "../files/save-file.ts";
+import { saveBlob } from "../files/save-blob.ts";
 import { useApp } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";

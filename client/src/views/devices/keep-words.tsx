@@ -9,7 +9,7 @@ import { TextField } from "../../ui/field.tsx";
 import { Form } from "../../ui/form.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { useApp } from "../common/app-context.ts";
-import { saveBlob } from "../files/save-file.ts";
+import { saveBlob } from "../files/save-blob.ts";
 import { wordsAdvice, wordsFileText } from "./words-file.ts";
 
 interface KeepWordsProps {

@@ -9,7 +9,7 @@ import { plainName } from "../../model/files/file-label.ts";
 import { shownTitle } from "../../model/note/note-labels.ts";
 import { clock } from "../../platform/clock.ts";
 import type { NoteAudience } from "../../runtime/audiences/api.ts";
-import { saveBlob } from "../files/save-file.ts";
+import { saveBlob } from "../files/save-blob.ts";
 
 /**
  * Records in the user's settings that an imported event is exported with changes. Returns whether

@@ -8,7 +8,7 @@ import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { formatNames } from "../../language/formatting.ts";
 import { useObservable } from "../../ui/observable.ts";
-import { saveBlob } from "../files/save-file.ts";
+import { saveBlob } from "../files/save-blob.ts";
 import { createFileDownloader } from "../../runtime/api/file-downloader.ts";
 import { exportArchive } from "./export-archive.ts";
 import { fileNames } from "../../model/export/file-names.ts";

@@ -3,7 +3,7 @@ import { useState } from "react";
 import { ClipboardCopy, Code, FileText, FileType, Link2, Printer, Type } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
-import { saveBlob } from "../files/save-file.ts";
+import { saveBlob } from "../files/save-blob.ts";
 import { useSpace } from "../common/app-context.ts";
 import { rememberCopiedMarkdown } from "../common/copied-markdown.ts";
 import { BareButton } from "../../ui/bare-button.tsx";

@@ -22,7 +22,7 @@ import type { PostResult } from "../../runtime/chat/api.ts";
 import { albumsOf } from "./albums.ts";
 import { prepareFile } from "./prepare/prepare-file.ts";
 import { Recording } from "./record-voice.ts";
-import { saveBlob } from "./save-file.ts";
+import { saveBlob } from "./save-blob.ts";
 
 export interface ChosenFile {
   readonly id: number;

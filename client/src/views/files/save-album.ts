@@ -8,7 +8,7 @@ import { formatNames } from "../../language/formatting.ts";
 import { createFileDownloader } from "../../runtime/api/file-downloader.ts";
 import type { SpaceFiles } from "../../runtime/files/api.ts";
 import { showNotice } from "../../ui/notices.tsx";
-import { saveBlob } from "./save-file.ts";
+import { saveBlob } from "./save-blob.ts";
 
 /** Downloads the pictures first, and names those that are unavailable. */
 export async function saveAlbum(files: SpaceFiles, album: readonly AttachedFile[]): Promise<void> {

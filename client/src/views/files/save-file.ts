@@ -10,9 +10,7 @@ import { attempt } from "../../ui/attempt.ts";
 import { showNotice } from "../../ui/notices.tsx";
 import { plainName } from "../../model/files/file-label.ts";
 import type { SpaceFiles } from "../../runtime/files/api.ts";
-
-/** The delay before the object URL is revoked, since a download starts asynchronously. */
-const freeAfterMs = 60_000;
+import { saveBlob } from "./save-blob.ts";
 
 /** Cancels saves that wait for a download. Kept here, because a file's row may unmount first. */
 const awaited = new Map<BlobId, () => void>();
@@ -49,12 +47,4 @@ async function save(files: SpaceFiles, file: AttachedFile): Promise<void> {
   if (blob === undefined)
     showNotice(t("“{name}” is damaged on this device. Please try again.", { name }));
   else saveBlob(blob, name);
-}
-
-export function saveBlob(blob: Blob, name: string): void {
-  const link = document.createElement("a");
-  link.href = URL.createObjectURL(blob);
-  link.download = name;
-  link.click();
-  setTimeout(() => URL.revokeObjectURL(link.href), freeAfterMs);
 }

@@ -10,7 +10,7 @@ import { copyText } from "../../ui/clipboard.ts";
 import { showNotice } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { useApp } from "../common/app-context.ts";
-import { saveBlob } from "../files/save-file.ts";
+import { saveBlob } from "../files/save-blob.ts";
 
 export function StorageActions({ isErased }: { readonly isErased: boolean }) {
   const app = useApp();

@@ -8,7 +8,7 @@ import { useMaybeObservable } from "../../ui/observable.ts";
 import { Shape } from "../../ui/shape.tsx";
 import { useApp } from "../common/app-context.ts";
 import { BarLine } from "../common/bar-line.tsx";
-import { saveBlob } from "../files/save-file.ts";
+import { saveBlob } from "../files/save-blob.ts";
 
 /** Further notices appear as these are dismissed. */
 const shownMax = 3;

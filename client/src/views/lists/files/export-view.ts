@@ -5,7 +5,7 @@ import { viewCells } from "../../../model/lists/files/view-cells.ts";
 import type { ShownView } from "../../../runtime/lists/api.ts";
 import { t } from "../../../language/t.ts";
 import { showNotice } from "../../../ui/notices.tsx";
-import { saveBlob } from "../../files/save-file.ts";
+import { saveBlob } from "../../files/save-blob.ts";
 
 export function exportView(shown: ShownView, title: string): void {
   if (!shown.isComplete) {
