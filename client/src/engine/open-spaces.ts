@@ -96,7 +96,7 @@ export class OpenSpaces {
     const kept = records.filter(({ value }) => !isDeletedLocally(value));
     this.#updateAway(records);
     const now = kept.filter(({ key, value }) => value.within === undefined || isFirst(key));
-    await Promise.all(now.map(({ key, value }) => this.#decryptStored(key, value)));
+    await Promise.all(now.map(({ key, value }) => this.#openStored(key, value)));
     await this.#untilListed();
     if (now.length === kept.length) this.isWhole.set(true);
     else this.#whole = this.#device.shown.then(() => this.#openOthers());
@@ -129,7 +129,7 @@ export class OpenSpaces {
         if (left !== undefined) await this.closeAndDelete(left);
         continue;
       }
-      const core = await this.#decryptStored(key, value);
+      const core = await this.#openStored(key, value);
       core?.record.set(value);
     }
     this.#updateAway(hasWaited ? await this.records() : records);
@@ -185,7 +185,7 @@ export class OpenSpaces {
       // If the summaries cannot be read, every conversation is opened.
       await (this.#findingIdle = this.findIdle?.(kept).catch(() => {}));
       const active = kept.filter(({ key }) => !this.#closed && this.idle?.all.has(key) !== true);
-      await Promise.all(active.map(({ key, value }) => this.#decryptStored(key, value)));
+      await Promise.all(active.map(({ key, value }) => this.#openStored(key, value)));
       await this.#untilListed();
     } catch (error) {
       this.#device.troubles.storage("records", error);
@@ -220,7 +220,7 @@ export class OpenSpaces {
   /**
    * A conversation that cannot be opened is reported, and does not prevent the others from opening.
    */
-  async #decryptStored(tag: SpaceTag, record: SpaceRecord): Promise<SpaceCore | undefined> {
+  async #openStored(tag: SpaceTag, record: SpaceRecord): Promise<SpaceCore | undefined> {
     const { troubles } = this.#device;
     try {
       const core = await this.open(tag, record);

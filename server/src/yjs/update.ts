@@ -79,7 +79,7 @@ export function readUpdate(bytes: Uint8Array, limits = noLimits): Update | Malfo
   const from = new Reader(bytes);
   try {
     const underKeys = limits === noLimits ? undefined : new UnderKeys(limits.rangesMax);
-    const structs = readBatches(from, limits.runsMax, underKeys);
+    const structs = readRunes(from, limits.runsMax, underKeys);
     const deletions = readDeletions(from, limits);
     from.end();
     underKeys?.refuseLiving(deletions);
@@ -121,7 +121,7 @@ class UnderKeys {
   }
 }
 
-function readBatches(from: Reader, countMax: number, underKeys?: UnderKeys): StructRun[] {
+function readRunes(from: Reader, countMax: number, underKeys?: UnderKeys): StructRun[] {
   const runs: StructRun[] = [];
   const count = from.listLength(countMax);
   if (count === 1) readClient(from, runs, countMax, underKeys);
@@ -149,7 +149,7 @@ function readClient(
   let left = count;
   while (left > 0) {
     if (runs.length >= countMax) throw new Malformed(`more than ${countMax} runs`, "size");
-    const run = readBatch(from, client, clock, left, underKeys);
+    const run = readRun(from, client, clock, left, underKeys);
     if (run.count > 0) runs.push(run);
     left -= run.count;
     clock = run.end;
@@ -163,7 +163,7 @@ function readClient(
 }
 
 /** Reads up to `countMax` structs, stopping at a gap. */
-function readBatch(
+function readRun(
   from: Reader,
   client: number,
   start: number,

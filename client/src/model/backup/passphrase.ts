@@ -24,8 +24,8 @@ export async function encryptKeys(
   const salt = random.bytes(saltBytes);
   const { memoryKib, passes, lanes } = cost;
   const head = new Writer().u32(memoryKib).u8(passes).u8(lanes).raw(salt).finish();
-  const encrypt = new RowCipher([await secretOf(passphrase, salt, cost)], random);
-  return { head, row: encrypt.encrypt(...place, keys) };
+  const cipher = new RowCipher([await secretOf(passphrase, salt, cost)], random);
+  return { head, row: cipher.encrypt(...place, keys) };
 }
 
 /** Returns undefined if the passphrase is wrong. */
@@ -36,9 +36,9 @@ export async function decryptKeys(
 ): Promise<readonly Uint8Array[] | undefined> {
   const reader = new Reader(head);
   const cost: Cost = { memoryKib: reader.u32(), passes: reader.u8(), lanes: reader.u8() };
-  const encrypt = new RowCipher([await secretOf(passphrase, reader.rest(), cost)], random);
+  const cipher = new RowCipher([await secretOf(passphrase, reader.rest(), cost)], random);
   try {
-    return encrypt.decrypt(...place, row) as readonly Uint8Array[];
+    return cipher.decrypt(...place, row) as readonly Uint8Array[];
   } catch {
     return undefined;
   }
