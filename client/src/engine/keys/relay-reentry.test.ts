@@ -37,3 +37,29 @@ it("a device handles a second authentication failure at the relay without delay 
   await reentry.tick(Promise.resolve());
   expect(onAccess).toHaveBeenCalledOnce();
 });
+
+it("a device handles a refusal without delay if it has been connected since it last had to wait", () => {
+  const refusal = { kind: "refused", relay: "", code: codes.unproven, reason: "keys have changed" };
+  const reentry = new RelayReentry(
+    {
+      core: {
+        record: { get: () => ({ certificates: [] }) },
+        device: {
+          env: { clock: { now: () => 0 } },
+          platform: { page: { active: new Cell(true) } },
+        },
+      },
+      onDue: () => {},
+    },
+    { awaitsRelay: false },
+  );
+  vi.spyOn(reentry, "shown", "get").mockReturnValue("keys");
+  reentry.keyRequests = 6;
+  reentry.seen(refusal);
+  expect(reentry.wakeAtMs()).toBeGreaterThan(0);
+
+  reentry.keyRequests = 0;
+  reentry.seen({ kind: "connected", relay: "" });
+  reentry.seen(refusal);
+  expect(reentry.wakeAtMs()).toBe(0);
+});

@@ -55,7 +55,11 @@ export class RelayReentry {
     const isLockedOut = network.kind === "refused" && network.code === codes.unproven;
     this.#isLockedOut = isLockedOut;
     this.#isOutdated = isLockedOut && hasOutdatedKeys(network);
-    if (network.kind === "connected") this.#outdated = "";
+    if (network.kind === "connected") {
+      this.#outdated = "";
+      // A delay from the last lockout must not postpone the answer to the next refusal.
+      this.#reenterAtMs = never;
+    }
     if (this.#isLockedOut && this.#reenterAtMs === never && this.#mayRequestKeys) {
       this.#refused = this.shown;
       this.#reenterAtMs =
