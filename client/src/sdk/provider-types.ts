@@ -45,7 +45,7 @@ export interface Authors {
   ofCursor(clientId: number): Author | undefined;
 }
 
-/** A deleted document as this device had it. It is stored only here. */
+/** A document as this device had it before a deletion or demotion. It is stored only here. */
 export interface LateEdits {
   readonly name: string | undefined;
   readonly format: "yjs" | "automerge";
@@ -68,7 +68,7 @@ export interface SpaceDocuments {
   onDocuments(listener: (documents: readonly DocumentInfo[]) => void): () => void;
   /** Deletes a document, by name or id, for all members. An owner's device then erases it. */
   deleteDocument(name: string, options?: WaitOptions): Promise<void>;
-  /** The deleted documents in which this device had edits that the deleting member had not seen. */
+  /** The documents in which this device had edits that crossed their deletion, or a demotion. */
   lateEdits(): Promise<readonly LateEdits[]>;
   /** From now on, the provider applies each remote update separately and records its author. */
   authors(provider: Provider<SharedDocument>): Promise<Authors>;

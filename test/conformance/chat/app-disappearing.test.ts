@@ -422,6 +422,24 @@ it("a message that crossed its author's demotion expires, and does not appear wh
   expect(await holdsText()).toBe(false);
 });
 
+it("the warning of a demoted member offers a message of an undone channel, until it expires", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await ana.tab.app.setOffline(true);
+  await ana.space.setRole(ben.space.core.me, "reader");
+  const id = await ben.space.catalog.createChannel("seeds");
+  await ben.space.catalog.setStays(id, 7);
+  await (await ben.space.chat.open(id)).post("too late");
+  await untilIdle(ben.browser);
+  await ana.tab.app.setOffline(false);
+  const { unfinished } = await ben.tab.app.devices.workJournal();
+  const offered = () => unfinished.get().map(({ text }) => text);
+  await expect.poll(offered, { timeout: 60_000 }).toEqual(["too late"]);
+  await untilIdle(ana.browser, ben.browser);
+  daysLater(9, ana, ben);
+  await expect.poll(offered, eventually).toEqual([undefined]);
+  expect([...ben.browser.marks.values()].join()).not.toContain("too late");
+});
+
 it("a message sent just before its expiry lasts one more day", async () => {
   const [ana] = await talking(world, "Ana");
   await setStays(ana, 1, []);

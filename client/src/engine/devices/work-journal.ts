@@ -74,8 +74,17 @@ class TabJournal implements WorkJournal {
   }
 
   #list(id: string, message: string): void {
-    const text = this.#withMarks((marks) => marks.getItem(`${id}/text`)) || undefined;
-    this.unfinished.set([...this.unfinished.get(), { id, message, text }]);
+    const readText = (): string | undefined =>
+      this.#withMarks((marks) => marks.getItem(`${id}/text`)) || undefined;
+    const work: UnfinishedWork = {
+      id,
+      message,
+      // It can quote a disappearing message, so no tab keeps a copy.
+      get text() {
+        return readText();
+      },
+    };
+    this.unfinished.set([...this.unfinished.get(), work]);
   }
 
   #withMarks<T>(act: (marks: Marks) => T): T | undefined {

@@ -1,8 +1,8 @@
 /**
  * Lets a member who was made a reader see the space as the others do, although they had changed it
- * before they knew. Their versions of notes become private notes, and members/late-entries.ts then
- * undoes the changes. These stay in the log, and apply if the member can write again. Messages stay
- * in view, marked as not sent.
+ * before they knew. Their versions of notes become private notes, those of programs' documents are
+ * kept for `lateEdits`, and members/late-entries.ts then undoes the changes. These stay in the log,
+ * and apply if the member can write again. Messages stay in view, marked as not sent.
  */
 import { Writer } from "@skein/shared/bytes/writer.ts";
 import { amendmentOf } from "@skein/shared/chat/amendment.ts";
@@ -13,14 +13,14 @@ import { stores } from "@skein/shared/device/stores.ts";
 import { bytesOfId, type DocumentId } from "@skein/shared/id/id.ts";
 import { clockKind } from "@skein/shared/log/plain.ts";
 import { commentsOn } from "@skein/shared/note/comments-channel.ts";
-import { disappears } from "@skein/shared/read-models/expiring.ts";
 import { project, projectedStores } from "@skein/shared/read-models/projection.ts";
 import { unsaidSight } from "@skein/shared/space/membership-sight.ts";
 import { t, withoutIsolates } from "../../language/t.ts";
 import { movedHeader } from "../../model/chat/imported.ts";
 import { shownTitle } from "../../model/note/note-labels.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
-import { besideDatabase } from "../../engine/core/beside-database.ts";
+import { besideDatabase, forgetBeside } from "../../engine/core/beside-database.ts";
+import { keepUndoneEdits } from "../erasure/kept-documents.ts";
 import { openOwn } from "../outbox/own-entries.ts";
 import { copyComments } from "./copy-comments.ts";
 import { copyFiles } from "./copy-files.ts";
@@ -47,27 +47,41 @@ export async function setLateChangesAside(held: OpenSpaces, core: SpaceCore): Pr
   if (links.some((link) => link.created?.host === core.me && held.space(link.space))) return false;
 
   await space.catalog.untilCurrent();
-  const notes = space.catalog.tree
-    .get()
-    .notes.filter(({ id }) => changes.some((each) => edits(each, id)));
+  const edited = new Set(changes.flatMap(editedDocument));
+  const notes = space.catalog.tree.get().notes.filter(({ id }) => edited.has(id));
   for (const { id, title } of notes) {
     const comments = commentsOn(core.device.suite, id);
     const hasComments = late.some(({ plain }) => plain?.document === comments);
     await keepPrivately(held, { space, note: id }, title, hasComments);
   }
+  const others = [...edited].filter((id) => notes.every((note) => note.id !== id));
+  await keepUndoneEdits(core, others);
   await core.changeRecord((record) => ({ ...record, undoneTo: head }));
   if (changes.length === 0) return true;
   const warning = [
     t("You became a reader before your last changes were accepted, so they were undone."),
     ...(notes.length > 0 ? [t("Your versions of the notes are in your private notes.")] : []),
   ];
-  // A message's channel may be among the changes that are undone.
-  const [name, text] = [undoneWarningName(head), textOfMessages(late)];
-  besideDatabase(core, name, (marks, key) => marks.setItem(key, warning.join(" ")));
-  if (text !== undefined)
-    besideDatabase(core, `${name}/text`, (marks, key) => marks.setItem(key, text));
+  besideDatabase(core, undoneWarningName(head), (marks, key) =>
+    marks.setItem(key, warning.join(" ")),
+  );
+  await quoteUnsentMessages(core);
   core.device.troubles.onLostWrite.emit();
   return true;
+}
+
+/**
+ * Makes the warning offer the text of the undone messages, because their channel may be undone too.
+ * Call it again after an erasure, so that the text does not outlast a disappearing message.
+ */
+export async function quoteUnsentMessages(core: SpaceCore): Promise<void> {
+  const text = textOfMessages(await lateEntries(core));
+  const { undoneTo } = core.record.get();
+  if (undoneTo === undefined) return;
+  const name = undoneWarningName(undoneTo);
+  const isShown = besideDatabase(core, name, (marks, key) => marks.getItem(key) !== null);
+  if (text === undefined || isShown !== true) forgetBeside(core, `${name}/text`);
+  else besideDatabase(core, `${name}/text`, (marks, key) => marks.setItem(key, text));
 }
 
 /** Adds the undone messages and their edits to the read models. Idempotent. */
@@ -110,13 +124,11 @@ const hasContent = ({ documents }: SpaceCore, { plain }: DecryptedEntry): boolea
   plain.document !== documents.membership &&
   plain.operations.some(({ kind }) => kind !== clockKind);
 
-const edits = ({ plain }: DecryptedEntry, note: DocumentId): boolean =>
-  plain?.document === note && plain.operations.some(({ kind }) => kind === updateKind);
+const editedDocument = ({ plain }: DecryptedEntry): DocumentId[] =>
+  plain?.operations.some(({ kind }) => kind === updateKind) ? [plain.document] : [];
 
-/** Omits disappearing messages, since the warning could outlast them. */
 function textOfMessages(entries: readonly DecryptedEntry[]): string | undefined {
   const texts = entries
-    .filter((entry) => !disappears(entry))
     .flatMap(({ plain }) => plain?.operations ?? [])
     .flatMap((operation) => postOf(operation)?.text ?? []);
   return texts.length === 0 ? undefined : texts.join("\n\n");

@@ -46,23 +46,32 @@ export function watchDemotion(held: OpenSpaces, core: SpaceCore): () => void {
     await (await loadCopying()).showUnsentMessages(core);
     return true;
   }, "showing unsent messages");
+  const quoting = scheduler.retrying(async () => {
+    await (await import("./unaccepted-changes.ts")).quoteUnsentMessages(core);
+    return true;
+  }, "quoting unsent messages");
   const schedule = (): void => {
     if (!waiting.isSet && isDue()) waiting.start(waitMs, () => settingAside.request());
   };
   const show = (): void => {
     if (core.undoesOwnEntries && !core.mayWrite) showing.request();
   };
+  const quote = (): void => {
+    if (core.undoesOwnEntries && !core.mayWrite) quoting.request();
+  };
   const sources = [core.record, core.membership, core.head, core.catchUp.isInSync, held.all];
   const stops = [...sources.map((each) => each.subscribe(schedule)), core.onMissed.on(show)];
   stops.push(core.record.subscribe(() => forgetOutdatedWarning(core)));
-  stops.push(addUpkeep(core, finish));
+  stops.push(core.onErased.on(quote), addUpkeep(core, finish));
   forgetOutdatedWarning(core);
   schedule();
   show();
+  quote();
   return () => {
     waiting.cancel();
     settingAside.close();
     showing.close();
+    quoting.close();
     for (const stop of stops) stop();
   };
 }

@@ -1,6 +1,7 @@
 /**
- * Stores this device's copy of a deleted document if it has own edits that the deleting device had
- * not seen. The copy outlasts the erasure, until the program discards it.
+ * Stores this device's copy of a document whose own edits are about to go: the device that deleted
+ * it had not seen them, or they crossed the user's demotion. The copy outlasts an erasure, until the
+ * program discards it.
  */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { beginningWith, partOf } from "@skein/shared/device/key.ts";
@@ -53,22 +54,41 @@ export async function keepDeletedIn(
   }
 }
 
+/** Call it before undoing this device's edits of `documents`. It skips all but programs' documents. */
+export async function keepUndoneEdits(
+  core: SpaceCore,
+  documents: readonly DocumentId[],
+): Promise<void> {
+  const deleted = await deletedDocuments(core);
+  for (const id of documents) {
+    if (!core.isCatalog(id) && !deleted.has(id))
+      await keepCopy(core, id, await lastOwnEdit(core, id));
+  }
+}
+
 async function keep(core: SpaceCore, deleted: DeletedDocuments): Promise<void> {
   for (const [id, value] of deleted) {
-    const own = (await lastEdits(core, id)).get(core.log) ?? 0;
-    if (own <= seenByDeleter(value, core.log)) continue;
-    const carrier = await carrierOf(core, id);
-    const updates = carrier?.read().map(({ format, bytes }) => ({ format, bytes })) ?? [];
-    if (updates.length === 0) continue;
-    const row: Row = {
-      name: typeof carrier?.name === "string" ? carrier.name : undefined,
-      updates,
-    };
-    const key = [core.tag, keptKey, id, own];
-    await core.device.kv.write([stores.versions], "strict", async (tx) => {
-      if ((await tx.get(stores.versions, key)) === undefined) tx.put(stores.versions, key, row);
-    });
+    const own = await lastOwnEdit(core, id);
+    if (own > seenByDeleter(value, core.log)) await keepCopy(core, id, own);
   }
+}
+
+const lastOwnEdit = async (core: SpaceCore, id: DocumentId): Promise<number> =>
+  (await lastEdits(core, id)).get(core.log) ?? 0;
+
+/** @param own the position of this device's last edit, which tells this copy from others. */
+async function keepCopy(core: SpaceCore, id: DocumentId, own: number): Promise<void> {
+  const carrier = await carrierOf(core, id);
+  const updates = carrier?.read().map(({ format, bytes }) => ({ format, bytes })) ?? [];
+  if (updates.length === 0) return;
+  const row: Row = {
+    name: typeof carrier?.name === "string" ? carrier.name : undefined,
+    updates,
+  };
+  const key = [core.tag, keptKey, id, own];
+  await core.device.kv.write([stores.versions], "strict", async (tx) => {
+    if ((await tx.get(stores.versions, key)) === undefined) tx.put(stores.versions, key, row);
+  });
 }
 
 /** Includes the documents that are not erased yet. */

@@ -19,22 +19,24 @@ export function UnfinishedWorkLines(): ReactNode {
   // If the journal fails to load, its notices stay stored for the next page load.
   useEffect(() => void app.devices.workJournal().then(setJournal, () => {}), [app]);
   const unfinished = useMaybeObservable(journal?.unfinished) ?? [];
-  return unfinished.slice(0, shownMax).map(({ id, message, text }) => (
-    <BarLine key={id} weight="serious">
+  return unfinished.slice(0, shownMax).map((work) => (
+    <BarLine key={work.id} weight="serious">
       <Shape of="alert" />
       {/* It can quote the lost message. */}
       <span className="trouble-words" translate="no">
-        {message}
+        {work.message}
       </span>
-      {text !== undefined && (
+      {work.text !== undefined && (
         <Button
           size="small"
-          onPress={() => saveBlob(new Blob([text], { type: "text/plain" }), "skein-unsaved.txt")}
+          onPress={() =>
+            saveBlob(new Blob([work.text ?? ""], { type: "text/plain" }), "skein-unsaved.txt")
+          }
         >
           {t("Download text")}
         </Button>
       )}
-      <IconButton label={t("Dismiss")} onPress={() => journal?.dismiss(id)}>
+      <IconButton label={t("Dismiss")} onPress={() => journal?.dismiss(work.id)}>
         <X aria-hidden />
       </IconButton>
     </BarLine>
