@@ -1,87 +1,20 @@
-/** The app workload: seeds that must pass, runs that once failed, and the planted bugs. */
+/** The app workload: runs that once failed, each pinned by its recorded steps. */
 import * as Automerge from "@automerge/automerge";
 import { afterAll, expect, it } from "vitest";
 import { asText, textIn } from "../../support/recoverable.ts";
-import { listSteps } from "./list-steps.ts";
-import type { AppOptions, Step } from "./options.ts";
-import { plantedBugs } from "./planted.ts";
-import { failureOf, shrinkApp } from "./shrink.ts";
+import type { AppOptions } from "./options.ts";
 import { AppThread } from "./thread.ts";
+import { withSteps } from "./with-steps.ts";
 
-const thread = new AppThread(true);
+const thread = new AppThread(false);
 afterAll(() => thread.close());
 
-const withSteps = (...steps: Step[]): AppOptions => ({
-  seed: 1,
-  people: 2,
-  diskMsMax: 0,
-  cryptoMsMax: 0,
-  steps,
-});
-
-/** A change to the runtime's timing can move a race to a later seed, so each search covers 300 seeds. */
-const findings: Record<string, readonly [seed: number, summary: RegExp]> = {
-  "a blocked conversation's note says Only me": [10, /a reader is not named/],
-  "an export omits a blocked conversation": [8, /an export silently omits/],
-  "a closed guest link is offered": [14, /a link that is offered does not admit/],
-  "editors control an announcement channel": [39, /is not what the allowed actions made it/],
-  "an old revocation closes a new guest link": [69, /a link has ended for no reason/],
-  "the relay drops a note's content": [8, /from the relay alone, text of a note is missing/],
-  "the relay forgets an absent member's certificate": [310, /a returning member is locked out/],
-  "old keys are not archived": [312, /a new device lacks an old key/],
-  "an allowed action is always refused": [3, /an allowed action is refused: setTopic/],
-  "a deleted message stays on disk": [18, /deleted text stays on a device/],
-  "concurrent moves mix an event's times": [314, /an event is missing/],
-  "the original of a note that moved to fewer readers stays": [2, /a deleted .* note is shown/],
-  "a deleted note's title stays in the catalog": [6, /a newcomer recovers deleted content/],
-};
-
-/** No fixed seed has lists, so these are found in a list of steps. */
-const listFindings: Record<string, RegExp> = {
-  "a cell hides one of two concurrent values": /a cell value is not shown/,
-  "a moved list leaves its rows behind": /a row does not move with its list/,
-};
-
-it.each(Object.entries(listFindings))("finds the planted bug: %s", async (planted, summary) => {
-  expect(failureOf(await thread.run({ ...listSteps, planted }))).toMatch(summary);
-});
-
-const huntedBugs = Object.keys(plantedBugs).filter((name) => !(name in listFindings));
-
-it.each(huntedBugs)("finds the planted bug: %s", async (name) => {
-  const [seed, summary] = findings[name]!;
-  const found = await thread.hunt(name, seed, 300);
-  expect(found && failureOf(found)).toMatch(summary);
-});
-
-// In the last one, a device's own snapshot holds a deleted note after it has loaded another's.
-it.each([8, 14, 39, 97_700_200])(
-  "a simulation of random user actions in the app finds no fault (seed %i)",
-  async (seed) => {
-    expect((await thread.run({ seed })).violations).toEqual([]);
-  },
-);
-
 it("replays a seed exactly from its printed options", async () => {
-  const first = await thread.run({ seed: 10 });
+  const first = await thread.run({ seed: 3 });
   expect(
     (await thread.run(JSON.parse(JSON.stringify(first.options)) as AppOptions)).traceHash,
   ).toBe(first.traceHash);
-  expect((await thread.run({ ...first.options, seed: 11 })).traceHash).not.toBe(first.traceHash);
-});
-
-it("shrinks a failure to the steps that cause it", async () => {
-  const steps: Step[] = [
-    ["post", 1, 0],
-    ["startDirect", 1, 0],
-    ["setBlocked", 2, 0],
-  ];
-  const planted = "an export omits a blocked conversation";
-  const failed = await thread.run({ ...withSteps(...steps), planted });
-  expect(failureOf(failed)).toMatch(/an export silently omits/);
-  const { outcome } = await shrinkApp(thread, failed);
-  expect(outcome.options.steps.map(([name]) => name)).not.toContain("post");
-  expect(failureOf(outcome)).toBe(failureOf(failed));
+  expect((await thread.run({ ...first.options, seed: 4 })).traceHash).not.toBe(first.traceHash);
 });
 
 it("reads a deleted value in a compressed Automerge document inside a row", () => {
@@ -492,8 +425,241 @@ const pinned: Record<string, AppOptions> = {
     1,
     0,
   ]),
+  "offers a demoted member their late edit of a connected document": withSteps(
+    ["goOffline", 3218, 3],
+    ["editDocument", 283, 0],
+    ["setRole", 8091, "sync"],
+  ),
+  "offers a demoted member the disappearing message in a channel that is undone": withSteps(
+    ["goOffline", 3218, 3],
+    ["postDisappearing", 283, 0],
+    ["setRole", 8091, "sync"],
+  ),
+  "delivers a conversation that was started while its founder left on another device": {
+    ...withSteps(
+      ["linkDevice", 4890, "sync"],
+      ["stopRelay", 6987, 0],
+      ["leaveWorkspace", 3643, 0],
+      ["startDirect", 8956, 0],
+    ),
+    seed: 13959,
+  },
+  "reconnects at once after new keys, although a full disk had just locked it out": {
+    ...withSteps(
+      ["editDocument", 1550, "sync"],
+      ["editMessage", 857, 100],
+      ["editDocument", 1452, 3],
+      ["call", 5817, "sync"],
+      ["labelNote", 8237, "sync"],
+      ["deleteNote", 8237, 3000],
+      ["editCell", 7832, "sync"],
+      ["lockNote", 1127, "sync"],
+      ["unlockNote", 1127, 100],
+      ["addRow", 6310, 20],
+      ["unlockNote", 6251, "sync"],
+      ["cancelEvent", 7306, "sync"],
+      ["cancelEvent", 4797, 3],
+      ["unlockNote", 7694, "sync"],
+      ["setPhoto", 6748, 700],
+      ["expireMessages", 816, "sync"],
+      ["fillDisk", 743, "sync"],
+      ["postDisappearing", 1842, "sync"],
+      ["setAnnouncementOnly", 9230, 100],
+      ["startDirect", 2643, "sync"],
+      ["createDirectEvent", 2643, 100],
+      ["removeAndEndLinks", 1821, 100],
+      ["visit", 9176, "sync"],
+      ["shareList", 5936, "sync"],
+      ["editCell", 9352, 0],
+      ["editListApart", 7109, 3],
+      ["recover", 8706, 3],
+      ["shareFile", 8992, "sync"],
+      ["limitFiles", 8992, 3],
+      ["embedList", 1222, 0],
+      ["deleteFolder", 3621, 3],
+      ["renameSpace", 4425, 3],
+      ["assignTask", 583, 20],
+      ["createLink", 294, "sync"],
+      ["answerEvent", 2616, 700],
+      ["removeAndEndLinks", 3424, "sync"],
+      ["editDocument", 2556, "sync"],
+      ["setPhoto", 5140, 20],
+      ["deleteEvent", 4443, "sync"],
+      ["removeAndEndLinks", 2340, "sync"],
+    ),
+    seed: 84,
+    people: 4,
+    diskMsMax: 5,
+    cryptoMsMax: 5,
+    snapshots: true,
+    rotationBytesMax: 14_000,
+  },
+  "keeps no deleted note in a device's own snapshot after it has loaded another's": {
+    ...withSteps(
+      ["moveEvent", 8300, "sync"],
+      ["editDocument", 9144, 100],
+      ["createEvent", 1077, 0],
+      ["ruleConcurrently", 2620, 20],
+      ["changeEventApart", 6329, 20],
+      ["goOffline", 500, 700],
+      ["editDocument", 6268, "sync"],
+      ["goOffline", 7249, 0],
+      ["remindOfEvent", 8819, 20],
+      ["postDisappearing", 8000, 3],
+      ["assignTask", 3633, 0],
+      ["setPhoto", 672, "sync"],
+      ["goOffline", 3753, "sync"],
+      ["inviteToEvent", 4264, 0],
+      ["editDocument", 3228, 700],
+      ["restoreEvent", 4095, 3000],
+      ["recover", 3131, "sync"],
+      ["labelNote", 2133, "sync"],
+      ["deleteNote", 2133, 3],
+      ["answerEvent", 5371, "sync"],
+      ["deleteNote", 8352, 0],
+      ["openPrivateNotes", 8696, "sync"],
+      ["createPrivateEvent", 8696, "sync"],
+      ["fillDisk", 9426, "sync"],
+      ["moveChannel", 5533, 0],
+      ["pruneLogs", 3897, 20],
+      ["importCalendar", 4205, 0],
+      ["restoreEvent", 5030, 3000],
+      ["export", 8603, "sync"],
+      ["crash", 8795, 100],
+      ["renameSpace", 6789, "sync"],
+      ["importCalendar", 9867, "sync"],
+      ["postDisappearing", 1210, "sync"],
+      ["crash", 5392, 100],
+      ["fillDisk", 7841, 0],
+      ["crash", 7697, 0],
+      ["deleteDocument", 8847, "sync"],
+      ["postDisappearing", 3523, 100],
+      ["goOffline", 2106, 100],
+      ["editDocument", 6087, 100],
+      ["chooseEventTime", 5808, 100],
+      ["pruneLogs", 7823, 700],
+      ["deleteFolder", 2785, 20],
+      ["postDisappearing", 4435, 0],
+      ["crash", 6292, "sync"],
+      ["post", 2911, "sync"],
+      ["deleteMessage", 2911, "sync"],
+      ["moveChannel", 1482, 700],
+      ["editDocument", 6770, 3],
+      ["deleteNote", 2357, 0],
+      ["recover", 3650, 700],
+      ["startPrivateChannel", 9662, "sync"],
+      ["exceedLogLimit", 2922, 0],
+      ["createPrivateChannelEvent", 9662, "sync"],
+      ["readmit", 4675, 3000],
+      ["crash", 5662, "sync"],
+      ["export", 4233, 3000],
+      ["deleteFolder", 1886, 700],
+      ["recover", 4437, 100],
+    ),
+    seed: 97700200,
+    people: 5,
+    diskMsMax: 40,
+    cryptoMsMax: 1,
+    snapshots: true,
+    rotationBytesMax: 14_000,
+    peers: true,
+    isLargeSpace: true,
+  },
+  "stores a note at the relay after a full disk, crashes and a recovery": {
+    ...withSteps(
+      ["fillDisk", 2172, 0],
+      ["crash", 3185, 0],
+      ["revokeInvite", 510, "sync"],
+      ["pinMessage", 8962, "sync"],
+      ["recover", 5803, 700],
+      ["createChannel", 8668, 20],
+      ["recoverFromWords", 5800, "sync"],
+      ["recover", 943, 3],
+      ["setBlocked", 1906, 3000],
+      ["createNote", 2027, 100],
+      ["crash", 89, "sync"],
+      ["setBlocked", 7489, 0],
+      ["crash", 2037, 3000],
+      ["crash", 8571, "sync"],
+      ["post", 2563, "sync"],
+      ["crash", 62, "sync"],
+    ),
+    seed: 8,
+    cryptoMsMax: 1,
+  },
+  "offers no guest link that a revocation has closed": {
+    ...withSteps(
+      ["restoreNote", 7067, 0],
+      ["visit", 7868, 700],
+      ["crash", 8514, 3000],
+      ["export", 9335, "sync"],
+      ["trashNote", 1557, 3000],
+      ["revokeDevice", 7178, "sync"],
+      ["createNote", 8967, 3],
+      ["crash", 1172, 3000],
+      ["typeAsGuest", 8069, 100],
+      ["recover", 9145, 3],
+    ),
+    seed: 14,
+    diskMsMax: 40,
+    cryptoMsMax: 5,
+  },
+  "refuses an editor's topic in an announcement channel": {
+    ...withSteps(
+      ["postFile", 4453, "sync"],
+      ["recover", 2368, "sync"],
+      ["setAnnouncementOnly", 1164, "sync"],
+      ["createChannel", 2371, 700],
+      ["export", 4151, "sync"],
+      ["postFile", 1746, 3],
+      ["crash", 213, "sync"],
+      ["attachToNote", 2171, 20],
+      ["recover", 4310, "sync"],
+      ["postFile", 8644, 20],
+      ["post", 9775, "sync"],
+      ["setTopic", 3544, "sync"],
+    ),
+    seed: 39,
+    diskMsMax: 5,
+  },
 };
 
 it.each(Object.entries(pinned))("the app %s", async (_name, options) => {
   expect((await thread.run(options)).violations).toEqual([]);
+});
+
+it("a demoted member with changes that no relay accepts revokes a device without delay", async () => {
+  const steps = [
+    ["createLink", 8129, 0],
+    ["setRole", 6874, 20],
+    ["answerEvent", 154, 20],
+    ["revokeDevice", 7014, "sync"],
+  ] as const;
+  const world = { people: 3, diskMsMax: 40, cryptoMsMax: 5, outlivesRelay: false };
+  const { violations, lines } = await thread.run({ seed: 82000081, ...world, steps });
+  expect(lines.join("\n")).toMatch(/makes Ben reader[^]*Ben\/1 tab 0 revokes Ben\/2/u);
+  expect(violations).toEqual([]);
+});
+
+it("a restored device that is demoted before any writer has seen it becomes idle", async () => {
+  const steps = [
+    ["stopRelay", 7220, "sync"],
+    ["removeAndEndLinks", 3620, "sync"],
+    ["type", 6895, 0],
+    ["goOffline", 825, "sync"],
+    ["recover", 6963, "sync"],
+    ["labelNote", 8329, "sync"],
+    ["chooseEventTime", 9975, "sync"],
+    ["deleteNote", 5596, "sync"],
+    ["restoreBackup", 292, 0],
+    ["setRole", 7183, "sync"],
+    ["setRole", 4768, "sync"],
+    ["restoreEvent", 4017, 20],
+  ] as const;
+  const world = { people: 3, diskMsMax: 40, cryptoMsMax: 0, outlivesRelay: false };
+  const { violations, lines } = await thread.run({ seed: 115000341, ...world, steps });
+  expect(lines.join("\n")).toMatch(
+    /replaced by Cleo\/2[^]*makes Cleo reader[^]*Cleo\/2 tab 0 changes/u,
+  );
+  expect(violations).toEqual([]);
 });

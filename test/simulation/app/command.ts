@@ -91,7 +91,7 @@ async function runChecked(thread: AppThread, seed: number): Promise<AppOutcome> 
 async function huntAll(command: Command, thread: AppThread): Promise<boolean> {
   let missed = 0;
   for (const name of Object.keys(plantedBugs)) {
-    const found = await thread.hunt(name, command.first, seedsPerBugMax);
+    const found = await thread.hunt({ seed: command.first, planted: name }, seedsPerBugMax);
     if (found === undefined) missed++;
     command.summarize({
       planted: name,

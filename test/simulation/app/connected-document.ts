@@ -10,6 +10,16 @@ const facadeOf = ({ core, link, peers: notePeers }: Space): ReturnType<typeof do
 export const deleteDocument = (space: Space, name: string): Promise<void> =>
   facadeOf(space).deleteDocument(name);
 
+/** The tokens in the copies that a program is offered after its edits were undone. */
+export async function lateTokens(space: Space): Promise<string[]> {
+  const copies = await facadeOf(space).lateEdits();
+  return copies.flatMap(({ updates }) => {
+    const doc = new Y.Doc();
+    for (const update of updates) Y.applyUpdate(doc, update);
+    return doc.getArray<string>("tokens").toArray();
+  });
+}
+
 /** Resolves with its tokens, once `added` is saved among them. */
 export async function visitDocument(
   space: Space,

@@ -1,7 +1,7 @@
 /**
  * Every case in which a check accepts either outcome, with how often it applies in the fixed seeds.
- * README.md names the race behind each. A count may only grow with a new action, which changes the
- * seeds' steps.
+ * README.md names the race behind each. A count may only grow with a new action or weight, which
+ * changes the seeds' steps.
  */
 export const excuseLimits = {
   "a deletion depends on a race": 11,

@@ -62,7 +62,7 @@ export const outages: Feature = {
     },
   },
   stopRelay: {
-    weight: 0.7,
+    weight: 1,
     by: anyone,
     run({ sim }) {
       sim.log("the relay stops");

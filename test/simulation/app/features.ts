@@ -34,68 +34,29 @@ import { watching } from "./actions/watching.ts";
 import { crashes, fullDisks, outages, tabs } from "./faults.ts";
 import type { Feature } from "./turn.ts";
 
-/** Adding to these changes the steps of the seeds that app.test.ts relies on. */
-const baseFeatures: readonly Feature[] = [
+/** A seed uses each of these or not. Actions that should meet are in one feature. */
+export const features: readonly Feature[] = [
   ...[chat, notes, files, audiences, guests, deletion, exporting],
   ...[roles, invites, moderation, blocking, linking, revocation, recovery],
   ...[tabs, outages, crashes, fullDisks],
-];
-
-export const baseSeedMax = 300;
-
-const allFeatures: readonly Feature[] = [
-  ...baseFeatures,
   profiles,
-  // Add new features here.
   polls,
   tasks,
   endingLinks,
   { ...events, ...eventCards, ...eventChanges, ...reminders },
+  calls,
+  watching,
+  eviction,
+  passkeys,
+  replacement,
+  catchingUp,
+  { ...lists, ...listEdits },
+  locking,
 ];
 
-/** The fixed seeds up to these keep their steps. */
-const withoutCallsSeedMax = 400;
-const withoutWatchingSeedMax = 500;
-const withoutEvictionSeedMax = 600;
-const withoutPasskeysSeedMax = 700;
-const withoutReplacementSeedMax = 800;
-const withoutCatchingUpSeedMax = 5_000;
-const withoutListsSeedMax = 100_000_000;
-
-/** One feature, because edits and moves should meet. */
-const listsAndEdits: Feature = { ...lists, ...listEdits };
-
-export function featuresOf(seed: number): readonly Feature[] {
-  if (seed <= baseSeedMax) return baseFeatures;
-  if (seed <= withoutCallsSeedMax) return allFeatures;
-  if (seed <= withoutWatchingSeedMax) return [...allFeatures, calls];
-  if (seed <= withoutEvictionSeedMax) return [...allFeatures, calls, watching];
-  if (seed <= withoutPasskeysSeedMax) return [...allFeatures, calls, watching, eviction];
-  const withPasskeys = [...allFeatures, calls, watching, eviction, passkeys];
-  if (seed <= withoutReplacementSeedMax) return withPasskeys;
-  if (seed <= withoutCatchingUpSeedMax) return [...withPasskeys, replacement];
-  if (seed <= withoutListsSeedMax) return [...withPasskeys, replacement, catchingUp];
-  return [...withPasskeys, replacement, catchingUp, listsAndEdits, locking];
-}
-
-/** Every long seed uses these. They need many people, or enough entries for a snapshot. */
+/** Every long run uses these. They need many people, or enough entries for a snapshot. */
 export const longFeatures: readonly Feature[] = [turnover, ageing, documents, discarding];
 
-export const isLong = (seed: number): boolean => seed > baseSeedMax && seed % 10 === 0;
-
 export const actions: Feature = Object.fromEntries(
-  [
-    ...allFeatures,
-    calls,
-    watching,
-    eviction,
-    passkeys,
-    replacement,
-    catchingUp,
-    listsAndEdits,
-    locking,
-    ...longFeatures,
-    logLimit,
-    labels,
-  ].flatMap(Object.entries),
+  [...features, ...longFeatures, logLimit, labels].flatMap(Object.entries),
 );

@@ -1,12 +1,6 @@
 /** Turns a seed into a plain list of steps. Each step has its own seed, so that others can be dropped. */
 import { Prng } from "@skein/shared/simulated/prng.ts";
-import {
-  actions as allActions,
-  baseSeedMax,
-  featuresOf,
-  isLong,
-  longFeatures,
-} from "./features.ts";
+import { actions as allActions, features, longFeatures } from "./features.ts";
 import type { Action } from "./turn.ts";
 
 /** After the action, the run waits for some milliseconds, or until the devices are idle. */
@@ -36,13 +30,14 @@ export interface AppOptions {
 
 /** Each seed leaves out most features, so that the rest meet often (swarm testing). */
 const featureChance = 0.35;
+const longChance = 0.1;
 const pausesMs = [0, 0, 3, 20, 100, 700, 3_000];
 
 export function optionsOf(seed: number): AppOptions {
   const random = new Prng(seed);
-  const features = featuresOf(seed);
+  const isLong = random.chance(longChance);
   const chosen = features.filter(() => random.chance(featureChance));
-  if (isLong(seed)) chosen.push(...longFeatures);
+  if (isLong) chosen.push(...longFeatures);
   const actions = [...new Map([random.pick(features), ...chosen].flatMap(Object.entries))];
   const isLarge = random.chance(0.08);
   const syncChance = random.pick([0.1, 0.3, 0.5]);
@@ -58,8 +53,7 @@ export function optionsOf(seed: number): AppOptions {
     cryptoMsMax: random.pick([0, 1, 5]),
     steps: Array.from({ length: isLarge ? random.between(20, 35) : random.between(6, 16) }, step),
   };
-  if (seed <= baseSeedMax) return options;
-  if (!isLong(seed))
+  if (!isLong)
     return { ...options, steps: withNeeds(options.steps), outlivesRelay: random.chance(0.005) };
   const long = {
     ...options,

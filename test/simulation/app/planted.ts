@@ -107,6 +107,13 @@ export const plantedBugs: Readonly<Record<string, readonly Reversal[]>> = {
   "the original of a note that moved to fewer readers stays": [
     { file: "/retire-original.ts", fixed: "isNarrowing && space.core.mayWrite", reverted: "false" },
   ],
+  "a demoted member's version of a note is not kept": [
+    {
+      file: "/unaccepted-changes.ts",
+      fixed: "keepPrivately(held, { space, note: id }, title, hasComments)",
+      reverted: "undefined",
+    },
+  ],
   "a deleted note's title stays in the catalog": [
     {
       file: "/catalog/item-fields.ts",

@@ -16,6 +16,7 @@ import { countRaces, settleDeletions } from "./checks/races.ts";
 import { checkReaders, writeProbes } from "./checks/readers.ts";
 import { checkRelayCopy } from "./checks/relay-copy.ts";
 import { checkRoles } from "./checks/roles.ts";
+import { checkSurvival } from "./checks/survival.ts";
 import { checkWarnings } from "./checks/warnings.ts";
 import { actions } from "./features.ts";
 import { recordLateRows } from "./late-rows.ts";
@@ -152,6 +153,7 @@ async function finish(sim: Simulation, options: AppOptions): Promise<void> {
   countRaces(sim);
   settleDeletions(sim, survey);
   await checkErasure(sim, survey);
+  await checkSurvival(sim, survey);
   await checkLinks(sim);
   if (sim.violations.length > 0) return;
   if (isLargeSpace !== true && steps.some(([name]) => name === "limitFiles"))

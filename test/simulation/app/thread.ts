@@ -25,10 +25,10 @@ export class AppThread {
     return outcome;
   }
 
-  /** The first failing outcome among `count` seeds. */
-  async hunt(planted: string, first: number, count: number): Promise<AppOutcome | undefined> {
-    for (let seed = first; seed < first + count; seed++) {
-      const outcome = await this.run({ seed, planted });
+  /** The first failing outcome among `count` seeds, starting at the request's. */
+  async hunt(first: Request, count: number): Promise<AppOutcome | undefined> {
+    for (let seed = first.seed; seed < first.seed + count; seed++) {
+      const outcome = await this.run({ ...first, seed });
       if (outcome.violations.length > 0) return outcome;
     }
     return undefined;

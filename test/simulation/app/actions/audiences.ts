@@ -155,7 +155,7 @@ export const audiences: Feature = {
     },
   },
   addToChannel: {
-    weight: 1,
+    weight: 2,
     needs: ["startPrivateChannel", "addMember"],
     async run(turn) {
       await turn.prepareRuling();

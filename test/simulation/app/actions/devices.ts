@@ -81,7 +81,7 @@ export const revocation: Feature = {
 
 export const recovery: Feature = {
   confirmWords: {
-    weight: 0.5,
+    weight: 1,
     by: managers,
     async run(turn) {
       const manager = await turn.app.devices.manager();
@@ -97,7 +97,7 @@ export const recovery: Feature = {
       replaceDevice(turn, ({ tab }) => tab.app.account.link(turn.person.recoveryWords)),
   },
   restoreBackup: {
-    weight: 0.5,
+    weight: 1,
     by: managers,
     async run(turn) {
       const { file } = await turn.attempt(

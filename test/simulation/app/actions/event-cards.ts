@@ -48,7 +48,7 @@ async function answerEvent(turn: Turn): Promise<void> {
 
 export const eventCards: Feature = {
   inviteToEvent: {
-    weight: 0.5,
+    weight: 1,
     run: async (turn) => void (await invite(turn, await pickEvent(turn, ({ card }) => !card))),
   },
   answerEvent: { weight: 2, run: answerEvent },

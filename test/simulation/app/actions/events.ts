@@ -129,9 +129,9 @@ export const events: Feature = {
   createDirectEvent: createIn("direct", "startDirect"),
   createPrivateChannelEvent: createIn("private", "startPrivateChannel"),
   createPrivateEvent: createIn("only me", "openPrivateNotes"),
-  importCalendar: { weight: 0.5, run: importCalendar },
+  importCalendar: { weight: 1, run: importCalendar },
   shareEvent: {
-    weight: 0.5,
+    weight: 1,
     async run(turn) {
       const { note } = await pickEvent(turn);
       await createLink(turn, note);
@@ -139,7 +139,7 @@ export const events: Feature = {
     },
   },
   deleteEvent: {
-    weight: 0.5,
+    weight: 1,
     by: mostlyOwners,
     async run(turn) {
       const event = await pickEvent(turn);

@@ -139,7 +139,7 @@ export const eviction: Feature = {
     },
   },
   keepOffline: {
-    weight: 0.7,
+    weight: 1,
     async run(turn) {
       const isKept = turn.random.chance(0.6);
       const { tag } = turn.space(turn.model.workspace);
@@ -148,7 +148,7 @@ export const eviction: Feature = {
     },
   },
   becomePeer: {
-    weight: 0.5,
+    weight: 1,
     by: (device) => members(device) && !device.browser.keepsFiles,
     async run(turn) {
       const { sim, device } = turn;

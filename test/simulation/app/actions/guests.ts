@@ -105,7 +105,7 @@ export const guests: Feature = {
       }),
   },
   replaceLink: {
-    weight: 0.5,
+    weight: 2,
     needs: ["createLink", "revokeDevice"],
     run: (turn) =>
       withLink(turn, async (link, shown, sharing) => {

@@ -150,7 +150,7 @@ const createIn = (kind: Audience["kind"], ...needs: string[]): Action => ({
 });
 
 const share = (pick: (turn: Turn, list: PlannedList) => Note): Action => ({
-  weight: 0.7,
+  weight: 1,
   async run(turn) {
     const note = pick(turn, await pickList(turn));
     await createLink(turn, note);

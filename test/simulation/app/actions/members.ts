@@ -112,7 +112,7 @@ export const roles: Feature = {
   },
   removeMember: { weight: 1, by: mostlyOwners, run: (turn) => changeRole(turn, undefined) },
   leaveWorkspace: {
-    weight: 0.5,
+    weight: 1,
     by: ({ person }, model) => !person.isGuest && person !== model.people[0],
     async run(turn) {
       await turn.prepareRuling();

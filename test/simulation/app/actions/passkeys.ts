@@ -38,9 +38,9 @@ async function addPasskey(turn: Turn): Promise<NewPasskey | undefined> {
 }
 
 export const passkeys: Feature = {
-  addPasskey: { weight: 0.5, by: managers, run: async (turn) => void (await addPasskey(turn)) },
+  addPasskey: { weight: 1, by: managers, run: async (turn) => void (await addPasskey(turn)) },
   endPasskey: {
-    weight: 0.5,
+    weight: 1,
     by: managers,
     async run(turn) {
       const own = await turn.app.devices.passkeys();
@@ -53,7 +53,7 @@ export const passkeys: Feature = {
     },
   },
   recoverWithPasskey: {
-    weight: 0.5,
+    weight: 1,
     by: managers,
     async run(turn) {
       const passkey = await addPasskey(turn);

@@ -1,37 +1,22 @@
 /** Counts the outcomes that the model leaves open. The other checks only require agreement on them. */
 import type { Excuse } from "../excuses.ts";
-import type { Act } from "../model/history.ts";
 import type { Audience } from "../model/model.ts";
 import type { Register } from "../model/register.ts";
-import {
-  counts,
-  endsTrue,
-  isLinkOpen,
-  isUnrevoked,
-  lineCounts,
-  publishes,
-  reads,
-} from "../model/rules.ts";
-import { all, type Verdict } from "../model/verdict.ts";
+import { counts, endsTrue, isLinkOpen, isUnrevoked, publishes, reads } from "../model/rules.ts";
+import { all } from "../model/verdict.ts";
+import { writesOf } from "../model/writes.ts";
 import type { Simulation } from "../simulation.ts";
 import { readersOf, type Survey, type View } from "../survey.ts";
 
 export function countRaces(sim: Simulation): void {
   const { model } = sim;
-  const countWrite = (act: Act, verdict: Verdict): void => {
-    if (verdict !== "maybe") return;
+  for (const { act } of writesOf(model).filter((write) => write.counts === "maybe")) {
     sim.excuse(
       act.mayBeLost
         ? "a tab or device ended before a write was safe"
         : "a write was concurrent with a change of its author's rights",
     );
-  };
-  for (const { act, channel } of model.messages) countWrite(act, publishes(model, act, channel));
-  for (const line of model.lines) countWrite(line.act, lineCounts(model, line));
-  for (const { created, audience } of model.notes)
-    countWrite(created, counts(model, created, audience, "editor"));
-  for (const act of model.documentEdits.values())
-    countWrite(act, counts(model, act, model.workspace, "editor"));
+  }
 
   const countValues = (excuse: Excuse, registers: readonly Register<unknown>[]): void => {
     for (const { final } of registers) if (new Set(final).size > 1) sim.excuse(excuse);

@@ -27,6 +27,11 @@ export class Register<T> {
     this.#outcome = { value };
   }
 
+  /** The acts that wrote it, whether or not they count. */
+  get acts(): Act[] {
+    return this.#writes.map(({ act }) => act);
+  }
+
   /** The values that it can have once all devices have synced. */
   get final(): T[] {
     return this.#outcome ? [this.#outcome.value] : this.#possible(this.#writes, () => true);
