@@ -96,7 +96,11 @@ export const plantedBugs: Readonly<Record<string, readonly Reversal[]>> = {
     },
   ],
   "concurrent moves mix an event's times": [
-    { file: "/write-content.ts", fixed: "writer.wholeWords && isProperties", reverted: "false" },
+    {
+      file: "/write-content.ts",
+      fixed: "writer.wholeProperties && isProperties",
+      reverted: "false",
+    },
   ],
   "a cell hides one of two concurrent values": [
     { file: "/list-reader.ts", fixed: "cell.length > 2", reverted: "false" },

@@ -16,4 +16,8 @@ export { traceOriginals } from "./originals.ts";
 export { leavesColumnsBehind } from "./redaction.ts";
 export { retireOriginal } from "./retire-original.ts";
 export { emptyStoppedRooms } from "./stopped-rooms.ts";
-export { setLateChangesAside, showUnsentMessages } from "./unaccepted-changes.ts";
+export {
+  setLateChangesAside,
+  quoteUnsentMessages,
+  showUnsentMessages,
+} from "./unaccepted-changes.ts";

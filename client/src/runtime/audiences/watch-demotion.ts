@@ -47,7 +47,7 @@ export function watchDemotion(held: OpenSpaces, core: SpaceCore): () => void {
     return true;
   }, "showing unsent messages");
   const quoting = scheduler.retrying(async () => {
-    await (await import("./unaccepted-changes.ts")).quoteUnsentMessages(core);
+    await (await loadCopying()).quoteUnsentMessages(core);
     return true;
   }, "quoting unsent messages");
   const schedule = (): void => {
