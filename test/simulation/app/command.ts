@@ -9,7 +9,7 @@ import { AppThread } from "./thread.ts";
 
 const repeatEvery = 50;
 const shrunkMax = 3;
-const seedsPerBugMax = 300;
+const seedsPerBugMax = 1_000;
 
 /** Resolves with whether everything passed. */
 export function simulateApp(command: Command): Promise<boolean> {
