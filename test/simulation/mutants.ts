@@ -799,7 +799,7 @@ export async function hunt(
 ): Promise<{ readonly seeds: number; readonly outcome: Outcome } | undefined> {
   for (let seeds = 1; seeds <= countMax; seeds++) {
     const mix = { ...huntMix, ...mutant.mix };
-    const outcome = await batch(optionsOf(first + seeds - 1, mix), mutant);
+    const outcome = await run(optionsOf(first + seeds - 1, mix), mutant);
     if (outcome.violations.length > 0) return { seeds, outcome };
   }
   return undefined;
