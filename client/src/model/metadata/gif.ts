@@ -15,10 +15,12 @@ export function cleanGif(gif: Bytes): Bytes {
     // Decoders skip stray bytes between blocks.
     if (gif[start] !== image && gif[start] !== extension) continue;
     at += gif[start] === image ? 10 + paletteBytes(gif[start + 9]) : 1;
+    if (gif[start] === image && gif[at] === 0) throw new RangeError("a GIF's image has no data");
     while (gif[at]) at += 1 + (gif[at] ?? 0);
     at++;
     if (gif[start] === image || listedExtension.test(textAt(gif, start + 1, 13)))
       parts.push(gif.subarray(start, at));
   }
+  if (!parts.some((part) => part[0] === image)) throw new RangeError("a GIF has no image");
   return joined([...parts, gif.subarray(at, at + 1)]);
 }

@@ -7,14 +7,14 @@ const [app0, app1, app2, app14, app15] = [0xe0, 0xe1, 0xe2, 0xee, 0xef];
 
 /**
  * The result is never longer. It ends with the first picture, so it has no motion photo's video,
- * depth map or gain map.
+ * depth map or gain map. Throws a `RangeError` if the picture cannot be found.
  */
 export function cleanJpeg(jpeg: Bytes): Bytes {
   const parts = [jpeg.subarray(0, 2)];
   for (let at = nextMarker(jpeg, 2); at < jpeg.length;) {
     const marker = jpeg[at + 1] ?? 0;
-    if (marker === endOfImage) return joined([...parts, jpeg.subarray(at, at + 2)]);
-    if (at + 4 > jpeg.length) break;
+    if (marker === endOfImage) parts.push(jpeg.subarray(at, at + 2));
+    if (marker === endOfImage || at + 4 > jpeg.length) break;
     const end = at + 2 + viewOf(jpeg).getUint16(at + 2);
     const next = nextMarker(jpeg, end);
     const isMetadata = marker === comment || (marker >= app0 && marker <= app15);
@@ -24,6 +24,7 @@ export function cleanJpeg(jpeg: Bytes): Bytes {
     } else parts.push(jpeg.subarray(at, marker === startOfScan ? next : end));
     at = next;
   }
+  if (!parts.some((part) => part[1] === startOfScan)) throw new RangeError("a JPEG has no scan");
   return joined(parts);
 }
 

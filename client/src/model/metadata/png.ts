@@ -13,6 +13,7 @@ export function cleanPng(png: Bytes): Bytes {
   for (let at = 8, end: number; at + 8 <= png.length; at = end) {
     end = at + 12 + viewOf(png).getUint32(at);
     const start = textAt(png, at + 4, 40);
+    if (!/^[A-Za-z]{4}/.test(start)) throw new RangeError("a PNG chunk has no name");
     if (listedChunk.test(start) || drawingSource.test(start)) parts.push(png.subarray(at, end));
     else if (start.startsWith("eXIf")) {
       const exif = cleanExif(png.subarray(at + 8, end - 4));

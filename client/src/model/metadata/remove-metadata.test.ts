@@ -191,3 +191,24 @@ it("removes a recording's position, and keeps its title and sound", async () => 
   const located = recording(box("loci", position), box("©xyz", position));
   expect(await cleaned(located)).toEqual(recording(free, free));
 });
+
+// Damaged bytes look like unlisted metadata, so removing them would leave a file without a picture.
+it.each([
+  ["JPEG", jpeg(jfif("\0\0"), ...colour), ["pix\xFF\0els"]],
+  ["PNG", png(chunk("IDAT", "first"), chunk("IDAT", "second")), ["first", "second", "pixels"]],
+  ["WebP", webp("02", riff("ANMF", "frame")), ["pixel", "frame"]],
+  ["GIF", gif(), ["pixels"]],
+])("refuses a %s file with a hole, or keeps what remains of its picture", async (_, file, data) => {
+  const lost: string[] = [];
+  for (let start = 3; start < file.length; start++) {
+    for (const length of [8, 16, 64]) {
+      const damaged = Buffer.from(file).fill(0, start, Math.min(start + length, file.length));
+      const result = await cleaned(damaged);
+      const missing = data.filter(
+        (text) => damaged.includes(text, "latin1") && result?.includes(text, "latin1") === false,
+      );
+      if (missing.length > 0) lost.push(`${length} bytes at ${start}`);
+    }
+  }
+  expect(lost).toEqual([]);
+});

@@ -14,6 +14,7 @@ export function cleanWebp(webp: Bytes): Bytes {
   for (let at = 12, end: number; at + 8 <= limit; at = end) {
     const [name, size] = [textAt(webp, at, 4), view.getUint32(at + 4, true)];
     end = at + 8 + size + (size % 2);
+    if (!/^[ -~]{4}$/.test(name)) throw new RangeError("a WebP chunk has no name");
     if (listedChunk.test(name)) parts.push(webp.subarray(at, end));
     if (name !== "EXIF") continue;
     // Some writers repeat the prefix that the block has in a JPEG.
