@@ -73,7 +73,7 @@ function peerCommand(): Command {
   return command
     .optionsGroup("Options:")
     .option("--data <folder>", "where it stores everything, with its keys", requireValue, "peer")
-    .option("--name <name>", "the name that others see; at first this machine's", requireValue)
+    .option("--name <name>", "the name that others see; the host name by default", requireValue)
     .option("--relay-only", "hide its address from members, by connecting only through relays")
     .option("--no-relay-only", "undo --relay-only, which the folder remembers")
     .option("--private", "with --export: include its private channels and direct conversations")
@@ -82,7 +82,7 @@ function peerCommand(): Command {
     .option("--move-from <address>", "with --move-to: the old one of several relays", parseRelay)
     .addHelpText(
       "after",
-      "\nSet SKEIN_SPACE_TOKEN to import into a private relay, move to one, or refill one that lost its data.",
+      "\nSet SKEIN_SPACE_TOKEN to import into a private relay, move to one, or upload spaces again to one that lost its data.",
     );
 }
 

@@ -19,7 +19,8 @@ type Task = (context: Context, config: Config) => Promise<Report>;
 export function adminMain(args: readonly string[], terminal: Terminal = process): Promise<number> {
   const program = newCommand("skein admin", terminal)
     .description(
-      "Run it as the relay's user or as root, with the relay's SKEIN_ variables. " +
+      "Inspect, back up and maintain a relay's data. " +
+        "Run it as the relay's user or as root, with the relay's SKEIN_ variables. " +
         "An interrupted restore or migration resumes when you run it again.",
     )
     .option("--data <folder>", "the data folder; overrides SKEIN_DATA", requireValue)

@@ -22,7 +22,9 @@ export function serviceMain(
   machine?: Machine,
 ): Promise<number> {
   const program = newCommand("skein service", terminal)
-    .description("Run it as root. Other settings go in /etc/skein/skein.env.")
+    .description(
+      "Install or upgrade the relay as a systemd service. Run it as root. Other settings go in /etc/skein/skein.env.",
+    )
     .option("--dry-run", "show what would change, and stop")
     .option("-y, --yes", "do not ask first")
     .helpCommand(false);
