@@ -5,6 +5,7 @@
  * and apply if the member can write again. Messages stay in view, marked as not sent.
  */
 import { Writer } from "@skein/shared/bytes/writer.ts";
+import { noteOfTexts } from "@skein/shared/catalog/item-fields.ts";
 import { amendmentOf } from "@skein/shared/chat/amendment.ts";
 import { postKind, postOf } from "@skein/shared/chat/post.ts";
 import { type DecryptedEntry, readyOf } from "@skein/shared/device/delivery.ts";
@@ -47,7 +48,7 @@ export async function setLateChangesAside(held: OpenSpaces, core: SpaceCore): Pr
   if (links.some((link) => link.created?.host === core.me && held.space(link.space))) return false;
 
   await space.catalog.untilCurrent();
-  const edited = new Set(changes.flatMap(editedDocument));
+  const edited = new Set(changes.flatMap(editedDocuments));
   const notes = space.catalog.tree.get().notes.filter(({ id }) => edited.has(id));
   for (const { id, title } of notes) {
     const comments = commentsOn(core.device.suite, id);
@@ -124,8 +125,11 @@ const hasContent = ({ documents }: SpaceCore, { plain }: DecryptedEntry): boolea
   plain.document !== documents.membership &&
   plain.operations.some(({ kind }) => kind !== clockKind);
 
-const editedDocument = ({ plain }: DecryptedEntry): DocumentId[] =>
-  plain?.operations.some(({ kind }) => kind === updateKind) ? [plain.document] : [];
+/** The documents whose content the entry changes, and the notes whose title or tags it sets. */
+const editedDocuments = ({ plain }: DecryptedEntry): DocumentId[] =>
+  plain?.operations.flatMap((operation) =>
+    operation.kind === updateKind ? plain.document : (noteOfTexts(operation) ?? []),
+  ) ?? [];
 
 function textOfMessages(entries: readonly DecryptedEntry[]): string | undefined {
   const texts = entries
