@@ -4,6 +4,7 @@
  */
 import { Component, type ReactNode } from "react";
 import { t } from "../language/t.ts";
+import { isMissingCode } from "../platform/missing-code.ts";
 import { Button } from "./button.tsx";
 import { copyText } from "./clipboard.ts";
 import { retryParts } from "./later.tsx";
@@ -41,7 +42,7 @@ export class Failure extends Component<FailureProps, FailureState> {
       <div className={onClose ? "failure failure-over" : "failure"} role="alert">
         <h2 className="failure-title">{title}</h2>
         <p>
-          {isMissingPart(error)
+          {isMissingCode(error)
             ? t("Part of the app could not be loaded. You may be offline, or the app was updated.")
             : t("Something went wrong.")}{" "}
           {t("What you wrote is kept on this device.")}
@@ -62,11 +63,6 @@ export class Failure extends Component<FailureProps, FailureState> {
       </div>
     );
   }
-}
-
-/** Detects a failed lazy import by the browsers' error messages. */
-function isMissingPart({ message }: Error): boolean {
-  return /dynamically imported module|module script|Unable to preload/iu.test(message);
 }
 
 function detailsOf(error: Error): string {

@@ -4,6 +4,8 @@ import type { ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 export type Trouble =
   | { readonly kind: "storage full"; readonly atMs: number }
   | { readonly kind: "storage failed"; readonly atMs: number; readonly detail: string }
+  /** Code that loads on demand could not be downloaded. */
+  | { readonly kind: "not loaded"; readonly atMs: number }
   /** A single change to a note was too large to sync and was reverted. */
   | { readonly kind: "left out"; readonly atMs: number; readonly detail: string }
   /** The local copy of a note cannot be read or edited. Its log entries are not affected. */

@@ -89,3 +89,18 @@ it("the “access ended” warning appears once per space, and is cleared for ea
   troubles.over((trouble) => trouble.kind === "access ended" && trouble.space === space);
   expect(kinds()).toHaveLength(1);
 });
+
+it.each([
+  "Failed to fetch dynamically imported module: /assets/news.js",
+  "error loading dynamically imported module: /assets/news.js",
+  "Importing a module script failed.",
+])("reports “%s” as code that did not load, until its source recovers", (message) => {
+  const { troubles, kinds } = setUp();
+  troubles.storage("unread", new TypeError(message));
+  troubles.opening(space, new TypeError(message));
+  expect(kinds()).toEqual(["not loaded"]);
+  troubles.storage("unread", undefined);
+  expect(kinds()).toEqual(["not loaded"]);
+  troubles.opening(space, undefined);
+  expect(kinds()).toEqual([]);
+});

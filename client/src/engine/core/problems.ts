@@ -8,6 +8,7 @@ import { NewerRecord } from "@skein/shared/device/records.ts";
 import type { Clock } from "@skein/shared/env.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { Trouble } from "../api/trouble.ts";
+import { isMissingCode } from "../../platform/missing-code.ts";
 import { Cell, Events, type Observable, sameValue } from "../../platform/observable.ts";
 
 /** A write was refused, because the user has no write access. */
@@ -146,14 +147,15 @@ export class Troubles {
   }
 
   /**
-   * Maps a database error to a problem for display. Undefined if the database was closed: the code
-   * that closed it has reported the cause, which a follow-up error must not hide.
+   * Maps a database or import error to a problem for display. Undefined if the database was closed:
+   * the code that closed it has reported the cause, which a follow-up error must not hide.
    */
   troubleOf(error: unknown): Trouble | undefined {
     const atMs = this.#clock.now();
     if (error instanceof NewerRecord) return { kind: "update needed", atMs };
     if (error instanceof KvFailure && error.kind === "closed") return undefined;
     if (error instanceof KvFailure && error.kind === "quota") return { kind: "storage full", atMs };
+    if (isMissingCode(error)) return { kind: "not loaded", atMs };
     const detail = error instanceof Error ? error.message : String(error);
     return { kind: "storage failed", atMs, detail };
   }
@@ -165,7 +167,12 @@ const updatableKinds: ReadonlySet<Trouble["kind"]> = new Set([
   "fork",
   "access ended",
 ]);
-const storageKinds: ReadonlySet<Trouble["kind"]> = new Set(["storage full", "storage failed"]);
+/** The kinds that `storage` raises, and ends once their sources recover. */
+const storageKinds: ReadonlySet<Trouble["kind"]> = new Set([
+  "storage full",
+  "storage failed",
+  "not loaded",
+]);
 
 function subject(trouble: Trouble): string {
   if (

@@ -56,6 +56,13 @@ export function troubleWords(
         weight: "serious",
         action: openSync,
       };
+    case "not loaded":
+      return {
+        title: t("Part of the app could not be loaded"),
+        advice: t("You may be offline, or the app was updated."),
+        weight: "serious",
+        action: reload,
+      };
     case "left out":
       return {
         title: t("A change was too large to save"),

@@ -112,6 +112,8 @@ function errorOf(trouble: Trouble): SkeinError | undefined {
     return new SkeinError("refused", `${trouble.relay} accepts new spaces only with a \`token\`.`);
   if (trouble.kind === "fork" && trouble.isStranded === true)
     return new SkeinError("refused", "This database is a copy that is too old to send changes.");
+  if (trouble.kind === "not loaded")
+    return new SkeinError("unreachable", "A part of Skein failed to load.");
   const message =
     trouble.kind === "storage failed"
       ? `IndexedDB failed: ${trouble.detail}`

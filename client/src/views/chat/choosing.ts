@@ -2,9 +2,11 @@
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { ChosenFiles } from "../files/chosen-files.ts";
+import { missingCodeText } from "../files/failure-text.ts";
 import type { Engine } from "../../engine/engine.ts";
 import type { Space } from "../../engine/space.ts";
-import { attempt } from "../../ui/attempt.ts";
+import { isMissingCode } from "../../platform/missing-code.ts";
+import { attempt, showFailure } from "../../ui/attempt.ts";
 import type { Work } from "../../engine/api/work.ts";
 import { formatNames } from "../../language/formatting.ts";
 import { openChannels } from "../common/open-channels.ts";
@@ -125,7 +127,9 @@ export function followChosen(app: Engine, space: Space, channel: DocumentId): vo
   // A draft without files must not wait for the file store's code.
   chosen.expect(checking.then((hasStoredFiles) => (hasStoredFiles ? restoring : undefined)));
   restoring.catch(() => followed.delete(chosen));
-  attempt(restoring, unreadableAttachmentsText);
+  restoring.catch((error: unknown) =>
+    showFailure(error, isMissingCode(error) ? missingCodeText : unreadableAttachmentsText),
+  );
 }
 
 const unreadableAttachmentsText = t("Your attachments could not be read. Attach them again.");

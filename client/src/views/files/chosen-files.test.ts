@@ -166,3 +166,13 @@ it("shortens a long file name in the middle", async () => {
   expect(file?.name).toMatch(/^plan ä+\.pdf$/);
   expect(new TextEncoder().encode(file?.name).length).toBeLessThanOrEqual(255);
 });
+
+it("does not blame the file when the code that stores it could not be downloaded", async () => {
+  const failure = new TypeError("Failed to fetch dynamically imported module: /assets/files.js");
+  const chosen = new ChosenFiles(() => Promise.reject(failure), "general" as DocumentId);
+  chosen.add(letters(1), million);
+  expect(await chosen.say()).toBeUndefined();
+  expect(chosen.problem.get()).toBe(
+    "Not attached: “letter 0”. Part of the app could not be loaded. You may be offline, or the app was updated.",
+  );
+});

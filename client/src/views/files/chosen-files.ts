@@ -20,6 +20,7 @@ import { pictureAt } from "./use-picture.ts";
 import type { SpaceFiles } from "../../runtime/files/api.ts";
 import type { PostResult } from "../../runtime/chat/api.ts";
 import { albumsOf } from "./albums.ts";
+import { deviceFailureText } from "./failure-text.ts";
 import { prepareFile } from "./prepare/prepare-file.ts";
 import { Recording } from "./record-voice.ts";
 import { saveBlob } from "./save-blob.ts";
@@ -294,16 +295,14 @@ export class ChosenFiles {
       // A file that the user removed does not count as a failure.
       if (quit.signal.aborted) return true;
       this.#forget(id);
-      const isFull = error instanceof Error && "kind" in error && error.kind === "quota";
       onFailed(
         error instanceof LocationStays
           ? leftOutText(name)
-          : isFull
-            ? t("There is not enough storage for “{name}” on this device.", { name })
-            : t(
+          : (deviceFailureText(error, name) ??
+              t(
                 "“{name}” could not be read. Folders cannot be sent, and a file that has changed must be chosen again.",
                 { name },
-              ),
+              )),
       );
       return false;
     };

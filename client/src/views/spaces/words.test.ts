@@ -24,6 +24,7 @@ const troubles: Trouble[] = [
   { ...hole, changes: 12, author: "Ben", shown: true, sent: true },
   { kind: "not opened", atMs: 0, space, detail: "its key is spoilt" },
   { kind: "signed out", atMs: 0 },
+  { kind: "not loaded", atMs: 0 },
   { kind: "app outdated", atMs: 0, space, relay: "relay.example" },
   { kind: "relay outdated", atMs: 0, space, relay: "relay.example" },
 ];

@@ -182,6 +182,7 @@ function blocksOwn(trouble: Trouble): boolean {
 const textByProblem: Readonly<Record<Trouble["kind"], string | undefined>> = {
   "storage full": t("storage full"),
   "storage failed": t("storage failed"),
+  "not loaded": t("Part of the app could not be loaded"),
   "storage evicted": t("data was erased"),
   "signed out": undefined,
   "update needed": t("update needed"),

@@ -8,6 +8,7 @@ import {
   type WarnedFile,
 } from "../../../model/files/warning-text.ts";
 import { showNotice } from "../../../ui/notices.tsx";
+import { deviceFailureText } from "../../files/failure-text.ts";
 import { prepareFile } from "../../files/prepare/prepare-file.ts";
 import { largestOf, largestSetting } from "../../files/sizes.ts";
 import type { Engine } from "../../../engine/engine.ts";
@@ -68,11 +69,9 @@ export async function putFiles(
         added.push({ name, warnings });
         onAdded?.(file);
       } catch (error) {
-        const isFull = error instanceof Error && "kind" in error && error.kind === "quota";
         refused.push(
-          isFull
-            ? t("There is not enough storage for “{name}” on this device.", { name })
-            : t("“{name}” could not be read. Folders cannot be added to a note.", { name }),
+          deviceFailureText(error, name) ??
+            t("“{name}” could not be read. Folders cannot be added to a note.", { name }),
         );
       }
     }
