@@ -15,6 +15,7 @@ import {
   chosenIn,
   beginRecording,
 } from "./choosing.ts";
+import type { QueuedMessage } from "./composer-queue.ts";
 import type { Drafting } from "./thread-draft.ts";
 import type { Work } from "../../engine/api/work.ts";
 
@@ -30,8 +31,6 @@ function setWaiting(channel: DocumentId, isWaiting: boolean): void {
 export const attachingThread = new Cell<Drafting | undefined>(undefined);
 
 interface Attachments {
-  /** True if this composer shows the attachments, and a message is waiting for them. */
-  readonly showsWaiting: boolean;
   readonly chosenFiles: ChosenFiles | undefined;
   /** The chosen files, unless a message is being edited. */
   readonly attached: ChosenFiles | undefined;
@@ -39,7 +38,17 @@ interface Attachments {
   readonly attachFiles: (files: Iterable<File>) => void;
   /** Call it when a recording starts, and end the result after attaching its file. */
   readonly onRecording: () => Work;
-  readonly post: (content: string, parent: string | undefined) => Promise<PostResult | undefined>;
+  /** The files of a message that is sent now, without those of the messages queued before it. */
+  readonly filesAfter: (earlier: readonly QueuedMessage[]) => QueuedMessage["files"];
+  /** Resolves with undefined if the message was cancelled, or if one of its files failed. */
+  readonly post: (message: MessageWithFiles) => Promise<PostResult | undefined>;
+}
+
+interface MessageWithFiles {
+  readonly content: string;
+  readonly parentMessage: string | undefined;
+  readonly listed: QueuedMessage["files"];
+  readonly isWanted: () => boolean;
 }
 
 export function useAttachments(
@@ -49,7 +58,6 @@ export function useAttachments(
 ): Attachments {
   const app = useApp();
   const space = useSpace();
-  const isWaiting = useObservable(waitingForFiles).has(channel.id);
   const ownsFiles = useObservable(attachingThread) === thread;
   const chosenFiles = ownsFiles ? chosenIn(space, channel.id) : undefined;
   useEffect(() => thread && (() => attachingThread.set(undefined)), [thread]);
@@ -67,7 +75,12 @@ export function useAttachments(
 
   useEffect(() => followChosen(app, space, channel.id), [app, space, channel]);
 
-  const post = async (content: string, parentMessage: string | undefined) => {
+  const filesAfter = (earlier: readonly QueuedMessage[]): QueuedMessage["files"] => {
+    if (!attached || earlier.some(({ files }) => files === undefined)) return [];
+    return attached.listed?.filter((id) => !earlier.some(({ files }) => files?.includes(id)));
+  };
+
+  const post = async ({ content, parentMessage, listed, isWanted }: MessageWithFiles) => {
     // Validate the text first, because the next step starts uploading the files.
     const drafted = content.trim() === "" ? undefined : draftPost(content, 0);
     if (drafted?.kind === "refused") return drafted;
@@ -75,9 +88,9 @@ export function useAttachments(
     const end = beginSending(app, space, channel.id);
     let result: PostResult | undefined;
     try {
-      const files = await attached?.say().finally(() => setWaiting(channel.id, false));
-      // A file could not be stored. The attachment list shows the error.
-      if (files === undefined) return undefined;
+      const files = await attached?.say(listed).finally(() => setWaiting(channel.id, false));
+      // If a file could not be stored, the attachment list shows the error.
+      if (files === undefined || !isWanted()) return undefined;
       result = await attached?.post(files, content, (caption, album) =>
         channel.post(caption, parentMessage, album),
       );
@@ -87,15 +100,27 @@ export function useAttachments(
     }
   };
 
-  const showsWaiting = isWaiting && ownsFiles;
-  return { showsWaiting, chosenFiles, attached, hasFiles, attachFiles, onRecording, post };
+  return { filesAfter, chosenFiles, attached, hasFiles, attachFiles, onRecording, post };
+}
+
+interface WaitingForFilesProps {
+  readonly messages: readonly QueuedMessage[];
 }
 
 /** The notice is delayed, because files are usually ready and it would only flash. */
-export function WaitingForFiles(): React.ReactNode {
+export function WaitingForFiles({ messages }: WaitingForFilesProps): React.ReactNode {
+  const isLate = useLate();
   return (
-    <output className="composer-about">
-      {useLate() && t("This message will be sent when its files are ready.")}
-    </output>
+    <>
+      <output className="composer-about">
+        {isLate && t("This message will be sent when its files are ready.")}
+      </output>
+      {isLate &&
+        messages.map(({ text }, index) => (
+          <p key={index} className="composer-queued truncated" dir="auto">
+            {text}
+          </p>
+        ))}
+    </>
   );
 }

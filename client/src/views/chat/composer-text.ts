@@ -1,15 +1,8 @@
-/** Prepares the text of a send: what stays in the field, and the error message. */
+/** Words the reason that a message was not posted. */
 import { formatBytes, formatBytesOverLimit } from "../../language/formatting.ts";
 import { t } from "../../language/t.ts";
 import { troubleWords } from "../../runtime/api/problem-text.ts";
 import type { PostResult } from "../../runtime/chat/api.ts";
-
-/** The text to leave in the field after posting `sent`: all of it if the sent part was changed. */
-export function typedAfter(sent: string, now: string): string {
-  const rest = now.slice(sent.length);
-  const isWordChanged = /\p{L}$/u.test(sent) && /^\p{L}/u.test(rest);
-  return now.startsWith(sent) && !isWordChanged ? rest.trimStart() : now;
-}
 
 export function postErrorText(result: Exclude<PostResult, { kind: "posted" }>): string {
   if (result.kind === "failed") {

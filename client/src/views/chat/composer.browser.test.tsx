@@ -435,11 +435,51 @@ it("text typed while a message waits for its attachment starts a new message", a
   await composer.fill("The letter");
   await userEvent.keyboard("{Enter}");
   await expect.element(page.getByText(/when its files are ready/), eventually).toBeVisible();
-  await userEvent.keyboard(" and more");
+  await userEvent.keyboard("and more");
   encrypt();
   await expect.element(waiting("The letter"), eventually).toBeInTheDocument();
   await expect.element(composer).toHaveValue("and more");
   await expect.element(page.getByText(/when its files are ready/)).not.toBeInTheDocument();
+});
+
+it("messages sent during the wait for an attachment follow it in order, and stay stored until then", async () => {
+  const encrypt = await chooseSlowFile();
+  await composer.fill("Msg one");
+  await userEvent.keyboard("{Enter}Msg two{Enter}{Enter}Msg three");
+  await expect.element(composer).toHaveValue("Msg three");
+  await expect.element(page.getByText("Msg two", { exact: true })).toBeVisible();
+  await expect.poll(draftOnDisk, eventually).toEqual({ text: "Msg one\nMsg two\nMsg three" });
+  choose(app, space, general, [new File(["Later"], "later.txt")]);
+  encrypt();
+  await expect.poll(draftOnDisk, eventually).toEqual({ text: "Msg three" });
+  const open = await space.chat.open(general);
+  onTestFinished(() => open.close());
+  const posted = () => open.messages.get().map(({ text, files }) => [text, files.length]);
+  await expect.poll(posted, eventually).toEqual([
+    ["Msg one", 1],
+    ["Msg two", 0],
+  ]);
+  await expect.element(composer).toHaveValue("Msg three");
+});
+
+it("removing the only attachment of a waiting message cancels it and restores the draft", async () => {
+  const encrypt = await chooseSlowFile();
+  await composer.fill("The letter");
+  await userEvent.keyboard("{Enter}More");
+  await page.getByRole("button", { name: "Do not send letter.txt" }).click();
+  await expect.element(composer).toHaveValue("The letter\nMore");
+  encrypt();
+  await say("Plums");
+  expect(message("The letter").elements()).toEqual([]);
+});
+
+it("the reason that a file was refused stays readable after its caption is sent", async () => {
+  await composer.fill("Our walk");
+  choose(app, space, general, [new File(["RIFF\0\0\0\0AVI "], "walk.avi")]);
+  const refusal = page.getByText(/walk\.avi.* was not added/u).first();
+  await expect.element(refusal, eventually).toBeVisible();
+  await say("Our walk");
+  await expect.element(refusal).toBeVisible();
 });
 
 it.each(["r", "e"])(

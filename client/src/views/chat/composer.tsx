@@ -3,7 +3,7 @@ import { useContext, useEffect, useId, useRef, useState } from "react";
 import { ArrowUp, Check, Mic, Plus } from "lucide-react";
 import { t } from "../../language/t.ts";
 import { messageDirection } from "../../model/chat/message-direction.ts";
-import type { OpenChannel } from "../../runtime/chat/api.ts";
+import type { OpenChannel, PostResult } from "../../runtime/chat/api.ts";
 import { firstEdit } from "../common/first-edit.ts";
 import { useApp, useAppNavigation, useSpace } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
@@ -14,6 +14,7 @@ import { isComposing, isPlain, isSending } from "../../ui/keys.ts";
 import { Failure } from "../../ui/failure.tsx";
 import { Meanwhile } from "../../ui/later.tsx";
 import { Opener } from "../../ui/menu.tsx";
+import { showNotice } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { pastedFiles } from "./choosing.ts";
 import {
@@ -22,7 +23,8 @@ import {
   WaitingForFiles,
   waitingForFiles,
 } from "./composer-attachments.tsx";
-import { postErrorText, typedAfter } from "./composer-text.ts";
+import { sendQueueOf } from "./composer-queue.ts";
+import { postErrorText } from "./composer-text.ts";
 import { EmojiPanel } from "./emoji-panel.tsx";
 import { translatedTitle } from "../../model/note/note-labels.ts";
 import { MemberNames, nameId, pressInNames } from "./member-names.tsx";
@@ -36,7 +38,7 @@ import {
 } from "../../runtime/api/note-links.ts";
 import { ConversingContext, mayEdit } from "../common/writing.ts";
 import { useStrayKeys } from "./stray-keys.ts";
-import type { Drafting } from "./thread-draft.ts";
+import type { Drafting, ThreadDrafting } from "./thread-draft.ts";
 import { ComposerContextBar } from "./composer-context-bar.tsx";
 import { editableText } from "../../model/chat/member-mentions.ts";
 import { useMayModerate } from "../common/moderating.tsx";
@@ -53,7 +55,7 @@ export interface ComposerProps {
   readonly asked: number;
   readonly onSent: () => void;
   /** In the thread panel, the draft to use instead of the channel's. */
-  readonly thread?: Drafting;
+  readonly thread?: ThreadDrafting;
   /** In the channel, the part of its draft that no thread shows. */
   readonly beside?: Drafting;
 }
@@ -83,18 +85,23 @@ export function Composer({ channel, name, asked, onSent, thread, beside }: Compo
   // An edit started in another tab can arrive before its message has loaded.
   if (before === undefined && edited && about)
     setBefore(toTypedNoteLinks(editableText(about, roster), notes.get(), tree.get()));
-  const text = edited === undefined ? draft.text : (edited.text ?? before ?? "");
+  const queue = sendQueueOf(space.tag, channel.id, thread?.root);
+  useObservable(queue.state);
+  const queued = queue.in(drafting);
+  const text = edited === undefined ? (queued?.typed ?? draft.text) : (edited.text ?? before ?? "");
   const [problem, setProblem] = useState<string>();
   const [isRecording, setRecording] = useState(false);
   const [creating, setCreating] = useState<"poll" | "event">();
-  const isBusy = useRef(false);
+  const isSavingEdit = useRef(false);
   const field = useRef<HTMLTextAreaElement>(null);
   const picker = useRef<HTMLInputElement>(null);
   const microphone = useRef<HTMLButtonElement>(null);
   const openPicker = () => picker.current?.click();
-  const { showsWaiting, chosenFiles, attached, hasFiles, attachFiles, onRecording, post } =
+  const { chosenFiles, attached, hasFiles, filesAfter, attachFiles, onRecording, post } =
     useAttachments(channel, thread, edited !== undefined);
-  const isEmpty = text.trim() === "" && !(edited ? about?.files.length : hasFiles);
+  const isWaiting = useObservable(waitingForFiles).has(channel.id);
+  const hasOwnFiles = queued ? filesAfter(queued.messages)?.length : hasFiles;
+  const isEmpty = text.trim() === "" && !(edited ? about?.files.length : hasOwnFiles);
   const focusField = () => {
     if (hasMouse()) field.current?.focus();
   };
@@ -112,7 +119,8 @@ export function Composer({ channel, name, asked, onSent, thread, beside }: Compo
 
   const change = (next: string) => {
     setProblem(undefined);
-    drafting.changeDraft(edited ? { edit: { ...edited, text: next } } : { text: next });
+    if (edited) drafting.changeDraft({ edit: { ...edited, text: next } });
+    else queue.type(drafting, next);
     if (next !== "") channel.typing();
   };
 
@@ -135,51 +143,61 @@ export function Composer({ channel, name, asked, onSent, thread, beside }: Compo
     field.current?.focus();
   };
 
+  /** Shows the reason if a message or an edit was not posted. */
+  const isPosted = async (posting: Promise<PostResult | undefined>): Promise<boolean> => {
+    try {
+      const result = await posting;
+      if (result) setProblem(result.kind === "posted" ? undefined : postErrorText(result));
+      return result?.kind === "posted";
+    } catch (error) {
+      const detail = error instanceof Error ? ` (${error.message})` : "";
+      setProblem(t("The message could not be saved. Your text is still here.") + detail);
+      return false;
+    }
+  };
+
+  const saveEdit = async (message: string, content: string): Promise<void> => {
+    if (isSavingEdit.current) return;
+    isSavingEdit.current = true;
+    if (await isPosted(channel.edit(message, content))) leave();
+    isSavingEdit.current = false;
+  };
+
+  const sendMessage = (content: string): void => {
+    const earlier = queue.in(drafting)?.messages ?? [];
+    // The listed files belong to a waiting message that this composer does not hold.
+    if (attached && isWaiting && earlier.length === 0) return;
+    // The message leaves without a refused file, and the user may not have read why yet.
+    const refusal = attached?.takeRefusal();
+    if (refusal !== undefined) showNotice(refusal);
+    const listed = filesAfter(earlier);
+    const mayHaveFiles = listed?.length !== 0;
+    queue.send(drafting, {
+      text,
+      parentMessage,
+      files: listed,
+      async post(isWanted) {
+        const posting = mayHaveFiles
+          ? post({ content, parentMessage, listed, isWanted })
+          : channel.post(content, parentMessage);
+        if (!(await isPosted(posting))) return false;
+        if (mayHaveFiles && attached?.listed?.length === 0) attachingThread.set(undefined);
+        onSent();
+        firstEdit(app);
+        return true;
+      },
+    });
+  };
+
   const send = (focusesField = true) => {
-    if (isBusy.current || isEmpty) return;
-    if (edited === undefined && waitingForFiles.get().has(channel.id)) return;
+    if (isEmpty) return;
     if (edited !== undefined && text === before) return leave();
-    isBusy.current = true;
-    const focused = document.activeElement;
-    attached?.problem.set(undefined);
     setCompletion(undefined);
     const linked = toStoredNoteLinks(text, notes.get(), tree.get());
     const content = linked.includes("*") ? withTypedBold(linked, before) : linked;
-    const mayHaveFiles = attached?.mayHaveFiles === true;
-    const sending = edited
-      ? channel.edit(edited.message, content)
-      : mayHaveFiles
-        ? post(content, parentMessage)
-        : channel.post(content, parentMessage);
-    sending
-      .then((result) => {
-        if (result === undefined) return;
-        if (result.kind === "posted" && edited !== undefined) return leave();
-        if (result.kind === "posted") {
-          // Keep any text that was typed, or reply that was started, while sending.
-          const now = drafting.draft.get();
-          drafting.changeDraft({
-            text: typedAfter(text, now.text),
-            answers: now.answers === parentMessage ? undefined : now.answers,
-          });
-          setProblem(undefined);
-          if (mayHaveFiles) attachingThread.set(undefined);
-          onSent();
-          firstEdit(app);
-        } else {
-          setProblem(postErrorText(result));
-        }
-      })
-      .catch((error: unknown) => {
-        const detail = error instanceof Error ? ` (${error.message})` : "";
-        setProblem(t("The message could not be saved. Your text is still here.") + detail);
-      })
-      .finally(() => {
-        isBusy.current = false;
-        if (!focusesField) return;
-        // Do not steal the focus if the user moved it while the message waited for its files.
-        if ([focused, document.body].includes(document.activeElement)) field.current?.focus();
-      });
+    if (edited) void saveEdit(edited.message, content);
+    else sendMessage(content);
+    if (focusesField) field.current?.focus();
   };
 
   /** Handles a key press. Returns false to leave the key to the text area. */
@@ -230,7 +248,7 @@ export function Composer({ channel, name, asked, onSent, thread, beside }: Compo
           {problem}
         </p>
       )}
-      {showsWaiting && <WaitingForFiles />}
+      {isWaiting && chosenFiles && <WaitingForFiles messages={queued?.messages ?? []} />}
       {isAbout && (
         <ComposerContextBar
           channel={channel.id}

@@ -5,6 +5,9 @@ import { startReplyOrEdit } from "../common/writing.ts";
 
 export type Drafting = Pick<OpenChannel, "draft" | "draftAbout" | "changeDraft">;
 
+/** `root` is the name of the thread's first message. */
+export type ThreadDrafting = Drafting & { readonly root: string };
+
 type Channel = Drafting & Pick<OpenChannel, "messages" | "nameOf">;
 type Field = "inThread" | "inChannel";
 
@@ -13,7 +16,7 @@ type Field = "inThread" | "inChannel";
  * or the page reloads, that is the channel's. The thread's chosen parent is in memory only.
  */
 export class SplitDraft {
-  readonly inThread: Drafting;
+  readonly inThread: ThreadDrafting;
   readonly inChannel: Drafting;
   readonly #channel: Channel;
   /** The name of the message whose edit was started in the thread. */
@@ -22,7 +25,7 @@ export class SplitDraft {
   /** @param root the name of the thread's first message, which new messages reply to by default. */
   constructor(channel: Channel, thread: OpenThread, root: string) {
     this.#channel = channel;
-    this.inThread = this.#threadPart(thread, root);
+    this.inThread = { ...this.#threadPart(thread, root), root };
     this.inChannel = this.#channelPart();
   }
 

@@ -77,6 +77,7 @@ export class ChosenFiles {
   /** Files are prepared one at a time, because a decoded photo takes up to 270 MB. */
   #queue: Promise<unknown> = Promise.resolve();
   #next = 0;
+  #refusal: string | undefined;
   /** Whether photos and videos added from now on keep their GPS coordinates. */
   keepsLocation = false;
 
@@ -85,9 +86,16 @@ export class ChosenFiles {
     this.#channel = channel;
   }
 
-  /** Whether a message that is sent now may have files, and so has to wait for `say`. */
-  get mayHaveFiles(): boolean {
-    return this.all.get().length + this.#expected.size > 0;
+  /** The ids of the files of a message that is sent now, or undefined if more are expected. */
+  get listed(): readonly number[] | undefined {
+    return this.#expected.size > 0 ? undefined : this.all.get().map(({ id }) => id);
+  }
+
+  /** Clears `problem`, and returns it if it says that a file was refused. */
+  takeRefusal(): string | undefined {
+    const problem = this.problem.get();
+    this.problem.set(undefined);
+    return problem === this.#refusal ? problem : undefined;
   }
 
   /**
@@ -155,7 +163,8 @@ export class ChosenFiles {
         refused.length > 1
           ? ` ${t("Not attached: {files}.", { files: formatNames(refused) })}`
           : "";
-      this.problem.set(Object.values(reasons).join(" ") + all);
+      this.#refusal = Object.values(reasons).join(" ") + all;
+      this.problem.set(this.#refusal);
       onSettled?.(file, reason);
     };
     this.problem.set(undefined);
@@ -199,15 +208,18 @@ export class ChosenFiles {
 
   /**
    * Waits until all files are stored, releases them for upload, and returns them. Returns undefined
-   * if one failed: `problem` then gives the reason, and the message must not be sent.
+   * if one failed: `problem` then gives the reason, and the message must not be sent. It also returns
+   * undefined if all were removed, which cancels the message.
+   * @param listed the value of `listed` when the message was sent.
    */
-  async say(): Promise<readonly AttachedFile[] | undefined> {
-    if (this.#expected.size > 0) {
+  async say(listed = this.listed): Promise<readonly AttachedFile[] | undefined> {
+    if (listed === undefined) {
       const hasFailed = (await Promise.all(this.#expected)).includes(false);
       if (hasFailed || this.problem.get() !== undefined) return undefined;
     }
     // Ignore files that another tab adds while waiting. They belong to a later message.
-    const meant = new Set(this.all.get().map(({ id }) => id));
+    const meant = new Set(listed ?? this.all.get().map(({ id }) => id));
+    if (meant.size === 0) return [];
     const running = (): Promise<boolean>[] =>
       [...meant].flatMap((id) => this.#work.get(id)?.isKept ?? []);
     // `setSendsOriginals` can start a file again.
@@ -215,7 +227,7 @@ export class ChosenFiles {
       if ((await Promise.all(running())).includes(false)) return undefined;
     }
     const files = readyIn(this.all.get().filter(({ id }) => meant.has(id)));
-    if (files.length === 0) return files;
+    if (files.length === 0) return undefined;
     const lost = await (await this.#files()).say(files);
     this.sent(lost);
     for (const { name } of lost) {
@@ -310,7 +322,11 @@ export class ChosenFiles {
       .then(() => this.#store(id, source, quit.signal))
       .then(() => true, fail);
     this.#queue = isKept;
-    this.#work.set(id, { source, quit, isKept });
+    // A message does not wait for the preparation of a removed file to stop.
+    const removed = new Promise<boolean>((resolve) => {
+      quit.signal.addEventListener("abort", () => resolve(true));
+    });
+    this.#work.set(id, { source, quit, isKept: Promise.race([isKept, removed]) });
     return isKept;
   }
 
