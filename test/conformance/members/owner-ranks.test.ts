@@ -193,7 +193,7 @@ it("an invite restriction made offline locks out users whom an editor admits mea
 it("the primary owner is recognised after an upgrade from an app version that stored that setting as an unknown operation", async () => {
   const [ana] = await together(world, "Ana");
   const { device, tag, documents } = ana.space.core;
-  await device.kv.write(["operations", "deferred"], "strict", async (tx) => {
+  await device.kv.write(["operations", "parked"], "strict", async (tx) => {
     const ranked = (await operationsOf(tx, tag, documents.membership)).find(
       ({ kind }) => kind === membershipKinds.ranked,
     );

@@ -94,7 +94,7 @@ const hitIn: Record<Exclude<keyof RelayLimits, OwnPace>, readonly [file: string,
   devicePushesPerMinute: [push, "limits pushes per device, per space and per address"],
   turnRequestsPerMinute: [
     "test/conformance/relay/relay-turn.test.ts",
-    "limits requests per address, with or without a pass",
+    "limits requests per address, with or without an access token",
   ],
   invitesPerMinute: [
     http,

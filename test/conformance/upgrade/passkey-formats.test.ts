@@ -44,7 +44,7 @@ it("a truncated record, or one of a later format, is ignored", () => {
 });
 
 it("a stored lock opens with its passkey", () => {
-  const row = { encrypted: 1, bytes: bytes("lock") };
+  const row = { sealed: 1, bytes: bytes("lock") };
   const lock = { version: 1, credential: new Uint8Array(), row } as const;
   expect(decryptKeys(random, lock, bytes("secret"))).toEqual([bytes("rowKey")]);
 });
