@@ -64,7 +64,7 @@ test(".env overrides the defaults and sets the published port, and misspelt name
 test("adding compose.ipv6.yaml enables IPv6 and keeps the IPv4 subnet", async () => {
   const { project } = await resolve(["COMPOSE_FILE=compose.yaml:compose.ipv6.yaml"]);
   expect(project).toMatchObject({
-    networks: { cluster: { enable_ipv6: true, ipam: { config: [{ subnet: "172.30.87.0/24" }] } } },
+    networks: { fleet: { enable_ipv6: true, ipam: { config: [{ subnet: "172.30.87.0/24" }] } } },
   });
 });
 
