@@ -7,5 +7,8 @@ export interface RunTimes {
   readonly files: Readonly<Record<string, number>>;
 }
 
-/** Measured on two cores of an AMD EPYC. It omits the files that took under five seconds. */
+/**
+ * Measured on two cores of an AMD EPYC. It omits the files that took under five seconds. The
+ * simulation's times include waiting for idle time.
+ */
 export const baseline: RunTimes = recorded;
