@@ -14,11 +14,11 @@ const order: readonly string[] = [
   "client/src/engine",
   ...within(
     "client/src/model",
-    "text places settings metadata files note chat content search mentions tasks lists events reminders calls history crossings export import backup",
+    "text places settings metadata files note chat content search mentions tasks lists events reminders calls history suggestions crossings export import backup",
   ),
   ...within(
     "client/src/runtime",
-    `api rules messages search catalog backfill people outbox files bridge notes comments history comparison mentions tasks
+    `api rules messages search catalog backfill people outbox files bridge comments notes history comparison mentions tasks
      unread notifications push chat moderation erasure conversations lock backup export import lists events reminders calls audiences
      departure profiles documents`,
   ),

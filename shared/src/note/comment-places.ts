@@ -4,7 +4,7 @@
  * root map `comments`, so that they move with the text.
  */
 import type * as Y from "yjs";
-import { repeatedSettlements, settlementPrefix } from "./settlements.ts";
+import { repeatedSettlements } from "./settlements.ts";
 
 /** The commented range, and the text that it held when it was anchored. */
 export interface CommentPlace {
@@ -35,9 +35,10 @@ const resolvedKey = (comment: string): string => `resolved ${comment}`;
 export function commentMarks(doc: Y.Doc): ReadonlyMap<string, CommentMark> {
   const marks = new Map<string, CommentMark>();
   for (const [key, value] of marksOf(doc)) {
-    if (key.startsWith(settlementPrefix)) continue;
     const [prefix, ...rest] = key.split(" ");
     const isResolution = prefix === "resolved" && rest.length === 1;
+    // The records of suggestions and settlements.
+    if (!isResolution && rest.length > 0) continue;
     const comment = isResolution ? rest.join() : key;
     const before = marks.get(comment) ?? { place: undefined, isResolved: false };
     const change = isResolution ? { isResolved: value === true } : { place: placeIn(value) };

@@ -29,6 +29,7 @@ export interface Suggestion {
 }
 
 export const suggestionPrefix = "suggestion ";
+const threadPrefix = "thread ";
 const form = 1;
 
 export const suggestedText = ({ runs }: Pick<Suggestion, "runs">): string =>
@@ -62,6 +63,93 @@ export function suggestionsIn(doc: Y.Doc): readonly Suggestion[] {
       ...(against !== undefined && { crossing: { against: memberIn(against) } }),
       atMs: time,
     };
+  });
+}
+
+export interface Decider {
+  readonly by: MemberId | undefined;
+  readonly atMs: number;
+}
+
+export interface Decision extends Decider {
+  readonly kind: "accepted" | "declined" | "withdrawn";
+}
+
+export interface SuggestionState extends Suggestion {
+  /** Undefined while it is open. */
+  readonly decision: Decision | undefined;
+  /** The names of the comments that, with their replies, form its thread. */
+  readonly messages: readonly string[];
+}
+
+/** All suggestions by name. An acceptance wins over a decline that crossed it. */
+export function suggestionStates(doc: Y.Doc): ReadonlyMap<string, SuggestionState> {
+  const decisions = Map.groupBy(decisionRecords(doc), ({ name }) => name);
+  const links = [...recordsOf(doc).keys()].filter((key) => key.startsWith(threadPrefix));
+  const threads = Map.groupBy(links.toSorted(), (key) => key.split(" ")[1]);
+  const stateOf = (suggestion: Suggestion): SuggestionState => {
+    const { name, by: author, crossing } = suggestion;
+    const messages = threads.get(name)?.flatMap((key) => key.split(" ")[2] ?? []) ?? [];
+    const [first] = (decisions.get(name) ?? []).toSorted(
+      (a, b) => (a.client ?? Infinity) - (b.client ?? Infinity),
+    );
+    if (first === undefined) return { ...suggestion, messages, decision: undefined };
+    const { client, by, atMs } = first;
+    const isOwn = crossing === undefined && by !== undefined && by === author;
+    const kind = client === undefined ? (isOwn ? "withdrawn" : "declined") : "accepted";
+    return { ...suggestion, messages, decision: { kind, by, atMs } };
+  };
+  return new Map(suggestionsIn(doc).map((each) => [each.name, stateOf(each)]));
+}
+
+/** Adds a comment, with its replies, to a suggestion's thread. */
+export function linkSuggestion(doc: Y.Doc, name: string, message: string): void {
+  recordsOf(doc).set(`${threadPrefix}${name} ${message}`, true);
+}
+
+export const decisionKey = {
+  accepted: (name: string, client: number): string => `accepted ${name} ${client}`,
+  declined: (name: string): string => `declined ${name}`,
+} as const;
+
+/** The suggestion and the Yjs client in the key of an acceptance. Undefined for any other key. */
+export function acceptedKey(
+  key: string,
+): { readonly name: string; readonly client: number } | undefined {
+  const [, name, client] = /^accepted (\S+) (0|[1-9]\d*)$/u.exec(key) ?? [];
+  return name === undefined ? undefined : { name, client: Number(client) };
+}
+
+export function storeDecision(doc: Y.Doc, key: string, { by, atMs }: Decider, more = {}): void {
+  recordsOf(doc).set(key, { form, by: by ?? null, time: atMs, ...more });
+}
+
+/** Withdraws it, if the decider is its author. */
+export function declineSuggestion(doc: Y.Doc, name: string, decider: Decider): void {
+  storeDecision(doc, decisionKey.declined(name), decider);
+}
+
+/** Takes back a decline. Only an undo takes back an acceptance (acceptances.ts). */
+export function reopenSuggestion(doc: Y.Doc, name: string): void {
+  recordsOf(doc).delete(decisionKey.declined(name));
+}
+
+export interface DecisionRecord extends Decider {
+  readonly name: string;
+  /** The Yjs client that accepted, and wrote this record. Undefined for a decline. */
+  readonly client: number | undefined;
+  readonly value: Readonly<Record<string, unknown>>;
+}
+
+export function decisionRecords(doc: Y.Doc): readonly DecisionRecord[] {
+  const records = recordsOf(doc);
+  return [...records].flatMap(([key, value]) => {
+    const { name = /^declined (\S+)$/u.exec(key)?.[1], client } = acceptedKey(key) ?? {};
+    if (name === undefined || !isRecord(value) || value["form"] !== form) return [];
+    // Otherwise a member could have other devices delete someone else's text.
+    if (client !== undefined && records._map.get(key)?.id.client !== client) return [];
+    const { by, time } = value;
+    return typeof time === "number" ? { name, client, by: memberIn(by), atMs: time, value } : [];
   });
 }
 

@@ -3,6 +3,7 @@ import { t, language } from "../../language/t.ts";
 import { shownSummary } from "../text/date-text.ts";
 import { translateCallMessage } from "./call-messages.ts";
 import { translateEventMessage } from "./event-messages.ts";
+import { translateSuggestionMessage } from "./suggestion-message.ts";
 
 // Untranslated: stored messages have these texts.
 const restrictionNotices = {
@@ -20,7 +21,7 @@ export function translateMarkers(stored: string): string {
   if (text === restrictionNotices.on)
     return t("This channel is now announcement-only. Only owners’ messages are shown.");
   if (text === restrictionNotices.off) return t("Everyone can post in this channel again.");
-  return text
+  return translateSuggestionMessage(text)
     .replace(
       /^\*Forwarded(?: from ([^*\n]+))?\*(?=\n|$)/u,
       (_, name?: string) =>

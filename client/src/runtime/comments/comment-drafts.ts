@@ -3,15 +3,14 @@
  * encoded in the draft of the note's comment channel, so it is as durable as a message draft.
  */
 import { fromHex } from "@skein/shared/bytes/bytes.ts";
-import type { CommentPlace } from "@skein/shared/note/comment-places.ts";
 import type { OpenChannel } from "../chat/api.ts";
 import { Cell, type Observable } from "../../platform/observable.ts";
-import type { DraftName, CommentDrafts as CommentDraftsApi } from "./api.ts";
+import type { DraftName, DraftPlace, CommentDrafts as CommentDraftsApi } from "./api.ts";
 
 interface FieldDraft {
   readonly text: string;
   /** The commented range, for a comment on selected text. */
-  readonly place: CommentPlace | undefined;
+  readonly place: DraftPlace | undefined;
 }
 
 /** The stored JSON. A value with another schema version (`form`) is treated as empty. */
@@ -22,8 +21,8 @@ interface StoredDrafts {
 }
 
 export class CommentDrafts implements CommentDraftsApi {
-  readonly places: Observable<readonly CommentPlace[]>;
-  readonly #places = new Cell<readonly CommentPlace[]>([]);
+  readonly places: Observable<readonly DraftPlace[]>;
+  readonly #places = new Cell<readonly DraftPlace[]>([]);
   readonly #channel: Pick<OpenChannel, "draft" | "changeDraft">;
   #drafts: Map<string, FieldDraft>;
   /** The channel draft as this object last read or wrote it. */
@@ -41,7 +40,7 @@ export class CommentDrafts implements CommentDraftsApi {
     return this.#drafts.get(name)?.text ?? "";
   }
 
-  keep(name: DraftName, text: string, place?: CommentPlace): void {
+  keep(name: DraftName, text: string, place?: DraftPlace): void {
     this.#follow();
     const isNew = !this.#drafts.has(name);
     this.#drafts.set(name, { text, place });
@@ -87,11 +86,13 @@ function read(draft: string): Map<string, FieldDraft> {
   try {
     const { form, begun } = JSON.parse(draft) as StoredDrafts;
     if (form !== 1) return new Map();
-    return new Map(
+    return new Map<string, FieldDraft>(
       begun.map(([name, text, quote]) => {
-        const [, from = "", to = ""] = name.split(" ");
-        const place = quote === "" ? undefined : { from: fromHex(from), to: fromHex(to), quote };
-        return [name, { text, place }];
+        const [kind, from = "", to = ""] = name.split(" ");
+        const isSuggestion = kind === "suggest";
+        if (quote === "" && !isSuggestion) return [name, { text, place: undefined }];
+        const range = { from: fromHex(from), to: fromHex(to), quote };
+        return [name, { text, place: { ...range, ...(isSuggestion && { isSuggestion }) } }];
       }),
     );
   } catch {

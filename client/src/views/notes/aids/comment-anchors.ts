@@ -9,8 +9,7 @@ import {
 } from "@tiptap/y-tiptap";
 import * as Y from "yjs";
 import type { CommentPlace } from "@skein/shared/note/comment-places.ts";
-import { noteCopies } from "@skein/shared/note/note-schema.ts";
-import { Copies, isThere, piecesIn } from "../../../model/history/cuts.ts";
+import { followCopies } from "../../../model/history/follow-copies.ts";
 
 export interface TextRange {
   readonly from: number;
@@ -71,29 +70,6 @@ export function rangeOf(editor: Editor, place: CommentPlace): TextRange | undefi
 }
 
 const firstLine = (quote: string): string => quote.trim().split("\n", 1).join();
-
-const copiesByDoc = new WeakMap<Y.Doc, Copies>();
-
-function followCopies(doc: Y.Doc, position: Y.RelativePosition): Y.RelativePosition {
-  if (position.item === null || isThere(doc, position.item)) return position;
-  const copies = copiesByDoc.get(doc) ?? readCopies(doc);
-  copies.begin();
-  const all = copies.of(position.item);
-  const { client, clock } = all.find((each) => isThere(doc, each)) ?? all.at(-1) ?? position.item;
-  return new Y.RelativePosition(null, null, Y.createID(client, clock), position.assoc);
-}
-
-function readCopies(doc: Y.Doc): Copies {
-  const [copies, records] = [new Copies(), noteCopies(doc)];
-  const learn = (keys: Iterable<unknown>): void => {
-    for (const key of keys)
-      if (typeof key === "string") copies.learn(piecesIn(key, records.get(key)));
-  };
-  learn(records.keys());
-  records.observe(({ keysChanged }) => learn(keysChanged));
-  copiesByDoc.set(doc, copies);
-  return copies;
-}
 
 interface FlatText {
   text: string;
