@@ -9,6 +9,7 @@ import { putRelayErasure } from "./expiry-queue.ts";
 import { erasureStores, eraseInSegment } from "./erasure.ts";
 import { beginningWith } from "../device/key.ts";
 import type { Kv, Writing } from "../device/kv.ts";
+import { deleteRetainedEdits } from "../device/retained-edit-rows.ts";
 import { stores } from "../device/stores.ts";
 import { indexPartOf } from "./note-index-rows.ts";
 
@@ -50,6 +51,7 @@ export async function deleteDocumentRows(
         for (const { value } of await tx.range(stores.files, beginningWith(space, document)))
           deleteChunkRows(tx, space, document, value as PlacedFile);
         for (const store of documentStores) deleteUnder(tx, store, space, document);
+        deleteRetainedEdits(tx, space, document);
         for (const kind of ["note", "lease", "span", "stretch"])
           deleteUnder(tx, stores.words, space, kind, document);
       }

@@ -23,6 +23,8 @@ export interface TailCompaction {
     document: DocumentId,
     shouldStop: () => boolean,
   ) => Promise<Pick<Snapshot, "bytes" | "upTo"> | undefined>;
+  /** Called after each run, even if no tail was due. */
+  readonly afterRun?: () => Promise<void>;
 }
 
 /** Returns a function that stops compaction. */
@@ -64,7 +66,7 @@ export function startCompaction(options: TailCompaction): () => void {
 
 /** Returns the documents whose tails were replaced. */
 export async function compactTails(
-  { core: { device, tag }, leaderEpoch, onFenced, snapshotOf }: TailCompaction,
+  { core: { device, tag }, leaderEpoch, onFenced, snapshotOf, afterRun }: TailCompaction,
   shouldStop: () => boolean,
 ): Promise<readonly DocumentId[]> {
   const compacted: DocumentId[] = [];
@@ -83,6 +85,7 @@ export async function compactTails(
     }
     if (outcome === "applied") compacted.push(document);
   }
+  if (!shouldStop()) await afterRun?.();
   device.troubles.storage(`compaction ${tag}`, undefined);
   return compacted;
 }

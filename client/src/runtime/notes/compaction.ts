@@ -2,6 +2,7 @@
 import type { TailCompaction } from "../../engine/core/tail-compaction.ts";
 import { hasCarriers } from "./has-carriers.ts";
 import { loadNoteJobs } from "./load-note-jobs.ts";
+import { releaseEdits } from "./release-edits.ts";
 import type { Leading, Space } from "../../engine/space.ts";
 
 export function withSnapshots(space: Space, { epoch, onFenced }: Leading): TailCompaction {
@@ -17,12 +18,17 @@ export function withSnapshots(space: Space, { epoch, onFenced }: Leading): TailC
         return undefined;
       // Crossings and the version history are derived from the updates that are about to be replaced.
       await space.notes.crossings.finish();
-      const { noteSnapshot, storeNoteHistory } = await loadNoteJobs();
+      const { noteSnapshot, retainOwnEdits, storeNoteHistory } = await loadNoteJobs();
       await storeNoteHistory(core, document, space.reads.mark(document));
       // Each step can block for half a second in a long note.
       await core.device.typing.longPause();
       if (shouldStop()) return undefined;
-      return noteSnapshot(core, document);
+      const snapshot = await noteSnapshot(core, document);
+      await catalog.painted;
+      // After the snapshot, so that no update of it is missed.
+      if (snapshot && catalog.tree.get().get(document)) await retainOwnEdits(core, document);
+      return snapshot;
     },
+    afterRun: () => releaseEdits(space),
   };
 }

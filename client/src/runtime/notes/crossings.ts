@@ -4,6 +4,7 @@
  */
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import { updateKind } from "@skein/shared/device/placement.ts";
+import { notesWithRetainedEdits } from "@skein/shared/device/retained-edit-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { isProgramEdit } from "@skein/shared/note/program-edits.ts";
 import type { CoalescedTask, RetryingTask, Timer } from "../../platform/scheduler.ts";
@@ -49,6 +50,8 @@ export class Crossings {
     this.#forget = scheduler.timer();
     this.#undo = [
       core.catchUp.isInSync.subscribe(() => this.#due.size > 0 && this.#soon.request()),
+      core.onMissed.on(() => this.#onReloaded()),
+      core.onFilled.on(() => this.#onReloaded()),
       addUpkeep(core, () => this.finish()),
     ];
   }
@@ -94,6 +97,21 @@ export class Crossings {
       this.#due.add(document);
       this.#soon.request();
     }
+  }
+
+  /** Edits that come in a space snapshot arrive as no entries. */
+  #onReloaded(): void {
+    const { device, tag } = this.#core;
+    if (this.#stopLeading === undefined) return;
+    const finding = notesWithRetainedEdits(device.kv, tag).then(
+      (notes) => {
+        for (const note of notes) this.#due.add(note);
+        if (notes.length > 0) this.#soon.request();
+      },
+      // The next compaction settles these notes too.
+      () => {},
+    );
+    void device.scheduler.track("settling crossed edits", finding);
   }
 
   /** A device that is behind may be about to receive the settlement. */

@@ -1,19 +1,23 @@
 /** Reads the edits of a note that may have been made apart, and the text that they started from. */
+import { isUpdate } from "@skein/shared/device/retained-edit-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { NoteAuthors } from "@skein/shared/read-models/authored-updates.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { MergeInput } from "../../model/crossings/merge-input.ts";
+import { readEdits } from "./retained-edits.ts";
 
 /** Undefined while the note's snapshot is pending. */
 export async function readMergeInput(
-  { device, tag }: Pick<SpaceCore, "device" | "tag">,
+  core: Pick<SpaceCore, "device" | "tag">,
   note: DocumentId,
 ): Promise<MergeInput | undefined> {
-  const { snapshot, updates, upTo, pending } = await device.models.document(tag, note);
-  if (pending) return undefined;
-  const authors = new NoteAuthors(device.suite, note);
-  const steps = updates.flatMap(({ id, lamport }, at) =>
-    authors.authored(updates.slice(at, at + 1)).map((authored) => ({ ...authored, id, lamport })),
-  );
-  return { snapshot: snapshot?.bytes, steps, upTo };
+  const edits = await readEdits(core, note, { skipsSoleWriter: true });
+  if (edits === undefined) return undefined;
+  const authors = new NoteAuthors(core.device.suite, note);
+  const steps = edits.steps.flatMap((step): MergeInput["steps"] => {
+    if (!isUpdate(step)) return [step];
+    const { id, lamport } = step;
+    return authors.authored([step]).map((authored) => ({ ...authored, id, lamport }));
+  });
+  return { snapshot: edits.base?.state, steps, upTo: edits.upTo };
 }

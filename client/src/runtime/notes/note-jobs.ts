@@ -4,4 +4,5 @@ export { Causality } from "./causality.ts";
 export { duplicateAfter, duplicateWithRows } from "./duplicate-rows.ts";
 export { noteSnapshot } from "./note-snapshot.ts";
 export { storeAllNoteHistories, storeNoteHistory } from "./past.ts";
+export { retainBeforeInstalling, retainOwnEdits } from "./retained-edits.ts";
 export { settleCrossings } from "./settle-crossings.ts";
