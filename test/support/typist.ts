@@ -3,6 +3,8 @@ import { cutBy, entriesOf } from "@skein/client/model/history/cuts.ts";
 import type { OpenNote } from "@skein/client/runtime/notes/api.ts";
 import type { Space } from "@skein/client/engine/space.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { commentMarks } from "@skein/shared/note/comment-places.ts";
+import { suggestedText, suggestionsIn } from "@skein/shared/note/suggestions.ts";
 import { noteContent, noteCopies } from "@skein/shared/note/note-schema.ts";
 import * as Y from "yjs";
 
@@ -81,4 +83,21 @@ export async function commentsIn(space: Space, note: DocumentId): Promise<string
   const texts = comments.threads.get().map(({ messages }) => messages[0]?.text ?? "");
   comments.close();
   return texts;
+}
+
+/** For each suggestion, its line as it would read if that suggestion alone were accepted. */
+export async function suggestedLines(space: Space, note: DocumentId): Promise<string[]> {
+  const { doc, close } = await space.notes.loaded.carry(note);
+  const lines = suggestionsIn(doc).map((suggestion) => {
+    const place = commentMarks(doc).get(suggestion.name)?.place;
+    const [from, to] = [place?.from, place?.to].map(
+      (encoded) =>
+        encoded &&
+        Y.createAbsolutePositionFromRelativePosition(Y.decodeRelativePosition(encoded), doc),
+    );
+    const line = textOf(from?.type as Y.XmlText);
+    return line.slice(0, from?.index) + suggestedText(suggestion) + line.slice(to?.index);
+  });
+  await close();
+  return lines.toSorted();
 }

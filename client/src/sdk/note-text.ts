@@ -29,7 +29,7 @@ import { propertiesOf } from "../model/import/foreign-text.ts";
 import { parseFrontMatter } from "../model/import/front-matter.ts";
 import { restoreMentions } from "./restore-mentions.ts";
 
-export const textEdit: WriteOptions = { movesLines: true, wholeWords: true, isProgram: true };
+export const textEdit: WriteOptions = { movesLines: true, wholeWords: true };
 
 export const normalizeText = (text: string): string =>
   text.replace(/^\uFEFF/u, "").replaceAll(/\r\n?/gu, "\n");

@@ -439,17 +439,14 @@ function usedShells({ changed, beforeState }: Y.Transaction, lines: Lines): Read
   return used;
 }
 
-/** A key of `Transaction.meta`. With it, inserted text stays between deleted characters. */
-export const keepsPlaces = Symbol("keeps places");
-
 /**
  * Inserts typed text directly after the last visible character. Yjs would put it after adjacent
  * deleted characters, where it looks like a concurrent edit inside the deleted range. That position
  * is the only way to detect such edits (client/src/views/notes/aids/stranded-text.ts).
  */
-function insertAfterVisible(item: Y.Item, { local, origin, meta }: Y.Transaction): void {
+function insertAfterVisible(item: Y.Item, { local, origin }: Y.Transaction): void {
   const { parent, content, left } = item;
-  if (!local || !left?.deleted || origin instanceof Y.UndoManager || meta.has(keepsPlaces)) return;
+  if (!local || !left?.deleted || origin instanceof Y.UndoManager) return;
   if (!(parent instanceof Y.XmlText && content instanceof Y.ContentString)) return;
   let visible: Y.Item | null = left;
   while (visible?.deleted) visible = visible.left;

@@ -9,7 +9,7 @@ import { afterEach, beforeEach, expect, it } from "vitest";
 import { type Person, together } from "../../support/app-people.ts";
 import { AppWorld } from "../../support/app-world.ts";
 import { untilIdle } from "../../support/idle.ts";
-import { commentsIn, typeIn, type Typist } from "../../support/typist.ts";
+import { commentsIn, suggestedLines, typeIn, type Typist } from "../../support/typist.ts";
 
 let world: AppWorld;
 beforeEach(() => {
@@ -48,11 +48,12 @@ async function storedText({ space }: Person, note: DocumentId): Promise<string> 
   return text;
 }
 
-/** The text, and the version that each comment says was not applied. */
+/** The text, its line with each suggestion accepted, and the values that comments say lost. */
 async function outcome(person: Person, note: DocumentId): Promise<string[]> {
+  const text = (await sdkOf(person).readNote(note)).trim();
   const comments = await commentsIn(person.space, note);
-  const lost = comments.map((text) => /was not:\n```\n(.*)\n```/su.exec(text)?.[1] ?? text);
-  return [(await sdkOf(person).readNote(note)).trim(), ...lost];
+  const lost = comments.flatMap((each) => /was not:\n```\n(.*)\n```/su.exec(each)?.[1] ?? []);
+  return [text, ...(await suggestedLines(person.space, note)), ...lost];
 }
 
 /** A note, the change of each side, and the outcomes that are right. */
@@ -85,7 +86,10 @@ const cases: Record<string, Case> = {
     chairs("20"),
     writes(chairs("30", "Tuesday")),
     writes(chairs("35", "Friday")),
-    either(chairs("30", "Tuesday"), chairs("35", "Friday")),
+    [
+      [chairs("30", "Tuesday"), chairs("30", "Friday"), chairs("35", "Tuesday")],
+      [chairs("35", "Friday"), chairs("30", "Friday"), chairs("35", "Tuesday")],
+    ],
   ],
   "a value that has changed since the base that a program names": [
     chairs("20"),
@@ -112,7 +116,7 @@ const cases: Record<string, Case> = {
     "Buy seven old red chairs.",
     writes("Buy two new red chairs."),
     writes("Buy seven tall blue chairs."),
-    [["Buy two new red chairs.", "Buy seven tall blue chairs."]],
+    either("Buy two new red chairs.", "Buy seven tall blue chairs."),
   ],
   "two parts of a number": [
     chairs("20 000"),
@@ -130,7 +134,7 @@ const cases: Record<string, Case> = {
     chairs("20"),
     writes(chairs("30")),
     types((typist) => typist.typeOver("20", "35")),
-    [[chairs("30"), chairs("35")]],
+    either(chairs("30"), chairs("35")),
   ],
   "a value that two people type over": [
     chairs("20"),
@@ -142,7 +146,7 @@ const cases: Record<string, Case> = {
     "Later",
     types((typist) => typist.typeOver("Later", "Buy oak.")),
     types((typist) => typist.typeOver("Later", "Call Bob.")),
-    [["Buy oak.Call Bob."], ["Call Bob.Buy oak."]],
+    either("Buy oak.", "Call Bob."),
   ],
   "a link that one side removes": [
     link("small"),
@@ -154,7 +158,7 @@ const cases: Record<string, Case> = {
     chairs("20"),
     writes(chairs("30")),
     types((typist) => typist.typeOver("0", "5", "2")),
-    [[chairs("30"), chairs("25")]],
+    either(chairs("30"), chairs("25")),
   ],
   "a word that is changed before one that both change": [
     "Buy 20 chairs.",
@@ -163,37 +167,37 @@ const cases: Record<string, Case> = {
       typist.typeOver("0", "5", "2");
       typist.typeOver("s", "", "chair");
     }),
-    [["Buy 25 desks.", "Buy 25 chair."]],
+    either("Buy 25 desks.", "Buy 25 chair."),
   ],
   "ranges with emoji that overlap": [
     "Buy 🪑🪑 old red chairs.",
     writes("Buy two new red chairs."),
     types((typist) => typist.retype("old red chairs.", "tall blue benches!")),
-    [["Buy 🪑🪑 tall blue benches!", "Buy two new red chairs."]],
+    either("Buy 🪑🪑 tall blue benches!", "Buy two new red chairs."),
   ],
   "a digit that is added": [
     chairs("20"),
     writes(chairs("30")),
     types((typist) => typist.typeOver("", "0 big", "20")),
-    [[chairs("30 big"), chairs("200 big")]],
+    either(chairs("30"), chairs("200 big")),
   ],
   "a digit that is deleted": [
     chairs("20"),
     writes(chairs("30")),
     types((typist) => typist.typeOver("0", "", "2")),
-    [[chairs("30"), chairs("2")]],
+    either(chairs("30"), chairs("2")),
   ],
   "a word that a program deletes while someone types in it": [
     "Buy the red chair now.",
     writes("Buy the now."),
     types((typist) => typist.typeOver("", "s", "chair")),
-    [["Buy the red chairs now."]],
+    [["Buy the red chairs now.", "Buy the now."]],
   ],
   "a longer range that is retyped": [
     chairs("20"),
     writes(chairs("30")),
     types((typist) => typist.retype("20 chairs", "two benches")),
-    [["We need two benches on Monday.", chairs("30")]],
+    either("We need two benches on Monday.", chairs("30")),
   ],
   "words that are typed around a value": [
     chairs("20"),
@@ -229,7 +233,10 @@ const cases: Record<string, Case> = {
     "See the plan now.",
     writes(link("large")),
     types((typist) => typist.link("the plan", "https://example.org/tiny")),
-    [[link("large"), "https://example.org/tiny"]],
+    [
+      [link("large"), "https://example.org/tiny"],
+      [link("tiny"), "https://example.org/large"],
+    ],
   ],
   "a bare address": [
     "See https://example.org/spring/small now.",
@@ -281,7 +288,6 @@ it("leaves one value in the note and the other in one comment, on both devices",
 it("shows one comment and restores text once when three devices settle a crossing at once", async () => {
   const [ana, ben, cy] = await together(world, "Ana", "Ben", "Cy");
   const [note] = await crossed(ana, ben, cases["ranges that overlap"]);
-  const expected = cases["ranges that overlap"][3]?.[0];
   const everyone = [ana, ben, cy];
   // Each device disconnects as soon as it has both edits.
   const cutOff = everyone.map(async (person) => {
@@ -292,7 +298,8 @@ it("shows one comment and restores text once when three devices settle a crossin
     await setOffline(true, person);
   });
   await Promise.all([...cutOff, setOffline(false, ana, ben)]);
-  for (const person of everyone) await sdkOf(person).readNote(note);
+  const expected = await outcome(ana, note);
+  expect(cases["ranges that overlap"][3]).toContainEqual(expected);
   for (const person of everyone) {
     expect(await outcome(person, note)).toEqual(expected);
     const comments = await person.space.comments.open(note);
@@ -345,9 +352,11 @@ it("is settled by the second author alone, and does not touch what is typed ther
   await setOffline(true, ana);
   await setOffline(false, ben);
   await idle(ben);
-  expect(await storedText(ben, note)).toBe(chairs("30"));
-  await typeIn(ben.space, note, (typist) => typist.typeOver("", " 35 or", "need"));
+  const settled = await storedText(ben, note);
+  const [kept, lost] = settled === chairs("30") ? ["30", "35"] : ["35", "30"];
+  expect(settled).toBe(chairs(kept));
+  await typeIn(ben.space, note, (typist) => typist.typeOver("", ` ${lost} or`, "need"));
   await setOffline(false, ana);
   await idle(ana, ben);
-  expect(await outcome(ana, note)).toEqual([chairs("35 or 30"), chairs("35")]);
+  expect(await outcome(ana, note)).toEqual([chairs(`${lost} or ${kept}`), chairs(`${lost} or ${lost}`)]);
 });

@@ -7,6 +7,7 @@ import { NoteAuthors } from "@skein/shared/read-models/authored-updates.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import { documentRow } from "@skein/shared/device/tail-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { ContextRecorder } from "@skein/shared/note/edit-context.ts";
 import { markInitialText } from "@skein/shared/note/initial-text.ts";
 import { noteContent, noteSchemaVersion, schemaOf } from "@skein/shared/note/note-schema.ts";
 import { type NoteOperation, NoteSession } from "@skein/shared/note/note-session.ts";
@@ -167,6 +168,11 @@ async function withSession<Result>(
       }
     },
   });
+  const context = new ContextRecorder(session.doc, core.replica);
+  context.saw([
+    ...(snapshot?.vector ?? []),
+    ...updates.map(({ id: { replica, seq } }) => [replica, seq] as const),
+  ]);
   try {
     const result = task(session);
     if (damage !== undefined)

@@ -5,7 +5,6 @@
 import * as Y from "yjs";
 import { isCell } from "@skein/shared/note/elements.ts";
 import { affectedBy, arrangementOf } from "@skein/shared/note/lines.ts";
-import { markProgramEdit } from "@skein/shared/note/program-edits.ts";
 import {
   type Content,
   Element,
@@ -60,7 +59,6 @@ export class LiveContent {
     if (doc === null) throw new Error("The fragment is not attached to a Yjs document.");
     doc.transact(() => {
       writeContent(this.#fragment, content, (type) => this.#parts(type), options);
-      if (options?.isProgram) markProgramEdit(doc);
     }, origin);
   }
 

@@ -31,8 +31,6 @@ export interface WriteOptions {
    * can gain an empty first line, so this does not suit a merge base.
    */
   readonly wholeProperties?: boolean;
-  /** Mark the edit as a program's, so that one that crosses it is settled (model/crossings). */
-  readonly isProgram?: boolean;
 }
 
 interface Writer {

@@ -4,12 +4,18 @@ import { type Attributes, isEqual, plainText, Text } from "../content/content.ts
 import { mergeAttributes, mergeLine } from "../content/merge-line.ts";
 import { nameOf } from "../history/cuts.ts";
 import { stringOf } from "../note/source-syntax.ts";
-import { type Crossing, precedence } from "./crossing.ts";
-import type { Edit } from "./edits.ts";
-import { isInVersion, type Replay, textOf, type Unit } from "./replay.ts";
-import type { Side, Sides } from "./sides.ts";
+import type { Crossing } from "./crossing.ts";
+import { type Edit, type Pair, totalOrder } from "./edits.ts";
+import { type Replay, textOf, type Unit } from "./replay.ts";
+import { isInVersion, roleOf, type Side } from "./sides.ts";
 
 type Link = Attributes | null;
+
+const isLinkMarker = ({ marker }: Unit): boolean => marker?.key === "link";
+
+/** The link that starts at a marker. */
+const linkOf = (unit: Unit | undefined): Link =>
+  unit && isLinkMarker(unit) ? (unit.marker?.value as Link) : null;
 
 /** A character with the marker of the link that covers its place in each version. */
 interface Linked {
@@ -30,9 +36,10 @@ interface LinkChange {
   readonly followsText: boolean;
 }
 
-export function crossedLinks(line: readonly Unit[], pairs: readonly Sides[]): readonly Crossing[] {
+export function crossedLinks(line: readonly Unit[], pairs: readonly Pair[]): readonly Crossing[] {
+  if (!line.some(isLinkMarker)) return [];
   const open = pairs.filter(
-    (sides) => !line.some(({ link, inserter }) => link && sides.roleOf(inserter) === "later"),
+    (sides) => !line.some((unit) => linkOf(unit) && roleOf(sides, unit.inserter) === "later"),
   );
   const changes = open.flatMap((sides) =>
     spansOf(linkedIn(line, sides)).flatMap((span) => changesIn(span, line, sides)),
@@ -44,10 +51,10 @@ export function crossedLinks(line: readonly Unit[], pairs: readonly Sides[]): re
   ];
 }
 
-function linkedIn(line: readonly Unit[], sides: Sides): readonly Linked[] {
+function linkedIn(line: readonly Unit[], sides: Pair): readonly Linked[] {
   let markers: Linked["markers"] = { base: undefined, 0: undefined, 1: undefined, now: undefined };
   return line.flatMap((unit) => {
-    if (unit.link === undefined) return [{ unit, markers }];
+    if (!isLinkMarker(unit)) return unit.marker ? [] : [{ unit, markers }];
     for (const version of ["base", 0, 1] as const)
       if (isInVersion(unit, sides, version)) markers = { ...markers, [version]: unit };
     if (unit.isVisible) markers = { ...markers, now: unit };
@@ -60,7 +67,7 @@ function spansOf(line: readonly Linked[]): readonly (readonly Linked[])[] {
   const spans: Linked[][] = [];
   let current: Link = null;
   for (const { unit, markers } of line) {
-    const shared: Link = markers.base?.link ?? (markers[1]?.link && markers[0]?.link) ?? null;
+    const shared: Link = linkOf(markers.base) ?? (linkOf(markers[1]) && linkOf(markers[0]));
     if (shared && !isEqual(shared, current)) spans.push([]);
     if (shared) spans.at(-1)?.push({ unit, markers });
     current = shared;
@@ -69,14 +76,14 @@ function spansOf(line: readonly Linked[]): readonly (readonly Linked[])[] {
 }
 
 /** If one side removes a link that the other changes, it loses its end and covers the text after it. */
-function spills(line: readonly Linked[], sides: Sides): readonly Crossing[] {
+function spills(line: readonly Linked[], sides: Pair): readonly Crossing[] {
   const spilled = line.filter(
     ({ unit, markers: { now, ...versions } }) =>
       unit.isVisible &&
-      now?.link &&
-      typeof sides.roleOf(now.inserter) === "number" &&
-      !versions[0]?.link &&
-      !versions[1]?.link,
+      linkOf(now) &&
+      typeof roleOf(sides, now?.inserter) === "number" &&
+      !linkOf(versions[0]) &&
+      !linkOf(versions[1]),
   );
   return [...Map.groupBy(spilled, ({ markers }) => markers.now)].flatMap(([marker, all]) => {
     const [first, last] = [all[0]?.unit, all.at(-1)?.unit];
@@ -89,19 +96,19 @@ function spills(line: readonly Linked[], sides: Sides): readonly Crossing[] {
 const hrefOf = (link: Link): string => stringOf(link?.["href"]);
 
 /** Empty unless both sides changed the link. */
-function changesIn(span: readonly Linked[], line: readonly Unit[], sides: Sides): LinkChange[] {
-  const base = span[0]?.markers.base?.link ?? null;
-  const start = span.find(({ unit }) => sides.roleOf(unit.inserter) === "base")?.unit;
+function changesIn(span: readonly Linked[], line: readonly Unit[], sides: Pair): LinkChange[] {
+  const base = linkOf(span[0]?.markers.base);
+  const start = span.find(({ unit }) => roleOf(sides, unit.inserter) === "base")?.unit;
   const markerAt = ({ unit, markers }: Linked, side: Side): Unit | undefined =>
-    isInVersion(unit, sides, side) && markers[side]?.link ? markers[side] : undefined;
+    isInVersion(unit, sides, side) && linkOf(markers[side]) ? markers[side] : undefined;
   const shown = span
     .filter((each) => each.unit.isVisible && (markerAt(each, 0) ?? markerAt(each, 1)))
     .map(({ unit }) => unit);
   const changes = ([0, 1] as const).flatMap((side): LinkChange[] => {
     const marker = span
       .map((each) => markerAt(each, side))
-      .find((each) => each && !isEqual(each.link, base));
-    const { link, inserter: edit } = marker ?? {};
+      .find((each) => each && !isEqual(linkOf(each), base));
+    const [link, edit] = [linkOf(marker), marker?.inserter];
     if (!start || !marker || !link || !edit) return [];
     const text = textOf(line.filter((unit) => isInVersion(unit, sides, side)));
     const followsText = hrefOf(link).startsWith("member:") || text.includes(hrefOf(link));
@@ -112,7 +119,7 @@ function changesIn(span: readonly Linked[], line: readonly Unit[], sides: Sides)
 
 /** A crossing for each change but the one that ranks highest. All of them write the same link. */
 function merged(changes: readonly LinkChange[]): readonly Crossing[] {
-  const [winner, ...others] = changes.toSorted((a, b) => precedence(b.edit, a.edit));
+  const [winner, ...others] = changes.toSorted((a, b) => totalOrder(b.edit, a.edit));
   const [first, last] = [winner?.shown[0], winner?.shown.at(-1)];
   if (!winner || !first || !last) return [];
   let value = winner.link;
@@ -152,15 +159,15 @@ const writtenAttributes: ReadonlySet<string | null> = new Set([
 ]);
 
 /** @param item an attribute's value that one of the sides wrote. */
-export function crossedAttribute(item: Y.Item, replay: Replay, sides: Sides): readonly Crossing[] {
+export function crossedAttribute(item: Y.Item, replay: Replay, sides: Pair): readonly Crossing[] {
   const { parent, parentSub, id } = item;
   if (!(parent instanceof Y.XmlElement) || !writtenAttributes.has(parentSub)) return [];
   const standing = parent._map.get(parentSub ?? "");
   const valueOf = (each: Y.Item): string => stringOf(each.content.getContent().at(-1));
-  const roleOf = ({ lastId }: Y.Item): unknown => sides.roleOf(replay.inserterOf(lastId));
+  const sideOf = ({ lastId }: Y.Item): unknown => roleOf(sides, replay.inserterOf(lastId));
   // A value that its own side replaced was not overwritten by the other.
-  if (!standing || standing.deleted || replay.deletersOf(item.lastId).length > 0) return [];
-  const areOpposite = [0, 1].every((side) => [item, standing].map(roleOf).includes(side));
+  if (!standing || standing.deleted || replay.deletersOf(item).length > 0) return [];
+  const areOpposite = [0, 1].every((side) => [item, standing].map(sideOf).includes(side));
   if (!areOpposite || valueOf(item) === valueOf(standing)) return [];
   return [{ name: nameOf(id), conflict: { kept: valueOf(standing), lost: valueOf(item) } }];
 }

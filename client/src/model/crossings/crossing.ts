@@ -1,28 +1,20 @@
-/** Two edits that crossed, with the changes that leave one value standing. */
-import type { UndoneDeletion } from "@skein/shared/note/repairs.ts";
+/** A link or an attribute that two sides changed, and the value that stands. */
 import * as Y from "yjs";
 import type { Conflict } from "../content/conflicts.ts";
 import type { Attributes } from "../content/content.ts";
 import type { CharId } from "../history/cuts.ts";
-import type { Edit } from "./edits.ts";
 
 export interface Crossing {
   /** The same on every device that finds it. */
   readonly name: string;
   /** Undefined if nothing is lost, as when both wrote the same value. */
   readonly conflict: Conflict | undefined;
-  readonly removed?: readonly CharId[];
-  readonly undone?: readonly UndoneDeletion[];
   readonly link?: {
     readonly first: CharId;
     readonly last: CharId;
     readonly value: Attributes | null;
   };
 }
-
-/** Positive if `a` wins over an edit of the same size. Every device decides alike. */
-export const precedence = (a: Edit, b: Edit): number =>
-  Number(a.isProgram) - Number(b.isProgram) || a.client - b.client;
 
 /** The place before a character, which may be deleted, or after it. */
 function placeOf(
@@ -40,5 +32,10 @@ function placeOf(
 export function writeLink(doc: Y.Doc, { link }: Crossing): void {
   if (link === undefined) return;
   const [from, to] = [placeOf(doc, link.first, "before"), placeOf(doc, link.last, "after")];
-  if (from && to) from.line.format(from.index, to.index - from.index, { link: link.value });
+  if (!from || !to) return;
+  // The range covered both sides' text, so the space after one of them can be left at its end.
+  const delta = from.line.toDelta() as readonly { readonly insert: unknown }[];
+  const text = delta.map(({ insert }) => insert).join("").slice(from.index, to.index);
+  const { length } = link.value === null ? text : text.trimEnd();
+  from.line.format(from.index, length, { link: link.value });
 }

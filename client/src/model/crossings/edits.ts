@@ -1,132 +1,185 @@
-/** Reads a note's stored updates, and finds those that may have crossed. It needs no document. */
+/** Reads a note's stored updates, and tells which were made apart. It needs no document. */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
-import type { Stamp } from "@skein/shared/crdt/crdt.ts";
-import type { AuthoredUpdate } from "@skein/shared/crdt/engine/yjs-document.ts";
+import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import {
   type ClockSpan,
   type Deletion,
   joinUpdates,
   resolveUpdate,
+  type UpdateParts,
 } from "@skein/shared/crdt/engine/yjs-update.ts";
-import { isProgramEdit } from "@skein/shared/note/program-edits.ts";
-import { settlementPrefix } from "@skein/shared/note/settlements.ts";
+import { prefixOf, type ReplicaId } from "@skein/shared/id/id.ts";
+import { contextIn, contextTag, type EditContext } from "@skein/shared/note/edit-context.ts";
 import * as Y from "yjs";
-import { type CharId, isIn, isText } from "../history/cuts.ts";
+import type { MergeInput, StateStep, UpdateStep } from "./merge-input.ts";
 
-export interface StoredUpdate extends Stamp, AuthoredUpdate {
-  /** Its position in the order in which this device applied the note's updates. */
+/** Consecutive edits of one writer, between which it saw nothing that was made apart from it. */
+export interface Run {
+  /** Undefined for the edits that arrived as one snapshot. */
+  readonly replica: ReplicaId | undefined;
+  readonly prefix: string;
+  /** Undefined if the writer recorded none, as an import does. Such edits never cross. */
+  readonly context: EditContext | undefined;
+  readonly edits: Edit[];
+}
+
+export interface Edit {
+  readonly run: Run;
+  readonly step: UpdateStep | StateStep;
+  /** Its position in the order in which this device applied the edits. */
   readonly number: number;
+  readonly lamport: number;
+  /** The log positions that a writer must have to include it. */
+  readonly positions: readonly (readonly [prefix: string, seq: number])[];
+  /** The clocks that it inserted and deleted. `Replay` finds those of a snapshot. */
+  readonly insertions: Deletion[];
+  readonly deletions: Deletion[];
 }
 
-export interface Edit extends StoredUpdate {
-  readonly span: ClockSpan | undefined;
-  readonly deletions: readonly Deletion[];
-  /** What it inserts. Empty for a large update, such as a paste. */
-  readonly items: readonly Y.Item[];
-  readonly isProgram: boolean;
-  readonly isSettlement: boolean;
-}
-
-/** Two edits at one place. */
-export interface Suspects {
-  readonly edits: readonly [Edit, Edit];
-  /** Both delete one item, so neither author had seen the other edit, whatever the logs say. */
-  readonly isProven: boolean;
-}
-
-const decodedBytesMax = 8_192;
+/** A state of the note: whether it includes an edit. */
+export type Version = (edit: Edit) => boolean;
 
 /** An edit that does not fit one update fills all but the last to more than this. */
 const partBytesMin = 32_768;
 
-/** An update ends with its deletions, and an empty list of them is a zero. */
-export const mayCross = ({ update }: StoredUpdate): boolean =>
-  update.length <= decodedBytesMax || update.at(-1) !== 0;
+const positionsOf = (vector: VersionVector): Edit["positions"] =>
+  Array.from(vector, ([replica, seq]) => [prefixOf(replica), seq]);
 
-/** @param isWanted skips the cost of reading the other updates. */
+/** @param inSnapshot returns the contexts that the snapshot holds. It is called only if needed. */
 export function editsOf(
-  updates: readonly StoredUpdate[],
-  isWanted: (update: StoredUpdate) => boolean = () => true,
+  { steps }: MergeInput,
+  inSnapshot: () => ReadonlyMap<number, EditContext>,
 ): readonly Edit[] {
-  const programs = programUpdates(updates);
-  return updates.filter(isWanted).flatMap((stored) => {
-    const { client, update } = stored;
-    const parts = resolveUpdate(update, client);
-    if (isMalformed(parts)) return [];
-    const { structs = [] } =
-      update.length > decodedBytesMax ? {} : Y.decodeUpdate(joinUpdates(client, [parts]));
-    const items = structs.filter((struct) => struct instanceof Y.Item);
-    const isSettlement = items.some(({ parentSub }) => parentSub?.startsWith(settlementPrefix));
-    const { span, deletions } = parts;
-    return [{ ...stored, span, deletions, items, isProgram: programs.has(stored), isSettlement }];
-  });
-}
-
-/** Only one part of a large edit has the mark. */
-function programUpdates(updates: readonly StoredUpdate[]): ReadonlySet<StoredUpdate> {
-  const edits: StoredUpdate[][] = [];
-  for (const own of Map.groupBy(updates, ({ client }) => client).values()) {
-    for (const [at, stored] of own.entries()) {
-      if ((own[at - 1]?.update.length ?? 0) < partBytesMin) edits.push([]);
-      edits.at(-1)?.push(stored);
+  const runs = new Map<number, Run>();
+  const edits: Edit[] = [];
+  const parts = steps.map((step) => ("state" in step ? undefined : partsOf(step)));
+  for (const [number, step] of steps.entries()) {
+    if ("state" in step) {
+      edits.push(stateEdit(step, number, edits));
+      continue;
     }
-  }
-  return new Set(edits.filter((parts) => parts.some(({ update }) => isProgramEdit(update))).flat());
-}
-
-const deletes = ({ deletions }: Edit, char: CharId | null): boolean =>
-  char !== null && deletions.some((range) => isIn(range, range.length, char));
-
-export function suspectsIn(all: readonly Edit[]): readonly Suspects[] {
-  const edits = all.filter(({ isSettlement }) => !isSettlement);
-  const unproven = edits
-    .filter(({ isProgram }) => isProgram)
-    .flatMap((program) =>
-      edits
-        .filter((other) => other.client !== program.client)
-        .filter((other) => typesAt(other, program) || linksWith(other, program))
-        .map((other): Suspects => ({ edits: [program, other], isProven: false })),
-    );
-  return [...doubleDeletions(edits), ...unproven];
-}
-
-/** For each edit, the last later edit of each other writer that deletes one of the same items. */
-function doubleDeletions(edits: readonly Edit[]): readonly Suspects[] {
-  const ranges = edits
-    .flatMap((edit) => edit.deletions.map((range) => ({ ...range, edit })))
-    .toSorted((a, b) => a.client - b.client || a.clock - b.clock);
-  const pairs = new Map<string, readonly [Edit, Edit]>();
-  let open: typeof ranges = [];
-  for (const range of ranges) {
-    open = open.filter((earlier) => isIn(earlier, earlier.length, range));
-    for (const { edit } of open.filter(({ edit }) => edit.client !== range.edit.client)) {
-      const [first, second] =
-        edit.number < range.edit.number ? [edit, range.edit] : [range.edit, edit];
-      const key = `${first.number} ${second.client}`;
-      if (second.number > (pairs.get(key)?.[1].number ?? 0)) pairs.set(key, [first, second]);
+    const { client, id, lamport } = step;
+    const { span, deletions = [] } = parts[number] ?? {};
+    let run = runs.get(client);
+    const context = contextOfEdit(steps, parts, number);
+    if (run === undefined || (context !== undefined && context !== run.context)) {
+      const known = context ?? (span?.start === 0 ? undefined : inSnapshot().get(client));
+      run = { replica: id.replica, prefix: prefixOf(id.replica), context: known, edits: [] };
+      runs.set(client, run);
     }
-    open.push(range);
+    const insertions = span ? [rangeOf(client, span)] : [];
+    const positions = [[run.prefix, id.seq] as const];
+    const edit = { run, step, number, lamport, positions, insertions, deletions: [...deletions] };
+    run.edits.push(edit);
+    edits.push(edit);
   }
-  return Array.from(pairs.values(), (pair) => ({ edits: pair, isProven: true }));
+  return edits;
 }
 
-/** Whether a person typed against a character that the program deleted. */
-const typesAt = (typist: Edit, program: Edit): boolean =>
-  !typist.isProgram &&
-  typist.items.some(
-    (item) =>
-      isText(item) &&
-      deletes(program, item.origin ?? item.rightOrigin) &&
-      !deletes(program, item.id),
+export const rangeOf = (client: number, { start, end }: ClockSpan): Deletion => ({
+  client,
+  clock: start,
+  length: end - start,
+});
+
+function stateEdit(step: StateStep, number: number, before: readonly Edit[]): Edit {
+  const positions = positionsOf(step.vector);
+  const context = { seen: new Map(positions), inView: new Set<string>() };
+  const run: Run = { replica: undefined, prefix: `state ${number}`, context, edits: [] };
+  const lamport = 1 + before.reduce((most, edit) => Math.max(most, edit.lamport), 0);
+  run.edits.push({ run, step, number, lamport, positions, insertions: [], deletions: [] });
+  return run.edits[0] as Edit;
+}
+
+interface Parts extends UpdateParts {
+  readonly context: EditContext | undefined;
+}
+
+const decoder = new TextDecoder("latin1");
+
+function partsOf({ client, update }: UpdateStep): Parts | undefined {
+  const parts = resolveUpdate(update, client);
+  if (isMalformed(parts)) return undefined;
+  const { span, structCount, structs, deletions } = parts;
+  const hasContext =
+    structs.length > contextTag.length && decoder.decode(structs).includes(contextTag);
+  const context = hasContext
+    ? Y.decodeUpdate(joinUpdates(client, [parts]))
+        .structs.flatMap((struct) => (struct instanceof Y.Item ? [struct.content] : []))
+        .flatMap((content) => (content instanceof Y.ContentAny ? (content.arr as unknown[]) : []))
+        .map(contextIn)
+        .findLast((each) => each !== undefined)
+    : undefined;
+  return { span, structCount, structs, deletions, context };
+}
+
+/** A large edit has its context in the last of its updates. */
+function contextOfEdit(
+  steps: MergeInput["steps"],
+  parts: readonly (Parts | undefined)[],
+  number: number,
+): EditContext | undefined {
+  const { client } = steps[number] as UpdateStep;
+  for (let at = number; at < steps.length; at++) {
+    const step = steps[at];
+    if (step === undefined || "state" in step || step.client !== client) continue;
+    const context = parts[at]?.context;
+    if (context !== undefined || step.update.length < partBytesMin) return context;
+  }
+  return undefined;
+}
+
+/** Whether both writers had the other's cursor in view. Their edits count as made in turn. */
+export const isLive = (a: Run, b: Run): boolean =>
+  a.context?.inView.has(b.prefix) === true && b.context?.inView.has(a.prefix) === true;
+
+/** Whether the writer of `later` had `earlier`. An edit follows itself. */
+export function follows(later: Edit, earlier: Edit): boolean {
+  if (later.number <= earlier.number) return later === earlier;
+  const { context, prefix } = later.run;
+  if (context === undefined || prefix === earlier.run.prefix) return true;
+  if (isLive(later.run, earlier.run)) return true;
+  return earlier.positions.every(
+    ([each, seq]) => each === prefix || (context.seen.get(each) ?? 0) >= seq,
+  );
+}
+
+export const areApart = (a: Edit, b: Edit): boolean =>
+  !follows(a, b) && !follows(b, a) && a.run.context !== undefined && b.run.context !== undefined;
+
+/** The note as the writer of `head` left it. */
+export const versionAt =
+  (head: Edit): Version =>
+  (edit) =>
+    follows(head, edit);
+
+/** Whether a run's writer had the whole snapshot. Otherwise this device lacks the run's base. */
+export const startsFrom = ({ context, prefix }: Run, snapshot: VersionVector): boolean =>
+  positionsOf(snapshot).every(
+    ([each, seq]) =>
+      each === prefix || context?.inView.has(each) || (context?.seen.get(each) ?? 0) >= seq,
   );
 
-export const isLinkMarker = ({ content }: Y.Item): boolean =>
-  content instanceof Y.ContentFormat && content.key === "link";
+/** Positive if `a` is later in the total order, on which all devices agree. */
+export const totalOrder = (a: Edit, b: Edit): number =>
+  a.lamport - b.lamport ||
+  Number(a.run.prefix > b.run.prefix) - Number(a.run.prefix < b.run.prefix) ||
+  a.number - b.number;
 
-/** Whether both start a link at one place. */
-const linksWith = (a: Edit, b: Edit): boolean =>
-  a.items.some(
-    (one) =>
-      isLinkMarker(one) &&
-      b.items.some((other) => isLinkMarker(other) && Y.compareIDs(one.origin, other.origin)),
-  );
+/** The last of `edits` in each run. */
+export function headsOf(edits: Iterable<Edit>): readonly Edit[] {
+  const heads = new Map<Run, Edit>();
+  for (const edit of edits)
+    if (edit.number >= (heads.get(edit.run)?.number ?? 0)) heads.set(edit.run, edit);
+  return [...heads.values()];
+}
+
+export type Pair = readonly [Edit, Edit];
+
+/** The pairs of `heads` that were made apart. */
+export function pairsIn(heads: readonly Edit[]): readonly Pair[] {
+  const pairs: Pair[] = [];
+  for (const [at, one] of heads.entries())
+    for (const other of heads.slice(at + 1)) if (areApart(one, other)) pairs.push([one, other]);
+  return pairs;
+}

@@ -15,6 +15,8 @@ export interface StateStep {
 export interface MergeInput {
   /** The note before the first step. */
   readonly snapshot: Uint8Array | undefined;
+  /** The log positions that the snapshot includes. */
+  readonly vector: VersionVector;
   /** In the order of application. */
   readonly steps: readonly (UpdateStep | StateStep)[];
   /** The number of the note's last stored update. It starts again when the space is reloaded. */

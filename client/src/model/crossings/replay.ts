@@ -2,118 +2,170 @@
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import { YjsDocument } from "@skein/shared/crdt/engine/yjs-document.ts";
 import type { Deletion } from "@skein/shared/crdt/engine/yjs-update.ts";
-import { defineNote, noteCopies } from "@skein/shared/note/note-schema.ts";
-import { type Repair, repairsIn } from "@skein/shared/note/repairs.ts";
+import { contextsIn } from "@skein/shared/note/edit-context.ts";
+import { defineNote } from "@skein/shared/note/note-schema.ts";
 import * as Y from "yjs";
-import type { Attributes } from "../content/content.ts";
-import { type CharId, Copies, type CopiedRange, isIn, piecesIn } from "../history/cuts.ts";
-import { type Edit, isLinkMarker } from "./edits.ts";
-import type { Side, Sides } from "./sides.ts";
+import type { CharId } from "../history/cuts.ts";
+import { type Edit, editsOf, rangeOf, type Version } from "./edits.ts";
+import type { MergeInput, UpdateStep } from "./merge-input.ts";
 
-/** A UTF-16 unit of a line, or a marker at which a link starts or ends. */
+/** A UTF-16 unit of a line, or a marker at which formatting changes. */
 export interface Unit extends CharId {
+  readonly line: Y.XmlText;
   /** Empty for a marker. */
   readonly text: string;
-  /** A marker's link, or null if it ends one. */
-  readonly link?: Attributes | null;
+  readonly marker: Y.ContentFormat | undefined;
   readonly isVisible: boolean;
-  /** The deleted character that it restores. */
-  readonly source?: CharId;
-  /** Undefined if a snapshot has replaced that edit. */
+  /** Undefined if the snapshot has it. */
   readonly inserter: Edit | undefined;
-  readonly deleters: readonly Edit[];
+  readonly deleters: Edit[];
+}
+
+interface Range extends Deletion {
+  readonly edit: Edit;
 }
 
 export class Replay {
   readonly doc: Y.Doc;
-  readonly pieces: readonly CopiedRange[];
-  readonly repairs: readonly Repair[];
-  readonly copies = new Copies();
-  readonly #byClient: ReadonlyMap<number, readonly Edit[]>;
-  readonly #deletions: ReadonlyMap<number, readonly (Deletion & { readonly edit: Edit })[]>;
+  readonly edits: readonly Edit[];
+  /** Each client's insertions, in the order of their clocks. */
+  readonly #insertions = new Map<number, Range[]>();
+  /** The deletions that cover a part of each item. */
+  readonly #deletions = new Map<Y.Item, Range[]>();
   readonly #lines = new Map<Y.XmlText, readonly Unit[]>();
 
-  constructor(snapshot: Uint8Array | undefined, edits: readonly Edit[]) {
+  constructor(input: MergeInput) {
     const document = new YjsDocument();
     this.doc = document.doc;
     this.doc.gc = false;
     defineNote(this.doc);
-    if (snapshot !== undefined) document.load(snapshot);
-    document.apply(edits);
-    this.#byClient = Map.groupBy(edits, ({ client }) => client);
-    this.#deletions = Map.groupBy(
-      edits.flatMap((edit) => edit.deletions.map((range) => ({ ...range, edit }))),
-      ({ client }) => client,
-    );
-    this.pieces = [...noteCopies(this.doc)].flatMap(([key, value]) => piecesIn(key, value));
-    this.repairs = repairsIn(this.doc);
-    this.copies.learn(this.pieces);
-    this.copies.begin();
+    if (input.snapshot !== undefined) document.load(input.snapshot);
+    const contexts = contextsIn(this.doc);
+    this.edits = editsOf(input, () => contexts);
+    let updates: UpdateStep[] = [];
+    for (const edit of this.edits) {
+      if ("state" in edit.step) {
+        document.apply(updates);
+        updates = [];
+        loadAsEdit(document, edit.step.state, edit);
+      } else updates.push(edit.step);
+    }
+    document.apply(updates);
+    for (const edit of this.edits) this.#index(edit);
   }
 
-  inserterOf({ client, clock }: CharId): Edit | undefined {
-    return this.#byClient
-      .get(client)
-      ?.find(({ span }) => span !== undefined && span.start <= clock && clock < span.end);
+  #index(edit: Edit): void {
+    for (const { client, clock, length } of edit.insertions) {
+      const ranges = getOrInsert(this.#insertions, client, () => []);
+      const last = ranges.at(-1);
+      // An update can be repeated, or be part of an earlier snapshot.
+      if (last === undefined || clock >= last.clock + last.length)
+        ranges.push({ client, clock, length, edit });
+    }
+    for (const { client, clock, length } of edit.deletions) {
+      const range = { client, clock, length, edit };
+      for (const item of this.itemsIn(range))
+        getOrInsert(this.#deletions, item, () => []).push(range);
+    }
   }
 
-  deletersOf(char: CharId): readonly Edit[] {
-    return (this.#deletions.get(char.client) ?? [])
-      .filter((range) => isIn(range, range.length, char))
+  /** The items that have a part in a range of clocks. */
+  itemsIn({ client, clock, length }: Deletion): readonly Y.Item[] {
+    const structs = this.doc.store.clients.get(client) ?? [];
+    const items: Y.Item[] = [];
+    if (Y.getState(this.doc.store, client) <= clock) return items;
+    for (let at = Y.findIndexSS(structs, clock); at < structs.length; at++) {
+      const struct = structs[at];
+      if (struct === undefined || struct.id.clock >= clock + length) break;
+      if (struct instanceof Y.Item) items.push(struct);
+    }
+    return items;
+  }
+
+  #insertionsOf({ client, clock }: CharId, length: number): readonly Range[] {
+    const ranges = this.#insertions.get(client) ?? [];
+    let [low, high] = [0, ranges.length];
+    while (low < high) {
+      const middle = (low + high) >>> 1;
+      const range = ranges[middle] as Range;
+      if (range.clock + range.length <= clock) low = middle + 1;
+      else high = middle;
+    }
+    while ((ranges[high]?.clock ?? Infinity) < clock + length) high++;
+    return ranges.slice(low, high);
+  }
+
+  inserterOf(char: CharId): Edit | undefined {
+    return this.#insertionsOf(char, 1)[0]?.edit;
+  }
+
+  deletersOf(item: Y.Item, clock = item.lastId.clock): readonly Edit[] {
+    return (this.#deletions.get(item) ?? [])
+      .filter((range) => covers(range, clock))
       .map(({ edit }) => edit);
   }
 
-  /** The items that an edit inserted or deleted. */
-  itemsOf({ client, span, deletions }: Edit): readonly Y.Item[] {
-    const inserted = span ? [{ client, clock: span.start, length: span.end - span.start }] : [];
-    return [...inserted, ...deletions].flatMap((range) => itemsIn(this.doc, range));
+  /** The edits that inserted or deleted a part of an item. */
+  editsOf(item: Y.Item): readonly Edit[] {
+    const ranges = this.#insertionsOf(item.id, item.length);
+    return (item.deleted ? ranges.concat(this.#deletions.get(item) ?? []) : ranges).map(
+      ({ edit }) => edit,
+    );
   }
 
+  /** Leaves out text that was deleted before the snapshot, or before it was ever sent. */
   unitsOf(line: Y.XmlText): readonly Unit[] {
     return getOrInsert(this.#lines, line, () => {
       const units: Unit[] = [];
-      for (let item = line._start; item !== null; item = item.right) {
-        const { content, id } = item;
-        const add = (offset: number, value: Pick<Unit, "text" | "link" | "source">): void => {
-          const char = { client: id.client, clock: id.clock + offset };
-          const [inserter, deleters] = [this.inserterOf(char), this.deletersOf(char)];
-          units.push({ ...char, ...value, isVisible: !item.deleted, inserter, deleters });
-        };
-        if (content instanceof Y.ContentString)
-          for (const [offset, text] of content.str.split("").entries())
-            add(offset, { text, ...this.#sourceOf(item, offset) });
-        else if (isLinkMarker(item))
-          add(0, { text: "", link: (content as Y.ContentFormat).value as Attributes | null });
-      }
+      for (let item = line._start; item !== null; item = item.right)
+        this.#addUnits(units, line, item);
       return units;
     });
   }
 
-  /** A copy is one code point, and directly follows its source. */
-  #sourceOf({ id, origin, length }: Y.Item, offset: number): Pick<Unit, "source"> {
-    const isCopy = this.repairs.some(({ client, from, to }) =>
-      isIn({ client, clock: from }, to - from, id),
-    );
-    if (!isCopy || origin === null) return {};
-    return { source: { client: origin.client, clock: origin.clock + 1 - length + offset } };
+  #addUnits(units: Unit[], line: Y.XmlText, item: Y.Item): void {
+    const { content, id, length, deleted } = item;
+    const marker = content instanceof Y.ContentFormat ? content : undefined;
+    const string = content instanceof Y.ContentString ? content.str : "";
+    if (marker === undefined && string === "") return;
+    const [insertions, deletions] = [this.#insertionsOf(id, length), this.#deletions.get(item)];
+    let next = 0;
+    for (let offset = 0; offset < length; offset++) {
+      const clock = id.clock + offset;
+      if (!covers(insertions[next], clock) && covers(insertions[next + 1], clock)) next++;
+      units.push({
+        client: id.client,
+        clock,
+        line,
+        text: string.charAt(offset),
+        marker,
+        isVisible: !deleted,
+        inserter: covers(insertions[next], clock) ? insertions[next]?.edit : undefined,
+        deleters: deletions?.filter((range) => covers(range, clock)).map(({ edit }) => edit) ?? [],
+      });
+    }
   }
 }
 
-/** The items that have a part in a range of clocks. */
-function itemsIn(doc: Y.Doc, { client, clock, length }: Deletion): readonly Y.Item[] {
-  const structs = doc.store.clients.get(client) ?? [];
-  const end = Math.min(clock + length, Y.getState(doc.store, client));
-  if (end <= clock) return [];
-  return structs
-    .slice(Y.findIndexSS(structs, clock), Y.findIndexSS(structs, end - 1) + 1)
-    .filter((struct) => struct instanceof Y.Item);
+const covers = (range: Deletion | undefined, clock: number): boolean =>
+  range !== undefined && range.clock <= clock && clock < range.clock + range.length;
+
+/** Applies a snapshot, and gives its edit the clocks that are new and all that it has deleted. */
+function loadAsEdit(document: YjsDocument, state: Uint8Array, edit: Edit): void {
+  const alone = new YjsDocument();
+  alone.load(state);
+  const { sv, ds } = Y.snapshot(alone.doc);
+  for (const [client, end] of sv) {
+    const start = Y.getState(document.doc.store, client);
+    if (start < end) edit.insertions.push(rangeOf(client, { start, end }));
+  }
+  for (const [client, ranges] of ds.clients)
+    for (const { clock, len } of ranges) edit.deletions.push({ client, clock, length: len });
+  document.load(state);
 }
 
-/** Whether the line has this unit in the version of one side, or in the one that both started from. */
-export function isInVersion(unit: Unit, sides: Sides, version: Side | "base"): boolean {
-  const counts = (edit: Edit | undefined): boolean =>
-    ["base", version].includes(sides.roleOf(edit));
-  return counts(unit.inserter) && !unit.deleters.some(counts);
-}
+export const isIn = (version: Version, { inserter, deleters }: Unit): boolean =>
+  (inserter === undefined || version(inserter)) && !deleters.some(version);
 
-export const textOf = (units: readonly Unit[]): string => units.map(({ text }) => text).join("");
+export const textOf = (units: readonly { readonly text: string }[]): string =>
+  units.map(({ text }) => text).join("");

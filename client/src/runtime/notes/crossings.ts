@@ -1,53 +1,57 @@
 /**
- * Decides when to look for edits of a note that crossed (docs/design/concurrent-editing.md): on their
- * authors' devices when one arrives, and on any device that reads the note.
+ * Decides when to look for edits of a note that crossed (docs/design/concurrent-editing.md): when an
+ * edit arrives, and when the note is read.
  */
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import { updateKind } from "@skein/shared/device/placement.ts";
 import { notesWithRetainedEdits } from "@skein/shared/device/retained-edit-rows.ts";
-import type { DocumentId } from "@skein/shared/id/id.ts";
-import { isProgramEdit } from "@skein/shared/note/program-edits.ts";
-import type { CoalescedTask, RetryingTask, Timer } from "../../platform/scheduler.ts";
+import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
+import type { CoalescedTask, RetryingTask } from "../../platform/scheduler.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { addUpkeep } from "../../engine/core/upkeep.ts";
-import type { Causality } from "./causality.ts";
 import type { Examined } from "./examined-edits.ts";
 import { loadNoteJobs } from "./load-note-jobs.ts";
 import type { OpenNotes } from "./open-notes.ts";
-import type { Occasion } from "./settle-crossings.ts";
 
 const soonMs = 200;
-/** One of two authors waits this long for the other, so that they seldom both post the comment. */
+/** A device waits this long for another that is online, so that they seldom both settle. */
 const turnMs = 2_000;
+
+type Occasion = "arrival" | "own turn" | "reading";
+
+interface CrossingsOptions {
+  readonly core: SpaceCore;
+  readonly notes: OpenNotes;
+  readonly isNote: (document: DocumentId) => boolean;
+  readonly isOnline: (replica: ReplicaId) => boolean;
+}
 
 export class Crossings {
   readonly #core: SpaceCore;
   readonly #notes: OpenNotes;
   readonly #isNote: (document: DocumentId) => boolean;
+  readonly #isOnline: (replica: ReplicaId) => boolean;
   readonly #examined = new Map<DocumentId, Examined>();
   readonly #due = new Set<DocumentId>();
   readonly #failed = new Map<DocumentId, Occasion>();
   readonly #retry: RetryingTask;
   readonly #soon: CoalescedTask;
   readonly #later: CoalescedTask;
-  readonly #forget: Timer;
   readonly #undo: readonly (() => void)[];
-  /** Shared by the notes of one merge, whose edits lie in the same entries. */
-  #causality: Causality | undefined;
   #running: Promise<unknown> = Promise.resolve();
   #stopLeading: (() => void) | undefined;
   #isClosed = false;
 
-  constructor(core: SpaceCore, notes: OpenNotes, isNote: (document: DocumentId) => boolean) {
+  constructor({ core, notes, isNote, isOnline }: CrossingsOptions) {
     const { scheduler } = core.device;
     const name = "settling crossed edits";
     this.#core = core;
     this.#notes = notes;
     this.#isNote = isNote;
+    this.#isOnline = isOnline;
     this.#soon = scheduler.coalesce(soonMs, () => this.#whenInSync("arrival"), name);
     this.#later = scheduler.coalesce(turnMs, () => this.#whenInSync("own turn"), name);
     this.#retry = scheduler.retrying(() => this.#repeatFailed(), name);
-    this.#forget = scheduler.timer();
     this.#undo = [
       core.catchUp.isInSync.subscribe(() => this.#due.size > 0 && this.#soon.request()),
       core.onMissed.on(() => this.#onReloaded()),
@@ -63,9 +67,12 @@ export class Crossings {
       : undefined;
   }
 
-  /** Settles the crossings that this device knows of. A failure is reported, and does not reject. */
-  async settle(note: DocumentId): Promise<void> {
-    await this.#enqueue(note, "reading");
+  /**
+   * Settles the crossings that this device knows of. Resolves with whether none is left. A failure
+   * is reported, and does not reject.
+   */
+  settle(note: DocumentId): Promise<boolean> {
+    return this.#enqueue(note, "reading");
   }
 
   /** Settles the crossings that have arrived, without delay. True if the device wrote meanwhile. */
@@ -79,7 +86,6 @@ export class Crossings {
   close(): void {
     this.#isClosed = true;
     this.lead(false);
-    this.#forget.cancel();
     this.#retry.close();
     for (const undo of this.#undo) undo();
   }
@@ -87,13 +93,7 @@ export class Crossings {
   #onApplied(entries: readonly ReadyEntry[]): void {
     for (const { replica, document, operations } of entries) {
       if (document === undefined || replica === this.#core.log) continue;
-      const isWatched = this.#examined.get(document)?.isWatched === true;
-      // An update that deletes nothing ends with a zero.
-      const mayCross = operations.some(
-        ({ kind, payload }) =>
-          kind === updateKind && (isWatched || payload.at(-1) !== 0 || isProgramEdit(payload)),
-      );
-      if (!mayCross || !this.#isNote(document)) continue;
+      if (!operations.some(({ kind }) => kind === updateKind) || !this.#isNote(document)) continue;
       this.#due.add(document);
       this.#soon.request();
     }
@@ -105,6 +105,7 @@ export class Crossings {
     if (this.#stopLeading === undefined) return;
     const finding = notesWithRetainedEdits(device.kv, tag).then(
       (notes) => {
+        for (const note of notes) this.#examined.delete(note);
         for (const note of notes) this.#due.add(note);
         if (notes.length > 0) this.#soon.request();
       },
@@ -131,13 +132,19 @@ export class Crossings {
     return this.#failed.size === 0;
   }
 
-  #enqueue(note: DocumentId, occasion: Occasion): Promise<unknown> {
+  #enqueue(note: DocumentId, occasion: Occasion): Promise<boolean> {
     const { device } = this.#core;
     const running = this.#running
       .then(() => this.#examine(note, occasion))
       .then(
-        () => this.#report(note, occasion, undefined),
-        (error: unknown) => this.#report(note, occasion, error),
+        (isSettled) => {
+          this.#report(note, occasion, undefined);
+          return isSettled;
+        },
+        (error: unknown) => {
+          this.#report(note, occasion, error);
+          return false;
+        },
       );
     this.#running = running;
     return device.scheduler.track("settling crossed edits", running);
@@ -154,17 +161,23 @@ export class Crossings {
     if (isNew) this.#retry.request();
   }
 
-  async #examine(note: DocumentId, occasion: Occasion): Promise<void> {
+  async #examine(note: DocumentId, occasion: Occasion): Promise<boolean> {
     const [core, notes] = [this.#core, this.#notes];
-    if (this.#isClosed || !core.mayWrite || !core.isIntroduced || !this.#isNote(note)) return;
-    const { settleCrossings, Causality: NewCausality } = await loadNoteJobs();
-    const causality = (this.#causality ??= new NewCausality(core));
-    this.#forget.start(turnMs, () => (this.#causality = undefined));
-    const target = { core, notes, note, causality };
-    const result = await settleCrossings(target, occasion, this.#examined.get(note));
-    if (result === "other's turn") {
+    if (this.#isClosed || !core.mayWrite || !core.isIntroduced || !this.#isNote(note)) return false;
+    const { settleCrossings } = await loadNoteJobs();
+    const isRead = occasion === "reading" || notes.isOpen(note);
+    const goesFirst = (writer: ReplicaId): boolean =>
+      writer < core.replica && this.#isOnline(writer);
+    const yieldsTo = (writers: readonly ReplicaId[]): boolean =>
+      occasion === "arrival" && (!writers.includes(core.replica) || writers.some(goesFirst));
+    const result = await settleCrossings(
+      { core, notes, note, isRead, yieldsTo },
+      this.#examined.get(note),
+    );
+    if (result === "later") {
       this.#due.add(note);
       this.#later.request();
     } else if (result !== undefined) this.#examined.set(note, result);
+    return typeof result === "object";
   }
 }

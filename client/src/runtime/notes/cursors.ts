@@ -5,6 +5,7 @@
  */
 import { isMalformed, type Malformed } from "@skein/shared/bytes/malformed.ts";
 import { decode } from "@skein/shared/bytes/reader.ts";
+import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { applyAwarenessUpdate, Awareness, encodeAwarenessUpdate } from "y-protocols/awareness";
 import type * as Y from "yjs";
 import { Scheduler, type Timer } from "../../platform/scheduler.ts";
@@ -31,6 +32,7 @@ export class Cursors {
   readonly #send: (update: Uint8Array) => void;
   readonly #isSaved: () => boolean;
   readonly #timer: Timer;
+  readonly #senders = new Map<number, ReplicaId>();
   /** The cursor is held back because it points into text that others do not have yet. */
   #isWaiting = false;
 
@@ -59,6 +61,14 @@ export class Cursors {
     return [...states].some(([client, state]) => client !== clientID && state["user"]);
   }
 
+  /** The devices that show the note to a user. */
+  get watchers(): readonly ReplicaId[] {
+    const { states } = this.awareness;
+    return [...this.#senders].flatMap(([client, replica]) =>
+      states.get(client)?.["user"] ? [replica] : [],
+    );
+  }
+
   /** Moves the local cursor to the document's new client id. */
   follow(client: number): void {
     const { awareness } = this;
@@ -73,7 +83,7 @@ export class Cursors {
    * Applies a remote update.
    * @param isTheirs whether a client id is derived from the sender.
    */
-  hear(update: Uint8Array, isTheirs: (client: number) => boolean): void {
+  hear(update: Uint8Array, sender: ReplicaId, isTheirs: (client: number) => boolean): void {
     const clients = clientsOf(update);
     if (isMalformed(clients) || !clients.every(isTheirs)) return;
     const { awareness } = this;
@@ -85,6 +95,9 @@ export class Cursors {
       // The state is not valid JSON, so it is ignored.
       return;
     }
+    for (const client of clients) this.#senders.set(client, sender);
+    for (const client of this.#senders.keys())
+      if (!awareness.states.has(client)) this.#senders.delete(client);
     // The sender opened the note after this tab, and has not seen its cursor.
     if (isNew) this.#sendSoon();
   }

@@ -1,15 +1,16 @@
 /** Remembers how far a note's updates were searched for crossings. Losing it only repeats the search. */
 import { stores } from "@skein/shared/device/stores.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { EditContext } from "@skein/shared/note/edit-context.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 export interface Examined {
   /** The number of the last update that was examined. */
   readonly upTo: number;
-  /** The writers whose latest edit crossed another. Their next one may continue it. */
-  readonly apart: readonly number[];
-  /** Whether an update that deletes nothing can matter too. */
-  readonly isWatched: boolean;
+  /** The contexts in the snapshot with these log positions, which are slow to read. Not stored. */
+  readonly inSnapshot?:
+    | { readonly positions: string; readonly contexts: ReadonlyMap<number, EditContext> }
+    | undefined;
 }
 
 interface Row {
@@ -26,7 +27,7 @@ export async function readExamined(core: SpaceCore, note: DocumentId): Promise<E
   const row = (await core.device.kv.read([stores.versions], (tx) =>
     tx.get(stores.versions, keyOf(core, note)),
   )) as Row | undefined;
-  return row?.form === form ? row.value : { upTo: 0, apart: [], isWatched: false };
+  return row?.form === form ? row.value : { upTo: 0 };
 }
 
 export function storeExamined(core: SpaceCore, note: DocumentId, value: Examined): Promise<void> {

@@ -19,5 +19,6 @@ export async function readMergeInput(
     const { id, lamport } = step;
     return authors.authored([step]).map((authored) => ({ ...authored, id, lamport }));
   });
-  return { snapshot: edits.base?.state, steps, upTo: edits.upTo };
+  const { base, upTo } = edits;
+  return { snapshot: base?.state, vector: base?.vector ?? new Map(), steps, upTo };
 }

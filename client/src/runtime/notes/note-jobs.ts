@@ -1,6 +1,5 @@
 /** The jobs that read stored notes without opening them for the user. They need Yjs. */
 export { isStoredCarrier } from "./carriers.ts";
-export { Causality } from "./causality.ts";
 export { duplicateAfter, duplicateWithRows } from "./duplicate-rows.ts";
 export { noteSnapshot } from "./note-snapshot.ts";
 export { storeAllNoteHistories, storeNoteHistory } from "./past.ts";

@@ -8,6 +8,7 @@ import type { Awareness } from "y-protocols/awareness";
 import { NoteAuthors } from "@skein/shared/read-models/authored-updates.ts";
 import type { DocumentState, Snapshot, TailUpdate } from "@skein/shared/device/tail-rows.ts";
 import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
+import { ContextRecorder } from "@skein/shared/note/edit-context.ts";
 import { noteSchemaVersion, schemaOf } from "@skein/shared/note/note-schema.ts";
 import {
   flushIntervalMs,
@@ -53,6 +54,8 @@ export interface LiveNoteOptions {
   readonly onCursor: (update: Uint8Array) => void;
   /** Reports each device that appears and lacks the cursor. Returns a function that stops it. */
   readonly watchReaders?: (onNewReader: () => void) => () => void;
+  /** Whether edits can reach other devices now. Their cursors linger after the connection ends. */
+  readonly isConnected?: () => boolean;
 }
 
 export class LiveNote {
@@ -70,6 +73,7 @@ export class LiveNote {
   readonly #authors: NoteAuthors;
   readonly #session: NoteSession<NotePeer>;
   readonly #cursors: Cursors;
+  readonly #context: ContextRecorder;
   readonly #pace: EditPace;
   readonly #feed: NoteFeed;
   readonly #unsubscribers: (() => void)[] = [];
@@ -149,6 +153,10 @@ export class LiveNote {
     if (this.doc !== doc && peer !== undefined) this.doc.clientID = peer.client;
     this.#cursors = new Cursors(this.doc, options.onCursor, () => this.#session.saved, scheduler);
     this.awareness = this.#cursors.awareness;
+    this.#context = new ContextRecorder(doc, core.replica, () =>
+      options.isConnected?.() ? this.#cursors.watchers : [],
+    );
+    this.#context.saw(this.#vector);
     this.level = this.#levels();
     this.#unsubscribers.push(
       core.onTrouble.on((error) => {
@@ -200,7 +208,7 @@ export class LiveNote {
    * session.
    */
   hearCursor(update: Uint8Array, replica: ReplicaId, nonce: Uint8Array): void {
-    this.#cursors.hear(update, (client) => {
+    this.#cursors.hear(update, replica, (client) => {
       for (let counter = 0; counter < countersMax; counter++) {
         if (this.#authors.client(replica, nonce, counter) === client) return true;
       }
@@ -364,6 +372,7 @@ export class LiveNote {
 
   /** If the merge fails, nothing is applied, and the session has ended with the reason. */
   #merge({ bytes, vector }: Snapshot): boolean {
+    this.#context.saw(vector);
     if (!this.#session.merge(bytes)) return false;
     for (const [replica, seq] of vector) {
       this.#vector.set(replica, Math.max(seq, this.#vector.get(replica) ?? 0));
@@ -379,6 +388,7 @@ export class LiveNote {
   }
 
   #receive(updates: readonly TailUpdate[]): void {
+    this.#context.saw(updates.map(({ id }) => [id.replica, id.seq]));
     this.#session.receive(this.#authors.authored(updates));
     if (schemaOf(this.#session.doc) > noteSchemaVersion) this.readOnly.set(true);
   }

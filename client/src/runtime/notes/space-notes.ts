@@ -37,11 +37,15 @@ export class SpaceNotes {
     const { core, tag, catalog, engine } = space;
     this.#space = space;
     this.loaded = new OpenNotes(space);
-    this.crossings = new Crossings(
+    this.crossings = new Crossings({
       core,
-      this.loaded,
-      (id) => catalog.tree.get().get(id) !== undefined,
-    );
+      notes: this.loaded,
+      isNote: (id) => catalog.tree.get().get(id) !== undefined,
+      isOnline(device) {
+        const { presence = [] } = space.link.status.get().spaces.get(tag) ?? {};
+        return presence.some((each) => each.replica === device && each.presence !== "offline");
+      },
+    });
     this.favourites = derived([engine.settings], (set) => favouritesIn(set, tag), sameValue);
     this.sort = derived([engine.settings], (set) => sortIn(set?.get(sortKey(tag))));
     this.times = noteTimes(core);

@@ -13,12 +13,16 @@ const cursorBytesMax = 8_192;
 export function cursorLink(
   space: Space,
   document: DocumentId,
-): Pick<LiveNoteOptions, "onCursor" | "watchReaders"> {
+): Pick<LiveNoteOptions, "onCursor" | "watchReaders" | "isConnected"> {
   const { core, link } = space;
   const presence = (): readonly DevicePresence[] =>
     link.status.get().spaces.get(core.tag)?.presence ?? [];
   return {
     onCursor: (update) => tellCursor(space, presence(), document, update),
+    isConnected() {
+      const { network, peers } = link.status.get().spaces.get(core.tag) ?? {};
+      return network?.kind === "connected" || (peers?.direct.length ?? 0) > 0;
+    },
     watchReaders(onNewReader) {
       let known: ReadonlySet<ReplicaId> = new Set();
       return link.status.subscribe(() => {

@@ -38,7 +38,7 @@ import {
 } from "../../../model/history/cuts.ts";
 import { followMovedCaret, keepCaret } from "./kept-caret.ts";
 import { moveStrandedText, hasStrandedText } from "./stranded-text.ts";
-import { findDuplicates } from "./duplicates.ts";
+import { findDuplicates } from "../../../model/history/duplicates.ts";
 import { inPlaceOf, UndoneChars, addCopiesToUndoStep } from "./undo-copies.ts";
 
 /**

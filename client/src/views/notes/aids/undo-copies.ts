@@ -18,7 +18,7 @@ import {
   charIdSetOf,
   textWith,
 } from "../../../model/history/cuts.ts";
-import { winnersIn } from "./duplicates.ts";
+import { winnersIn } from "../../../model/history/duplicates.ts";
 
 type Step = Y.UndoManager["undoStack"][number];
 

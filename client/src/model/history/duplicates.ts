@@ -15,7 +15,7 @@ import {
   type CharId,
   nameOf,
   type CopiedRange,
-} from "../../../model/history/cuts.ts";
+} from "./cuts.ts";
 
 /** Returns the duplicates to delete, each paired with the copy that survives. */
 export function findDuplicates(

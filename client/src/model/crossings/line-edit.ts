@@ -1,0 +1,154 @@
+/** Turns a merged line into the fewest changes to its stored text, and writes them. */
+import { getOrInsert } from "@skein/shared/bytes/maps.ts";
+import type { SuggestedRun } from "@skein/shared/note/suggestions.ts";
+import * as Y from "yjs";
+import { inCommon } from "../content/words.ts";
+import { type CharId, type CopiedRange, itemOf } from "../history/cuts.ts";
+import { type Edit, follows } from "./edits.ts";
+import { isIn, type Replay, textOf, type Unit } from "./replay.ts";
+import { keptPlaces } from "./word-changes.ts";
+
+/** Replaces `removed` visible characters from index `at`. */
+export interface Splice {
+  readonly at: number;
+  readonly removed: number;
+  readonly added: readonly Unit[];
+}
+
+/** In the order of the line. Equal text that is already in place stays, whoever wrote it. */
+export function splicesOf(visible: readonly Unit[], wanted: readonly Unit[]): readonly Splice[] {
+  if (textOf(visible) === textOf(wanted)) return [];
+  const splices: Splice[] = [];
+  let [from, at] = [0, 0];
+  const reach = (to: number, until: number): void => {
+    if (from < to || at < until) {
+      const { start, end } = inCommon(
+        textOf(visible.slice(from, to)),
+        textOf(wanted.slice(at, until)),
+      );
+      splices.push({
+        at: from + start,
+        removed: to - from - start - end,
+        added: wanted.slice(at + start, until - end),
+      });
+    }
+    [from, at] = [to + 1, until + 1];
+  };
+  for (const [until, to] of keptPlaces(visible, wanted).entries()) if (to >= 0) reach(to, until);
+  reach(visible.length, wanted.length);
+  return splices.filter(({ removed, added }) => removed > 0 || added.length > 0);
+}
+
+type Marks = SuggestedRun["marks"];
+
+/** Reads the formatting that characters have, or had just before they were deleted. */
+export class Formatting {
+  readonly #replay: Replay;
+  readonly #lines = new Map<Y.XmlText, Map<Edit | undefined, ReadonlyMap<Unit, Marks>>>();
+
+  constructor(replay: Replay) {
+    this.#replay = replay;
+  }
+
+  runsOf(units: readonly Unit[]): readonly SuggestedRun[] {
+    const runs: { text: string; readonly marks: Marks }[] = [];
+    for (const unit of units) {
+      const [marks, last] = [this.#marksOf(unit), runs.at(-1)];
+      if (last && JSON.stringify(last.marks) === JSON.stringify(marks)) last.text += unit.text;
+      else runs.push({ text: unit.text, marks });
+    }
+    return runs;
+  }
+
+  #marksOf(unit: Unit): Marks {
+    const { line, deleters } = unit;
+    const versions = getOrInsert(this.#lines, line, () => new Map());
+    return getOrInsert(versions, deleters[0], () => this.#read(line, deleters[0])).get(unit) ?? {};
+  }
+
+  #read(line: Y.XmlText, deleter: Edit | undefined): ReadonlyMap<Unit, Marks> {
+    const version = (edit: Edit): boolean =>
+      !deleter || (edit !== deleter && follows(deleter, edit));
+    const found = new Map<Unit, Marks>();
+    let marks: Marks = {};
+    for (const unit of this.#replay.unitsOf(line)) {
+      if (unit.marker === undefined) found.set(unit, marks);
+      else if (isIn(version, unit)) {
+        const { key, value } = unit.marker as { readonly key: string; readonly value: unknown };
+        const { [key]: _, ...others } = marks;
+        marks = value === null ? others : { ...others, [key]: value };
+      }
+    }
+    return found;
+  }
+}
+
+export interface LineEdit {
+  /** The id of the line's Yjs text. */
+  readonly line: CharId;
+  /** The characters that the line must still have for the splices to apply. */
+  readonly expected: readonly CharId[];
+  readonly splices: readonly {
+    readonly at: number;
+    readonly removed: number;
+    readonly runs: readonly SuggestedRun[];
+    /** For each inserted character, the one that it copies. */
+    readonly sources: readonly (CharId | undefined)[];
+  }[];
+}
+
+export function textAt(doc: Y.Doc, id: CharId): Y.XmlText | undefined {
+  const content = itemOf(doc, id)?.content;
+  return content instanceof Y.ContentType && content.type instanceof Y.XmlText
+    ? content.type
+    : undefined;
+}
+
+function visibleChars(line: Y.XmlText): readonly CharId[] {
+  const chars: CharId[] = [];
+  for (let item = line._start; item !== null; item = item.right) {
+    if (item.deleted || !item.countable) continue;
+    for (let at = 0; at < item.length; at++)
+      chars.push({ client: item.id.client, clock: item.id.clock + at });
+  }
+  return chars;
+}
+
+/** False if the line was edited since it was read, or lacks edits that were read. */
+export function canApply(doc: Y.Doc, { line, expected }: LineEdit): boolean {
+  const text = textAt(doc, line);
+  if (text?.length !== expected.length) return false;
+  return visibleChars(text).every(
+    ({ client, clock }, at) => expected[at]?.client === client && expected[at].clock === clock,
+  );
+}
+
+/** Returns the copies that it made. Call it in a transaction. */
+export function applyLineEdit(doc: Y.Doc, { line, splices }: LineEdit): readonly CopiedRange[] {
+  const text = textAt(doc, line) as Y.XmlText;
+  const sources = new Map<number, CharId | undefined>();
+  let shift = 0;
+  for (const splice of splices) {
+    let at = splice.at + shift;
+    for (const [offset, source] of splice.sources.entries()) sources.set(at + offset, source);
+    for (const { text: added, marks } of splice.runs) {
+      text.insert(at, added, { ...marks });
+      at += added.length;
+    }
+    text.delete(at, splice.removed);
+    shift += splice.sources.length - splice.removed;
+  }
+  const chars = sources.size > 0 ? visibleChars(text) : [];
+  const pieces: CopiedRange[] = [];
+  for (const [at, source] of sources) {
+    const [copy, last] = [chars[at], pieces.at(-1)];
+    if (source === undefined || copy === undefined) continue;
+    const isNext =
+      last?.client === source.client &&
+      last.clock + last.length === source.clock &&
+      last.copy.clock + last.length === copy.clock;
+    if (isNext) pieces[pieces.length - 1] = { ...last, length: last.length + 1 };
+    else pieces.push({ client: source.client, clock: source.clock, length: 1, copy });
+  }
+  return pieces;
+}

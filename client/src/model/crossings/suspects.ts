@@ -1,0 +1,92 @@
+/** Finds the lines in which edits that were made apart lie close together, without reading their words. */
+import { getOrInsert } from "@skein/shared/bytes/maps.ts";
+import { settledKey } from "@skein/shared/note/edit-context.ts";
+import * as Y from "yjs";
+import { nameOf } from "../history/cuts.ts";
+import { propertiesLanguage } from "../note/source-syntax.ts";
+import { type Edit, follows, headsOf, type Pair, pairsIn, type Run } from "./edits.ts";
+import type { Replay } from "./replay.ts";
+
+/** Untouched text this long separates two changes, unless it is part of one address. */
+const separatorLengthMin = 24;
+const separator = /[^!-~]/u;
+
+export class Suspects {
+  readonly lines: readonly Y.XmlText[];
+  /** The attribute values that were written or replaced apart. */
+  readonly attributes: readonly Y.Item[];
+  /** All pairs of runs that were written apart, by their last edits. */
+  readonly pairs: readonly Pair[];
+  readonly #replay: Replay;
+  /** The edits that have merged each line, by the line's name. */
+  readonly #settlements: ReadonlyMap<string, readonly Edit[]>;
+
+  constructor(replay: Replay) {
+    this.#replay = replay;
+    this.#settlements = settlementsIn(replay);
+    this.pairs = pairsIn(headsOf(replay.edits));
+    const runs = new Set(this.pairs.flat().map(({ run }) => run));
+    const writers = new Map<unknown, Set<Run>>();
+    const attributes = new Set<Y.Item>();
+    for (const run of runs) {
+      for (const range of run.edits.flatMap(({ insertions, deletions }) =>
+        insertions.concat(deletions),
+      )) {
+        for (const item of replay.itemsIn(range)) {
+          if (item.parentSub === null) getOrInsert(writers, item.parent, () => new Set()).add(run);
+          else attributes.add(item);
+        }
+      }
+    }
+    this.attributes = [...attributes];
+    this.lines = [...writers]
+      .flatMap(([line, { size }]) => (size > 1 && isLine(line) ? [line] : []))
+      .filter((line) => this.#hasCloseEdits(line, runs));
+  }
+
+  /**
+   * The pairs among these edits of some lines that still have to be merged. A settlement stands for
+   * all the edits that it follows.
+   */
+  openPairs(lines: Iterable<Y.XmlText>, edits: Iterable<Edit>): readonly Pair[] {
+    const settlements = [...lines].flatMap((line) => this.#settlements.get(lineName(line)) ?? []);
+    const isSettled = (edit: Edit): boolean =>
+      settlements.some((each) => each !== edit && follows(each, edit));
+    return pairsIn(headsOf([...edits, ...settlements]).filter((head) => !isSettled(head)));
+  }
+
+  #hasCloseEdits(line: Y.XmlText, runs: ReadonlySet<Run>): boolean {
+    let close: Edit[] = [];
+    for (let item = line._start; item !== null; item = item.right) {
+      const edits = this.#replay.editsOf(item).filter(({ run }) => runs.has(run));
+      for (const edit of edits) close.push(edit);
+      const text = item.content instanceof Y.ContentString && !item.deleted ? item.content.str : "";
+      if (edits.length > 0 || text.length < separatorLengthMin || !separator.test(text)) continue;
+      if (close.length > 1 && this.openPairs([line], close).length > 0) return true;
+      close = [];
+    }
+    return this.openPairs([line], close).length > 0;
+  }
+}
+
+export const lineName = ({ _item: item }: Y.XmlText): string => (item ? nameOf(item.id) : "");
+
+function settlementsIn(replay: Replay): ReadonlyMap<string, readonly Edit[]> {
+  const settlements = new Map<string, Edit[]>();
+  const last = replay.doc.getMap("meta")._map.get(settledKey) ?? null;
+  for (let item = last; item !== null; item = item.left) {
+    for (const [at, lines] of (item.content.getContent() as readonly unknown[]).entries()) {
+      const edit = replay.inserterOf({ client: item.id.client, clock: item.id.clock + at });
+      if (edit === undefined || !Array.isArray(lines)) continue;
+      for (const line of lines) getOrInsert(settlements, String(line), () => []).push(edit);
+    }
+  }
+  return settlements;
+}
+
+/** Front matter repeats a key instead, and is merged when it is read (merge-properties.ts). */
+export function isLine(type: unknown): type is Y.XmlText {
+  if (!(type instanceof Y.XmlText) || type._item?.deleted !== false) return false;
+  const block = type.parent;
+  return !(block instanceof Y.XmlElement && block.getAttribute("language") === propertiesLanguage);
+}
