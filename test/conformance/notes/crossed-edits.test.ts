@@ -358,5 +358,8 @@ it("is settled by the second author alone, and does not touch what is typed ther
   await typeIn(ben.space, note, (typist) => typist.typeOver("", ` ${lost} or`, "need"));
   await setOffline(false, ana);
   await idle(ana, ben);
-  expect(await outcome(ana, note)).toEqual([chairs(`${lost} or ${kept}`), chairs(`${lost} or ${lost}`)]);
+  expect(await outcome(ana, note)).toEqual([
+    chairs(`${lost} or ${kept}`),
+    chairs(`${lost} or ${lost}`),
+  ]);
 });

@@ -35,7 +35,10 @@ export function writeLink(doc: Y.Doc, { link }: Crossing): void {
   if (!from || !to) return;
   // The range covered both sides' text, so the space after one of them can be left at its end.
   const delta = from.line.toDelta() as readonly { readonly insert: unknown }[];
-  const text = delta.map(({ insert }) => insert).join("").slice(from.index, to.index);
+  const text = delta
+    .map(({ insert }) => insert)
+    .join("")
+    .slice(from.index, to.index);
   const { length } = link.value === null ? text : text.trimEnd();
   from.line.format(from.index, length, { link: link.value });
 }

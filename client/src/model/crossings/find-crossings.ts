@@ -135,7 +135,9 @@ function mergeFamily(
 function sidesOf(pairs: readonly Pair[]): readonly Edit[] {
   const heads = headsOf(pairs.flat());
   const continues = (later: Edit, head: Edit): boolean =>
-    later !== head && follows(later, head) && !heads.some((each) => areApart(each, head) && follows(later, each));
+    later !== head &&
+    follows(later, head) &&
+    !heads.some((each) => areApart(each, head) && follows(later, each));
   return heads.filter((head) => !heads.some((later) => continues(later, head)));
 }
 

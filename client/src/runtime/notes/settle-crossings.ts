@@ -6,6 +6,7 @@ import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import { documentRow } from "@skein/shared/device/tail-rows.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
+import { deleteRepeatedAcceptances, repeatedAcceptances } from "@skein/shared/note/acceptances.ts";
 import { commentsOn } from "@skein/shared/note/comments-channel.ts";
 import { contextsIn } from "@skein/shared/note/edit-context.ts";
 import { lineRepairOrigin } from "@skein/shared/note/lines.ts";
@@ -44,6 +45,8 @@ interface Target {
 /** `later`: the note is changing, or it is another device's turn. */
 export type Outcome = Examined | "later" | undefined;
 
+const nothing: Findings = { lines: [], lost: [], values: [], writers: [] };
+
 /** Returns undefined if the note cannot be read or written. */
 export async function settleCrossings(
   target: Target,
@@ -77,6 +80,9 @@ export async function settleCrossings(
   if (!isApart && !isSplit) return { upTo, inSnapshot };
 
   const replay = new Replay(input);
+  // The merge could choose the other of two equal texts, and both would be deleted.
+  if (repeatedAcceptances(replay.doc).length > 0)
+    return (await write(target, nothing, [])) && "later";
   const found = findCrossings(replay, input);
   const copies = isSplit ? deletedCopies(replay, isOwn) : [];
   const settled = new Set(settlementsIn(replay.doc).map(({ crossing }) => crossing));
@@ -103,6 +109,7 @@ async function write(
     if (open.readOnly.get()) return undefined;
     const { doc } = open;
     if (open.isHeld?.()) return "later";
+    doc.transact(deleteRepeatedAcceptances, lineRepairOrigin);
     const writeValues = await postValues(target, doc, found.values);
     // History credits nobody for a settlement, so it must not share an update with typed text.
     await open.commit?.();
@@ -140,18 +147,19 @@ async function postValues(
     target.note,
     due.map(({ conflict }) => conflict),
   );
-  return () => doc.transact(() => {
-    for (const [at, crossing] of due.entries()) {
-      writeLink(doc, crossing);
-      const comments = posted[at] ?? [];
-      recordSettlement(doc, {
-        crossing: crossing.name,
-        client: doc.clientID,
-        comments,
-        removed: 0,
-      });
-    }
-  }, lineRepairOrigin);
+  return () =>
+    doc.transact(() => {
+      for (const [at, crossing] of due.entries()) {
+        writeLink(doc, crossing);
+        const comments = posted[at] ?? [];
+        recordSettlement(doc, {
+          crossing: crossing.name,
+          client: doc.clientID,
+          comments,
+          removed: 0,
+        });
+      }
+    }, lineRepairOrigin);
 }
 
 /** Deletes the comments of a second settlement of one crossing. Only their author can. */
