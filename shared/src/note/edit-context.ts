@@ -60,7 +60,7 @@ export class ContextRecorder {
       if (!local) return;
       // Nobody watches a merge being typed, so whatever crosses it is merged in turn.
       if (changed.get(this.#meta as never)?.has(settledKey)) this.#record([]);
-      else if (changed.keys().some(isContent)) this.#record(inView());
+      else if ([...changed.keys()].some(isContent)) this.#record(inView());
     });
   }
 

@@ -26,7 +26,7 @@ export async function reviseEvent(
       return revised && !isPreview ? revised.content : content;
     },
     // Concurrent changes then repeat a property instead of mixing its values.
-    { wholeWords: true, isProgram: true },
+    { wholeWords: true },
   );
   if (revised === undefined || change.kind === "refused") return undefined;
   if (change.kind === "same") return revised;

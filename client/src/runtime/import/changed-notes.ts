@@ -73,7 +73,6 @@ export async function updateNote(
     const live = new LiveContent(doc.getXmlFragment(fragment));
     live.put(bindAssignees(content, rosterOf(core)), "import", {
       wholeWords: true,
-      isProgram: true,
     });
     markImport(doc, source, live.content);
     live.close();
