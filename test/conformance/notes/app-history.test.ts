@@ -11,7 +11,7 @@ import { noteSchemaVersion } from "@skein/shared/note/note-schema.ts";
 import { plainText } from "@skein/client/model/content/content.ts";
 import { LiveContent } from "@skein/client/model/content/live-content.ts";
 import { nodesOf, type SavedNode } from "@skein/client/model/export/space-file.ts";
-import { restoringOrigin } from "@skein/client/runtime/history/note-history.ts";
+import { restoringOrigin } from "@skein/client/runtime/history/restore.ts";
 import { storeNoteHistory } from "@skein/client/runtime/notes/past.ts";
 import { noteSnapshot } from "@skein/client/runtime/notes/note-snapshot.ts";
 import type { OpenNote } from "@skein/client/runtime/notes/api.ts";

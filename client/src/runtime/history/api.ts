@@ -33,8 +33,13 @@ export interface VersionContent {
 }
 
 export type Restored =
-  /** `takeBack` undoes the restore, and keeps what others wrote since. */
-  | { readonly kind: "restored"; readonly takeBack: () => Promise<void> }
+  | {
+      readonly kind: "restored";
+      /** The suggestions that hold the text which it removed from other members. */
+      readonly suggestionCount: number;
+      /** Undoes the restore, and keeps what others wrote since. */
+      readonly takeBack: () => Promise<void>;
+    }
   | { readonly kind: "same" }
   /** The user is a reader, or a newer version of the app wrote the note. */
   | { readonly kind: "refused" };

@@ -14,6 +14,8 @@ import { readMovedText, writersOf } from "../notes/past.ts";
 import type { WrittenBy, LiveAuthors as LiveAuthorsApi, Author } from "./api.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 
+type NoteDocument = Pick<OpenNote, "id" | "doc"> & { readonly fragment: string };
+
 /** The number of Yjs client ids to derive for this tab. It usually needs only one per note. */
 const ownPeersMax = 8;
 
@@ -29,7 +31,7 @@ export class LiveAuthors implements LiveAuthorsApi {
   #isResolving = false;
   #isClosed = false;
 
-  static async open(core: SpaceCore, note: OpenNote): Promise<LiveAuthors> {
+  static async open(core: SpaceCore, note: NoteDocument): Promise<LiveAuthors> {
     const moved = await readMovedText(core, note.id);
     const authors = new LiveAuthors(core, note, moved);
     await authors.#resolveWriters(
@@ -38,7 +40,7 @@ export class LiveAuthors implements LiveAuthorsApi {
     return authors;
   }
 
-  private constructor(core: SpaceCore, note: OpenNote, moved: readonly MovedTextRange[]) {
+  private constructor(core: SpaceCore, note: NoteDocument, moved: readonly MovedTextRange[]) {
     this.#core = core;
     this.#note = note.id;
     this.#fragment = note.doc.getXmlFragment(note.fragment);
@@ -77,7 +79,7 @@ export class LiveAuthors implements LiveAuthorsApi {
    * Reloads authorship after other devices have shared who wrote text that was moved before this
    * device had the note.
    */
-  #reloadAuthorship(note: OpenNote): void {
+  #reloadAuthorship(note: NoteDocument): void {
     const { troubles } = this.#core.device;
     const reloading = readMovedText(this.#core, note.id).then((moved) => {
       if (this.#isClosed) return;

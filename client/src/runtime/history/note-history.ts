@@ -2,7 +2,6 @@
  * A note's version history, while a view shows it: the versions with their authors and content, and
  * the actions that restore or name one. Loaded on demand.
  */
-import { ySyncPluginKey } from "@tiptap/y-tiptap";
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import { keyOfId, type RawOperation } from "@skein/shared/crdt/crdt.ts";
 import type { KeptOperation } from "@skein/shared/device/operation-rows.ts";
@@ -16,11 +15,8 @@ import {
   versionNameBytesMax,
 } from "@skein/shared/note/named-version.ts";
 import { t } from "../../language/t.ts";
-import { withCurrentEvent } from "../../model/events/event-content.ts";
-import { type Changed, changeNote } from "../notes/change-note.ts";
 import type { Content } from "../../model/content/content.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
-import { merge } from "../../model/content/merge.ts";
 import { nodesOf, readNodes } from "../../model/export/space-file.ts";
 import type { OpenNotes } from "../notes/open-notes.ts";
 import { Cell } from "../../platform/observable.ts";
@@ -36,6 +32,7 @@ import {
 import type { Author, NoteVersion, VersionContent, Restored } from "./api.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
 import { type MovedVersion, movedVersionsIn } from "./moved-versions.ts";
+import { restoreContent, undoRestore } from "./restore.ts";
 
 export interface NoteHistoryOptions {
   readonly core: SpaceCore;
@@ -44,9 +41,6 @@ export interface NoteHistoryOptions {
   /** How far the user had read before they opened the note. */
   readonly seen: VersionVector | undefined;
 }
-
-/** The same origin as the editor's own edits, so that the user can undo a restore there. */
-export const restoringOrigin: unknown = ySyncPluginKey;
 
 const readAfterMs = 500;
 /** This device's own entries are applied almost immediately as long as there is a leader tab. */
@@ -108,21 +102,18 @@ export class NoteHistory {
 
   /**
    * Restores a version as an ordinary edit by the user: it can be undone, and concurrent edits by
-   * others are kept. Rejects if the version cannot be read.
+   * others are kept. What it removes of other members' text becomes suggestions. Rejects if the
+   * version cannot be read.
    */
   async restore(key: string): Promise<Restored> {
     const version = await this.read(key);
     if (version === undefined) throw new Error("the version cannot be read");
-    const change = (transform: (now: Content) => Content): Promise<Changed> =>
-      changeNote(this.#options, restoringOrigin, transform, { wholeProperties: true });
-    const changed = await change((now) => withCurrentEvent(version.content, now));
+    const { changed, suggestions } = await restoreContent(this.#options, version.content);
     if (changed.kind !== "changed") return changed;
-    const { before, after } = changed;
     return {
       kind: "restored",
-      takeBack: async () => {
-        await change((now) => merge(after, now, before));
-      },
+      suggestionCount: suggestions.length,
+      takeBack: () => undoRestore(this.#options, changed, suggestions),
     };
   }
 

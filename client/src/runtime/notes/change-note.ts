@@ -1,4 +1,5 @@
 /** Changes a note's content without an editor, as an edit by this user. */
+import type { Doc } from "yjs";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { OpenNotes } from "./open-notes.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
@@ -10,6 +11,11 @@ export interface NoteToChange {
   readonly core: Pick<SpaceCore, "mayWrite">;
   readonly notes: Pick<OpenNotes, "carry">;
   readonly note: DocumentId;
+}
+
+export interface ChangeOptions extends WriteOptions {
+  /** Runs right after a change, before any other edit can arrive. */
+  readonly onChanged?: (doc: Doc) => void;
 }
 
 export type Changed =
@@ -26,7 +32,7 @@ export async function changeNote(
   { core, notes, note }: NoteToChange,
   origin: unknown,
   transform: (now: Content) => Content,
-  options?: WriteOptions,
+  options?: ChangeOptions,
 ): Promise<Changed> {
   if (!core.mayWrite) return { kind: "refused" };
   const open = await notes.carry(note);
@@ -38,6 +44,7 @@ export async function changeNote(
     live.put(after, origin, options);
     const isSame = live.content === before;
     live.close();
+    if (!isSame) options?.onChanged?.(open.doc);
     return isSame ? { kind: "same" } : { kind: "changed", before, after };
   } finally {
     await open.close();

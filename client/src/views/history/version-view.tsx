@@ -210,7 +210,12 @@ function VersionActions({ history, version, isNow, moment, onGone }: VersionActi
       return showNotice(t("This note is locked, or read-only on this device."));
     if (restored.kind === "same") return showNotice(t("The note already matches this version."));
     const failed = t("Undo failed. Please try again.");
-    showNotice(t("Version restored: {version}.", { version: version.name ?? moment }), {
+    const done = t("Version restored: {version}.", { version: version.name ?? moment });
+    const kept = t(
+      "Later text by others is kept in {count, plural, one {# suggestion} other {# suggestions}}.",
+      { count: restored.suggestionCount },
+    );
+    showNotice(restored.suggestionCount > 0 ? `${done} ${kept}` : done, {
       label: t("Undo"),
       run: () => attempt(restored.takeBack(), failed),
     });
