@@ -18,7 +18,8 @@ export function noteOf(tree: NoteTree, id: DocumentId): Note {
   const folder: string[] = [];
   for (let at = tree.parentOf(id); at !== undefined; at = tree.parentOf(at))
     folder.unshift(tree.get(at)?.title ?? "");
-  return { id, title: tree.get(id)?.title ?? "", ...(folder.length > 0 && { folder }) };
+  const { title = "", otherTitles } = tree.get(id) ?? {};
+  return { id, title, ...(otherTitles && { otherTitles }), ...(folder.length > 0 && { folder }) };
 }
 
 export async function noteRows(

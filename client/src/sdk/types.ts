@@ -227,6 +227,8 @@ export interface Channel {
 export interface Note {
   readonly id: string;
   readonly title: string;
+  /** Titles that lost to a concurrent rename. They stay until a member chooses one. */
+  readonly otherTitles?: readonly string[];
   /** The names of its folders, outermost first. Absent at the top level. */
   readonly folder?: readonly string[];
 }

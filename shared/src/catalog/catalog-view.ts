@@ -27,6 +27,8 @@ export interface CatalogNote {
   readonly kind: NoteKind;
   /** Untrusted text, which may be empty. */
   readonly title: string;
+  /** The titles that lost to a concurrent rename, until a member chooses one. Never empty. */
+  readonly otherTitles?: readonly string[];
   /** One emoji, by convention. */
   readonly icon: string | undefined;
   /** The stored value. `NoteTree` resolves missing parents and cycles. */
@@ -38,6 +40,8 @@ export interface CatalogNote {
   readonly createdBy: MemberId | undefined;
   readonly archived: boolean;
   readonly trashed: boolean;
+  /** The edits that were known when it was trashed (`seenField`). The first log trashed it. */
+  readonly trashSeen?: string;
   /** The member who locked this note itself. `NoteTree.is` also covers its ancestors' locks. */
   readonly locked?: MemberId | undefined;
   /** The edits that were known when it was locked (`note-lock.ts`). */

@@ -25,6 +25,7 @@ import {
   noteBuckets,
 } from "./catalog-genesis.ts";
 import { type CatalogView, emptyCatalogView } from "./catalog-view.ts";
+import { FieldStore } from "./field-store.ts";
 import { NoteTree } from "./note-tree.ts";
 
 beforeAll(() => initializeBase64Wasm(automergeWasmBase64));
@@ -373,6 +374,79 @@ describe("concurrent edits to the list of notes and channels", () => {
     expect(noteIn(here, 1)?.title).toBe("Ben's");
     logged(here.renameNote(idOf(1), "settled", nowMs));
     expect(noteIn(here, 1)?.title).toBe("settled");
+  });
+
+  it("that rename one note keep every other title, in any order and after a reload", async () => {
+    const titles = fc.array(fc.constantFrom("Beds", "Bees", "Bees and beds"), {
+      minLength: 3,
+      maxLength: 3,
+    });
+    const order = fc.shuffledSubarray([0, 1, 2], { minLength: 3 });
+    await fc.assert(
+      fc.property(titles, fc.tuple(order, order, order), (typed, orders) => {
+        const devices = [ana, ben, cem].map((actor) => writing(actor));
+        const base = created(devices[0]!, 1);
+        const renames = devices.map((device, at) => {
+          device.apply([base]);
+          return logged(device.renameNote(idOf(1), typed[at]!, nowMs));
+        });
+        for (const [at, device] of devices.entries()) {
+          for (const next of orders[at]!) device.apply([renames[next]!]);
+          const { title, otherTitles = [] } = noteIn(device, 1)!;
+          expect([title, ...otherTitles].sort()).toEqual([...new Set(typed)].sort());
+          expect(new Catalog({ general, snapshot: device.snapshot() }).view).toEqual(device.view);
+        }
+        for (const device of devices) expect(device.view).toEqual(devices[0]!.view);
+      }),
+      { numRuns: 25 },
+    );
+  });
+
+  it("that rename one note keep the title that lost until it is chosen or discarded", () => {
+    let references = 0;
+    const external = new FieldStore(() => `${references++}`);
+    const conflict = (): readonly [Catalog, Catalog] => {
+      const [one, other] = [writing(ana, { external }), writing(ben, { external })];
+      other.apply([created(one, 1)]);
+      const hers = logged(one.renameNote(idOf(1), "Ana's", nowMs));
+      one.apply([logged(other.renameNote(idOf(1), "Ben's", nowMs))]);
+      other.apply([hers]);
+      return [one, other];
+    };
+    const titlesIn = (catalog: Catalog) => [
+      noteIn(catalog, 1)?.title,
+      noteIn(catalog, 1)?.otherTitles,
+    ];
+    const [here, there] = conflict();
+    for (const title of ["Ben's", "Third"]) {
+      there.apply([logged(here.renameNote(idOf(1), title, nowMs))]);
+      expect(titlesIn(there)).toEqual([title, ["Ana's"]]);
+    }
+    for (const title of ["Ana's", "Fourth"]) {
+      there.apply([logged(here.renameNote(idOf(1), title, nowMs))]);
+      expect(titlesIn(there)).toEqual([title, undefined]);
+    }
+    for (const title of ["Ana's", "Ben's"]) {
+      const [one, other] = conflict();
+      other.apply([logged(one.chooseTitle(idOf(1), title, nowMs))]);
+      for (const each of [one, other]) expect(titlesIn(each)).toEqual([title, undefined]);
+    }
+  });
+
+  it.each([
+    ["1\nBeds\nBees", ["Beds", "Bees"]],
+    ["2\nBeds", undefined],
+    [7, undefined],
+  ])("leave the stored field %j, which reads as the other titles %j", (stored, titles) => {
+    const catalog = new Catalog({ general });
+    const document = new AutomergeDocument(catalogGenesis);
+    document.write(() => ({ actor: ana, seq: 0 }));
+    const change = document.edit(nowMs, (handle) => {
+      const note = handle.putObject(noteBucket(idOf(1)), idOf(1), {});
+      handle.put(note, "otherTitles", stored);
+    });
+    catalog.apply([{ actor: ana, change: change! }]);
+    expect(noteIn(catalog, 1)!.otherTitles).toEqual(titles);
   });
 
   it("that create the same note give one note, which can be reloaded, renamed and removed", () => {

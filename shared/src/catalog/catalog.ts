@@ -4,8 +4,8 @@
  * catalog changes or its history is needed; the UI renders `catalog-view.ts`.
  *
  * Fields merge independently, so a concurrent rename and move both take effect. Of two concurrent
- * titles, the greater Lamport time wins, and then the greater actor. Archiving and trashing only
- * set flags, so concurrent edits are not lost.
+ * titles, the greater Lamport time wins, and then the greater actor. The other one is kept
+ * (`other-titles.ts`). Archiving and trashing only set flags, so concurrent edits are not lost.
  */
 import { Malformed } from "../bytes/malformed.ts";
 import type { Applied } from "../crdt/engine/applied.ts";
@@ -56,6 +56,7 @@ import { type ExternalFields, type ItemKind, noExternalFields } from "./field-st
 import { isOrderKey, keyBetween } from "./fractional-index.ts";
 import { isLockField, lockHolder, LockViolation, writeBlocker } from "./note-lock.ts";
 import { NoteTree } from "./note-tree.ts";
+import { keptTitles, otherTitlesField, otherTitlesOf, retitledBy } from "./other-titles.ts";
 
 /** A local change that the caller still has to append to the log. */
 export interface CatalogEdit<Actor extends WritingActor> {
@@ -141,6 +142,7 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
     for (const note of this.#view.notes) this.#notes.set(note.id, note);
     for (const channel of this.#view.channels) this.#channels.set(channel.id, channel);
     this.#document.takePatches();
+    this.#document.takeConcurrent();
   }
 
   /** A new object after every visible change. */
@@ -272,6 +274,11 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
     return this.#setNote(id, { title: clipped(title) }, timeMs);
   }
 
+  /** Like `renameNote`, but discards the titles that lost to a concurrent rename. */
+  chooseTitle(id: DocumentId, title: string, timeMs: number): CatalogEdit<Actor> | undefined {
+    return this.#setNote(id, { title: clipped(title), [otherTitlesField]: undefined }, timeMs);
+  }
+
   tagNote(
     id: DocumentId,
     { add = [], remove = [] }: TagChange,
@@ -313,12 +320,27 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
   }
 
   archiveNote(id: DocumentId, archived: boolean, timeMs: number): CatalogEdit<Actor> | undefined {
-    return this.#flagNote(id, "archived", archived, timeMs);
+    return this.#flagNote(id, "archived", { archived }, timeMs);
   }
 
-  /** This also affects the note's descendants. */
-  trashNote(id: DocumentId, trashed: boolean, timeMs: number): CatalogEdit<Actor> | undefined {
-    return this.#flagNote(id, "trashed", trashed, timeMs);
+  /**
+   * This also affects the note's descendants.
+   * @param seen the value of `trashSeen`. Without it, no edit counts as late.
+   */
+  trashNote(
+    id: DocumentId,
+    trashed: boolean,
+    timeMs: number,
+    seen?: string,
+  ): CatalogEdit<Actor> | undefined {
+    // Trashing a note again must not hide its late edits.
+    const trashSeen = trashed ? (this.#trashSeenOf(id) ?? seen) : undefined;
+    return this.#flagNote(id, "trashed", { trashed, trashSeen }, timeMs);
+  }
+
+  #trashSeenOf(id: DocumentId): string | undefined {
+    const note = this.#notes.get(id);
+    return note?.trashed ? note.trashSeen : undefined;
   }
 
   /** The ids must fit in one change. */
@@ -341,12 +363,11 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
   #flagNote(
     id: DocumentId,
     flag: "archived" | "trashed",
-    isOn: boolean,
+    fields: Written,
     timeMs: number,
   ): CatalogEdit<Actor> | undefined {
-    const fields = { [flag]: isOn };
     const tree = this.#tree();
-    const after = isOn ? undefined : tree.highest(flag, id);
+    const after = fields[flag] ? undefined : tree.highest(flag, id);
     if (after === undefined) return this.#setNote(id, fields, timeMs);
     const to = { parent: tree.parentOf(after), place: { after }, fields };
     return this.#moveNote(tree, id, to, timeMs);
@@ -510,16 +531,22 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
       .sort(compareOrder);
   }
 
-  /** Undoes one change to notes, except for locks and for fields that have changed since. */
-  takeBack(hash: string, timeMs: number): CatalogEdit<Actor> | undefined {
+  /**
+   * Undoes one change to notes, except for locks and for fields that have changed since.
+   * @param trashSeen for the notes that this moves to the trash.
+   */
+  takeBack(hash: string, timeMs: number, trashSeen?: string): CatalogEdit<Actor> | undefined {
     const back = undoFields(this.#document.handle, this.#items, [...this.#notes.keys()], hash);
     this.#checkLocks(
       (tree) => [...back].flatMap(([id, fields]) => writeBlocker(tree, id, fields) ?? [])[0],
     );
     return this.#edit(timeMs, (handle) => {
       for (const [id, fields] of back) {
-        const others = Object.entries(fields).filter(([name]) => !isLockField(name));
-        this.#write(handle, this.#note(id), Object.fromEntries(others));
+        const others = Object.entries(fields).filter(
+          ([name]) => !isLockField(name) && name !== otherTitlesField,
+        );
+        const seen = fields["trashed"] === true && { trashSeen };
+        this.#write(handle, this.#note(id), { ...Object.fromEntries(others), ...seen });
       }
     });
   }
@@ -550,7 +577,11 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
   }
 
   #write(handle: Handle, item: Item | undefined, fields: Written): void {
-    if (item !== undefined) this.#items.write(handle, item, fields);
+    if (item === undefined) return;
+    const kept = "title" in fields && {
+      [otherTitlesField]: keptTitles(otherTitlesOf(handle, this.#items, item), fields["title"]),
+    };
+    this.#items.write(handle, item, { ...kept, ...fields });
   }
 
   #edit(timeMs: number, edit: (handle: Handle) => void): CatalogEdit<Actor> | undefined {
@@ -586,7 +617,7 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
   #readAll(): CatalogView {
     const listed = (kind: ItemKind): [DocumentId, Fields][] =>
       [...this.#items.readAll(kind)].filter(([, fields]) => isListed(fields));
-    const notes = listed("note").map(([id, fields]) => noteOf(id, fields));
+    const notes = listed("note").map(([id, fields]) => this.#noteOf(id, fields));
     const channels = listed("channel").map(([id, fields]) => channelOf(id, fields));
     channels.push(generalChannel(this.#general, this.#listedFields("channel", this.#general)));
     return {
@@ -607,6 +638,8 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
       else if (root === "notes" && id !== undefined) notes.add(id);
       else if (root === "channels" && id !== undefined) channels.add(id);
     }
+    for (const id of retitledBy(this.#document.handle, this.#document.takeConcurrent()))
+      notes.add(id);
     this.#view = {
       heads: this.#document.heads,
       notes: this.#renew(this.#view.notes, notes, this.#notes, (id) => this.#readNote(id)),
@@ -619,7 +652,13 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
 
   #readNote(id: DocumentId): CatalogNote | undefined {
     const fields = this.#listedFields("note", id);
-    return fields && noteOf(id, fields);
+    return fields && this.#noteOf(id, fields);
+  }
+
+  #noteOf(id: DocumentId, fields: Fields): CatalogNote {
+    const item = this.#items.find("note", id);
+    const others = item && otherTitlesOf(this.#document.handle, this.#items, item);
+    return { ...noteOf(id, fields), ...(others?.size && { otherTitles: [...others.keys()] }) };
   }
 
   #readChannel(id: DocumentId): CatalogChannel | undefined {

@@ -2,7 +2,7 @@
  * The rules of locked notes. A lock covers a note and its descendants. Every device applies it to
  * its own user's actions only, so a change that was made before the lock arrived is kept.
  */
-import type { VersionVector } from "../clock/version-vector.ts";
+import { mergeVectors, type VersionVector } from "../clock/version-vector.ts";
 import { type DocumentId, idBytes, type MemberId, type ReplicaId } from "../id/id.ts";
 import type { Written } from "./catalog-items.ts";
 import { type CatalogNote, hexOf, isTextField } from "./catalog-view.ts";
@@ -65,7 +65,7 @@ export const mayUnlock = (holder: CatalogNote, member: MemberId, role: string): 
 /** The number of positions that fit into one change. */
 const positionsMax = 1_000;
 
-/** The `lockSeen` field. Undefined if there are too many logs. */
+/** The `lockSeen` or `trashSeen` field. Undefined if there are too many logs. */
 export const seenField = (seen: VersionVector): string | undefined =>
   seen.size > positionsMax
     ? undefined
@@ -77,16 +77,21 @@ export const seenField = (seen: VersionVector): string | undefined =>
  */
 export function seenAtLock(tree: NoteTree, id: DocumentId): VersionVector | undefined {
   if (!tree.is("locked", id)) return undefined;
-  const lists = pathTo(tree, id)
+  const vectors = pathTo(tree, id)
     .filter((note) => note.locked !== undefined || note.id === id)
-    .map(({ lockSeen = "" }) => lockSeen.split(" "))
-    .filter(([version]) => version === "1");
-  if (lists.length === 0) return undefined;
+    .flatMap(({ lockSeen }) => seenInField(lockSeen) ?? []);
+  return vectors.length === 0 ? undefined : vectors.reduce((a, b) => mergeVectors(a, b));
+}
+
+/** Reads `seenField`, in its order. Undefined if it is unset, or of another version. */
+export function seenInField(field = ""): VersionVector | undefined {
+  const [version, ...positions] = field.split(" ");
+  if (version !== "1") return undefined;
   const seen = new Map<ReplicaId, number>();
-  for (const position of lists.flat()) {
+  for (const position of positions) {
     const [name, digits] = position.split(":");
     const [log, seq] = [hexOf<ReplicaId>(name, idBytes.replica), Number(digits)];
-    if (log !== undefined && seq > (seen.get(log) ?? 0)) seen.set(log, seq);
+    if (log !== undefined && seq >= (seen.get(log) ?? 0)) seen.set(log, seq);
   }
   return seen;
 }

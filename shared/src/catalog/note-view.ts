@@ -19,6 +19,7 @@ export const noteOf = (id: DocumentId, fields: CatalogFields): CatalogNote => ({
   order: textOf(fields["order"]) ?? "",
   archived: fields["archived"] === true,
   trashed: fields["trashed"] === true,
+  ...(typeof fields["trashSeen"] === "string" && { trashSeen: fields["trashSeen"] }),
   template: fields["template"] === true,
   tags: tagsOf(fields),
   published: publishedOf(fields),

@@ -4,8 +4,11 @@ import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import type { ChangeSize } from "./change-size.ts";
 
 export interface NoteNews {
-  /** `imported`: it was added together with others. */
-  readonly kind: "added" | "imported" | "changed" | "trashed";
+  /**
+   * `imported`: it was added together with others. `edited in trash`: an edit crossed its move to
+   * the trash, and the user made one of the two.
+   */
+  readonly kind: "added" | "imported" | "changed" | "trashed" | "edited in trash";
   readonly note: DocumentId;
   readonly by: readonly MemberId[];
   /** By the author's clock. */
@@ -29,8 +32,10 @@ export interface NewsLine {
 /** Scripts and folder sync add notes one at a time. More than these by one member are one line. */
 const addedLinesMax = 20;
 
-export const groupScope = (kind: "rows" | "imported" | "added", of: string | undefined): string =>
-  `${kind}-${of ?? ""}`;
+export const groupScope = (
+  kind: "rows" | "imported" | "added" | "trash",
+  of: string | undefined,
+): string => `${kind}-${of ?? ""}`;
 
 /** Newest first. */
 export function newsLines(tree: NoteTree, news: readonly NoteNews[]): NewsLine[] {
@@ -40,6 +45,7 @@ export function newsLines(tree: NoteTree, news: readonly NoteNews[]): NewsLine[]
     ({ by }) => by[0],
   );
   const lineOf = ({ kind, note, by }: NoteNews): Pick<NewsLine, "kind" | "scope" | "note"> => {
+    if (kind === "edited in trash") return { kind: "note", scope: groupScope("trash", note), note };
     const list = tree.listOf(note);
     if (list !== undefined && !(kind === "imported" && imported.has(list)))
       return { kind: "rows", scope: groupScope("rows", list), note: list };

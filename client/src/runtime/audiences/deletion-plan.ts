@@ -4,6 +4,7 @@
  */
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
+import { derived } from "../../platform/observable.ts";
 import { checkUnlocked } from "../api/note-locked.ts";
 import { type DeletionPlan, type PlannedOriginal, SharingRefused } from "./sharing-api.ts";
 import { type NoteRef, siblingsOf } from "./note-ref.ts";
@@ -42,8 +43,14 @@ export async function planDeletion(
     const shared = new Set((await audience.guestLinks.read()).map(({ note }) => note));
     hadGuests ||= refs.some(({ note }) => shared.has(note));
   }
+  const planned = new Set(notes);
+  const edits = await space.notes.trashedEdits();
+  await edits.read();
   return {
     hadGuests,
+    editedMeanwhile: derived([edits.all], (all) =>
+      all.map(({ note }) => note).filter((note) => planned.has(note)),
+    ),
     originals: originals.map((one) => ({
       title: one.space.catalog.tree.get().get(one.note)?.title ?? "",
       audience: one.space.description.get(),

@@ -74,7 +74,7 @@ export async function moveNote(
   );
   await space.catalog.createNotes(copies.map(({ plan }) => plan));
   // A row that only its list kept in the trash would leave it when that original is erased.
-  await forAll(({ original }) => from.space.catalog.trashNote(original, true));
+  await forAll(({ original }) => from.space.catalog.trashOriginal(original));
   for (const { note, original, copied } of copies) {
     copied.set(core.log, core.head.get());
     if (narrows(from.space, space))

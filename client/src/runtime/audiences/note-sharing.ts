@@ -130,7 +130,7 @@ export class LiveNoteSharing {
     const rows = isKept ? [] : lateRowsOf(from);
     if (answer === "ignore") {
       if (!isKept) await ignoreLateEdits(from, move);
-      for (const { note } of rows) await from.space.catalog.trashNote(note, true);
+      for (const { note } of rows) await from.space.catalog.trashOriginal(note);
     } else if (isKept && (await hasLateEdits(from, move)) === undefined) {
       // A private note without a merge base is a late row.
       if (from.space === this.#ref.space)
@@ -142,7 +142,7 @@ export class LiveNoteSharing {
       await moveRows(this.#held, rows, this.#ref);
       if (isKept) {
         await copyComments(from, this.#ref, movedHeader);
-        await from.space.catalog.trashNote(from.note, true);
+        await from.space.catalog.trashOriginal(from.note);
       }
     }
     if (isKept) await recordLateEdits(from.space.core, from.note, undefined);

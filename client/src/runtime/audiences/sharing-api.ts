@@ -1,4 +1,5 @@
 /** The views' interface to guest links, and to moving a note to another audience (its readers). */
+import type { Observable } from "../../platform/observable.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { SpaceDescription } from "../../engine/api/space-kind.ts";
 import type { Engine } from "../../engine/engine.ts";
@@ -37,6 +38,8 @@ export interface DeletionPlan {
   readonly isComplete: boolean;
   /** One of the notes or of their originals has or had a guest link. */
   readonly hadGuests: boolean;
+  /** The notes with edits that crossed their move to the trash. */
+  readonly editedMeanwhile: Observable<readonly DocumentId[]>;
   /**
    * Deletes the notes as `SpaceDeletion.request` does, and also the originals whose `fate` is
    * "deleted".

@@ -19,10 +19,13 @@ import type { ChannelField } from "@skein/shared/catalog/channel-fields.ts";
 import type { FieldStore } from "@skein/shared/catalog/field-store.ts";
 import type { ItemFields } from "@skein/shared/catalog/item-fields.ts";
 import { LockViolation } from "@skein/shared/catalog/note-lock.ts";
+import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import { changeKind } from "@skein/shared/device/placement.ts";
 import { NoteLocked } from "../api/note-locked.ts";
 import { catalogProgress } from "./catalog-progress.ts";
 import { viewInRow } from "./catalog-row.ts";
+import { LabelEdits } from "./label-edits.ts";
+import { seenInNote, seenInSpace } from "./trash-seen.ts";
 import { appendFields, convertedFields, fieldsIn, newFieldStore } from "./stored-fields.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { untilFilled } from "../../engine/core/space-waits.ts";
@@ -114,6 +117,7 @@ export class CatalogEngine {
   readonly #core: SpaceCore;
   readonly #catalog: Catalog<CatalogActor>;
   readonly #fields: FieldStore;
+  readonly #labels: LabelEdits;
   #readTo: ReadTo;
   #closed = false;
 
@@ -131,6 +135,7 @@ export class CatalogEngine {
     this.#core = core;
     this.#catalog = catalog;
     this.#fields = fields;
+    this.#labels = new LabelEdits(core);
     this.#readTo = readTo;
   }
 
@@ -229,6 +234,15 @@ export class CatalogEngine {
       for (const [field, value] of writes) last.set(field, { id, lamport, field, value });
     }
     return [...last.values()];
+  }
+
+  trashSeen(tree: NoteTree, note: DocumentId): Promise<string | undefined> {
+    return seenInNote(this.#core, this.#labels, tree, note);
+  }
+
+  /** An edit that undoes a change. */
+  undoing(hash: string): CatalogEditFn {
+    return (catalog, timeMs) => catalog.takeBack(hash, timeMs, seenInSpace(this.#core));
   }
 
   history(countMax: number, since?: readonly string[]): readonly NoteGesture[] {

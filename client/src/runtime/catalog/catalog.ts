@@ -96,6 +96,7 @@ export class SpaceCatalog {
   #hasLoaded = false;
   #waitingEdits = 0;
   #readingLifetimes: Promise<unknown> | undefined;
+  #readingSeen = Promise.resolve<string | undefined>(undefined);
   #counter = 0;
   #restrictedEdit = Promise.resolve();
   #closed = false;
@@ -235,6 +236,11 @@ export class SpaceCatalog {
     return this.#edit((catalog, timeMs) => catalog.renameNote(note, title, timeMs));
   }
 
+  /** Ends a conflict of titles. `renameNote` keeps the titles that lost. */
+  chooseTitle(note: DocumentId, title: string): Promise<void> {
+    return this.#edit((catalog, timeMs) => catalog.chooseTitle(note, title, timeMs));
+  }
+
   setNoteIcon(note: DocumentId, icon: string | undefined): Promise<void> {
     return this.#edit((catalog, timeMs) => catalog.setNoteIcon(note, icon, timeMs));
   }
@@ -253,8 +259,18 @@ export class SpaceCatalog {
    * Trashes or restores a note, or a folder with its contents. A note restored from a folder that
    * stays in the trash is placed beside that folder.
    */
-  trashNote(note: DocumentId, trashed: boolean): Promise<void> {
-    return this.#edit((catalog, timeMs) => catalog.trashNote(note, trashed, timeMs));
+  async trashNote(note: DocumentId, trashed: boolean): Promise<void> {
+    const read = async (): Promise<string | undefined> =>
+      trashed ? (await this.#loadToEdit()).trashSeen(this.tree.get(), note) : undefined;
+    // In turn, so that Undo cannot overtake the move to the trash.
+    this.#readingSeen = this.#readingSeen.then(read, read);
+    const seen = await this.#readingSeen;
+    return this.#edit((catalog, timeMs) => catalog.trashNote(note, trashed, timeMs, seen));
+  }
+
+  /** Trashes the original of a moved note. Its late edits follow it, so they are not pointed out. */
+  trashOriginal(note: DocumentId): Promise<void> {
+    return this.#edit((catalog, timeMs) => catalog.trashNote(note, true, timeMs));
   }
 
   /** Removes the items of permanently deleted notes. */
@@ -404,9 +420,10 @@ export class SpaceCatalog {
 
   /** Undoes a change. Returns false if all of its effects have since been overwritten. */
   async takeBack(hash: string): Promise<boolean> {
+    const undo = (await this.#loadToEdit()).undoing(hash);
     let isDone = false;
     await this.#edit((catalog, timeMs) => {
-      const edit = catalog.takeBack(hash, timeMs);
+      const edit = undo(catalog, timeMs);
       isDone = edit !== undefined;
       return edit;
     });

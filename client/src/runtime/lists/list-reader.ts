@@ -8,7 +8,13 @@ import { kindOf } from "../../engine/core/space-kind.ts";
 import type { Space } from "../../engine/space.ts";
 import { ownBlockIn } from "../../model/lists/base-block.ts";
 import { impliedYaml, readDefinition } from "../../model/lists/definition.ts";
-import type { CellValue, ColumnId, Definition, Row } from "../../model/lists/list.ts";
+import {
+  type CellValue,
+  type ColumnId,
+  type Definition,
+  type Row,
+  titleColumn,
+} from "../../model/lists/list.ts";
 import type { NoteFacts } from "../../model/lists/note-facts.ts";
 import type { NoteIndex } from "../tasks/note-index.ts";
 import type { ListSource } from "./api.ts";
@@ -62,7 +68,8 @@ export class ListReader {
       cells.set(cell[0], cell[1]);
       if (cell.length > 2) conflicts = new Map(conflicts).set(cell[0], cell.slice(1));
     }
-    const { id, title, icon, createdMs } = note;
+    const { id, title, icon, createdMs, otherTitles } = note;
+    if (otherTitles) conflicts = new Map(conflicts).set(titleColumn, [title, ...otherTitles]);
     const targets = facts?.targets && { targets: new Map(facts.targets) };
     const row = { id, title, icon, createdMs: shownMs(createdMs), cells, conflicts, ...targets };
     this.#rows.set(note, [facts, row]);

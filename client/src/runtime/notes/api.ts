@@ -138,3 +138,15 @@ export interface NoteMentions {
   linkIn(from: DocumentId): Promise<LinkedMention>;
   close(): void;
 }
+
+/** A note in the trash with edits that the device which trashed it did not have. */
+export interface TrashedEdit {
+  readonly note: DocumentId;
+  /** The members who changed its text, title, icon or tags. */
+  readonly by: readonly MemberId[];
+  readonly trashedBy: MemberId | undefined;
+  /** The last late edit of each log. */
+  readonly positions: readonly (readonly [ReplicaId, number])[];
+  /** By the author's clock. */
+  readonly atMs: number;
+}

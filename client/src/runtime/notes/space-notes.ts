@@ -2,6 +2,7 @@
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { Space } from "../../engine/space.ts";
 import { type NoteSort, noteSorts } from "../../model/note/note-sort.ts";
+import { lazily } from "../../platform/lazy.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { OpenNote } from "./api.ts";
 import { Crossings } from "./crossings.ts";
@@ -10,6 +11,7 @@ import { loadNoteJobs } from "./load-note-jobs.ts";
 import type { NoteLocks } from "./note-locks.ts";
 import { noteTimes } from "./note-times.ts";
 import { OpenNotes } from "./open-notes.ts";
+import type { TrashedEdits } from "./trashed-edits.ts";
 
 const sortKey = (space: SpaceTag): string => `sort/${space}`;
 
@@ -31,6 +33,10 @@ export class SpaceNotes {
    * until it is opened again.
    */
   readonly rewinds: Observable<number>;
+  /** Returns the same object on every call. */
+  readonly trashedEdits: () => Promise<TrashedEdits> = lazily(
+    async () => new (await import("./trashed-edits.ts")).TrashedEdits(this.#space),
+  );
   readonly #space: Space;
 
   constructor(space: Space) {

@@ -6,10 +6,11 @@
 import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import { dominates, mergeVectors, type VersionVector } from "@skein/shared/clock/version-vector.ts";
 import { updateKind } from "@skein/shared/device/placement.ts";
-import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import { shownMs } from "../../engine/core/shown-ms.ts";
 import type { Space } from "../../engine/space.ts";
 import {
+  groupScope,
   markedNotes,
   type NewsLine,
   newsLines,
@@ -17,6 +18,7 @@ import {
 } from "../../model/history/news-lines.ts";
 import { Cell, derived, type Observable, sameValue, until } from "../../platform/observable.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
+import type { TrashedEdit } from "../notes/api.ts";
 import type { UnreadNoteList, UnseenChanges } from "./api.ts";
 import { seenOnArrival } from "./arrival.ts";
 import { checkNote, seenToIn } from "./check-note.ts";
@@ -54,6 +56,8 @@ export class UnreadNotes {
   readonly #viewed: DocumentId[] = [];
   /** The entries that `list` accounts for. */
   #checkedTo: VersionVector = new Map();
+  #trashedEdits: readonly TrashedEdit[] = [];
+  #watchesTrash = false;
   #blocked: string;
   /** Whether `#stale` is known to have every changed note. */
   #isCompared = false;
@@ -133,7 +137,10 @@ export class UnreadNotes {
     const dismiss = async (): Promise<void> => {
       await this.#refresh();
       const isUncovered = ({ kind, items: [item] }: NewsLine): boolean =>
-        kind === "rows" || item?.kind === "trashed" || !this.#stored.notes.get(note)?.[0];
+        kind === "rows" ||
+        item?.kind === "trashed" ||
+        item?.kind === "edited in trash" ||
+        !this.#stored.notes.get(note)?.[0];
       for (const line of this.list.get().lines)
         if (line.note === note && isUncovered(line)) await this.dismiss(line);
     };
@@ -167,7 +174,10 @@ export class UnreadNotes {
     for (const { kind, note } of items) {
       const change = (kind === "trashed" ? tree?.trashed : tree?.added)?.get(note);
       if (change) vector = mergeVectors(vector, new Map([[change.actor, change.seq]]));
-      if (kind !== "imported") vector = mergeVectors(vector, new Map(notes.get(note)?.[1]?.rows));
+      const late = kind === "edited in trash" && this.#trashedEdits.find((of) => of.note === note);
+      if (late) vector = mergeVectors(vector, new Map(late.positions));
+      else if (kind !== "imported")
+        vector = mergeVectors(vector, new Map(notes.get(note)?.[1]?.rows));
     }
     await this.#store(scope, vector, []);
   }
@@ -175,6 +185,9 @@ export class UnreadNotes {
   /** Like `dismiss`, for every note. */
   async dismissAll(): Promise<void> {
     await this.#refresh();
+    // These lines ignore the common mark, which can cover an edit before its note is trashed.
+    for (const line of this.list.get().lines)
+      if (line.items[0]?.kind === "edited in trash") await this.dismiss(line);
     const before = this.#seen.get().byScope.get(everything);
     const heads = this.#stored.tree?.to;
     if (before && heads)
@@ -233,6 +246,7 @@ export class UnreadNotes {
     if (this.list.get().state === "reading") this.#show("reading");
     if (!this.#isCompared) await this.#compare();
     const isChanged = await this.#checkStale(sight, listed);
+    await this.#readTrash(listed);
     this.#checkedTo = checkedTo;
     this.#show("current");
     if (core.isClosed) return;
@@ -247,6 +261,14 @@ export class UnreadNotes {
     if (seen === undefined || this.#seen.get().byScope.has(everything)) return;
     await storeSeen(this.#space, everything, seen, "arrival");
     if (this.#seen.get().byScope.has(everything)) await this.#update();
+  }
+
+  async #readTrash(tree: NoteTree): Promise<void> {
+    if (!tree.notes.some(({ trashSeen }) => trashSeen)) return;
+    const edits = await this.#space.notes.trashedEdits();
+    if (!this.#watchesTrash) edits.all.subscribe(() => this.#soon.request());
+    this.#watchesTrash = true;
+    this.#trashedEdits = await edits.read();
   }
 
   async #compare(): Promise<void> {
@@ -305,7 +327,9 @@ export class UnreadNotes {
 
   #show(state: UnreadNoteList["state"]): void {
     const sight = this.#sight();
-    const news = this.#news(sight).filter(({ note }) => !sight.isMuted(note));
+    const news = this.#news(sight).filter(
+      ({ kind, note }) => kind === "edited in trash" || !sight.isMuted(note),
+    );
     const lines = newsLines(sight.tree, news);
     const marked = markedNotes(sight.tree, lines);
     const shown = this.list.get();
@@ -340,12 +364,23 @@ export class UnreadNotes {
       if (dominates(sight.seenOf(note, vector.keys(), reads.mark(note)), vector)) continue;
       news.push({ kind: "changed", note, by, atMs: shownMs(atMs), size });
     }
+    const isUser = (member: MemberId | undefined): boolean =>
+      member !== undefined && core.personOf(member) === core.me;
+    const concerning = this.#trashedEdits.filter(
+      ({ note, by, trashedBy }) => tree.is("trashed", note) && [trashedBy, ...by].some(isUser),
+    );
+    for (const { note, by, positions, atMs } of concerning) {
+      const seen = this.#seen.get().byScope.get(groupScope("trash", note));
+      if (seen === undefined || !dominates(seen.vector, new Map(positions)))
+        news.push({ kind: "edited in trash", note, by, atMs: shownMs(atMs) });
+    }
     // A note that moves to other readers leaves its original in the trash.
     const moves = core.rules.deletions.moves.get().filter(({ step }) => step !== "withdraw");
     const moved = new Set(moves.map(({ original }) => original));
     for (const note of changes?.trashed.keys() ?? []) {
       const change = tree.get(note)?.trashed ? sight.unseenTrashing(note) : undefined;
       if (change === undefined || moved.has(note)) continue;
+      if (concerning.some((edit) => edit.note === note)) continue;
       news.push({ kind: "trashed", note, by: [change.by], atMs: shownMs(change.atMs) });
     }
     return news;

@@ -3,10 +3,12 @@ import { type ReactNode, type RefObject, useEffect, useEffectEvent, useRef } fro
 import { t } from "../../language/t.ts";
 import { cellOf, valueFromText } from "../../model/lists/cells.ts";
 import { parseDate } from "../../model/lists/formats.ts";
-import type { CellValue, Column, Row } from "../../model/lists/list.ts";
+import { type CellValue, type Column, type Row, titleColumn } from "../../model/lists/list.ts";
 import { attention } from "../../ui/attention.ts";
 import { isComposing } from "../../ui/keys.ts";
 import { PanelPopover } from "../../ui/popovers.tsx";
+import { useSpace } from "../common/app-context.ts";
+import { chooseTitle } from "../common/choose-title.ts";
 import { ChoicePicker, ConflictPicker } from "./cell-pickers.tsx";
 import { dateOrderOf } from "./date-order.ts";
 import { columnLabel } from "./labels.ts";
@@ -37,6 +39,7 @@ export function toggleCell({ actions, roster }: Cells, row: Row, column: Column)
 
 export function CellEditor({ row, column, typed, anchor, onEnd }: CellEditorProps): ReactNode {
   const { actions, roster } = useCells();
+  const space = useSpace();
   const cell = cellOf(row, column, roster);
   const values = row.conflicts.get(column.id);
   const save = (value: CellValue): void =>
@@ -62,6 +65,8 @@ export function CellEditor({ row, column, typed, anchor, onEnd }: CellEditorProp
       />
     );
   }
+  const choose = (value: CellValue): void =>
+    column.id === titleColumn ? chooseTitle(space, row.id, String(value)) : save(value);
   const picker = { column, onSave: save, onClose: close };
   return (
     <PanelPopover
@@ -70,7 +75,7 @@ export function CellEditor({ row, column, typed, anchor, onEnd }: CellEditorProp
       onClose={close}
       content={() =>
         values ? (
-          <ConflictPicker {...picker} values={values} />
+          <ConflictPicker {...picker} onSave={choose} values={values} />
         ) : (
           <ChoicePicker {...picker} cell={cell} typed={typed} />
         )

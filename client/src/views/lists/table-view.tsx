@@ -188,7 +188,11 @@ function RowCell({ row, column }: { readonly row: Row; readonly column: Column }
   const name = shownTitle(row.title);
   return (
     <>
-      <bdi className="base-text base-name">{name}</bdi>
+      {row.conflicts.has(titleColumn) ? (
+        <CellContent row={row} column={column} />
+      ) : (
+        <bdi className="base-text base-name">{name}</bdi>
+      )}
       <RowLink
         row={row}
         className="base-open"

@@ -19,6 +19,8 @@ import { setTrashed } from "./trash-note.ts";
 import { NoteTags } from "./note-tags.tsx";
 import { NoteEvent } from "./note-event.tsx";
 import { NoteList } from "./note-list.tsx";
+import { OtherTitles } from "./other-titles.tsx";
+import { TrashedEditNews } from "./trashed-edits.tsx";
 import { LockNews } from "./locking/lock-news.tsx";
 import { MoveNews } from "./sharing/sharing-status.tsx";
 
@@ -74,6 +76,7 @@ export function Opened({ note, row, me, reading, isLocked }: OpenedProps) {
           )}
         </div>
       )}
+      <Meanwhile>{trashed && <TrashedEditNews note={note.id} />}</Meanwhile>
       {isUnlisted && (
         <p className="note-news">
           {t("This note is no longer available, or has not arrived yet.")}
@@ -99,6 +102,7 @@ export function Opened({ note, row, me, reading, isLocked }: OpenedProps) {
           </span>
         </p>
       )}
+      <OtherTitles note={note.id} readOnly={!mayComment || isLocked} />
       <Breadcrumb note={note.id} />
       <Title
         onReady={onTitle}

@@ -34,6 +34,7 @@ const signs: Readonly<Record<NoteNews["kind"], LucideIcon>> = {
   imported: FilePlus2,
   changed: FileText,
   trashed: Trash2,
+  "edited in trash": Trash2,
 };
 
 interface LineContext {
@@ -159,7 +160,7 @@ function ItemButton({ item, ...context }: LineContext & { readonly item: NoteNew
   const open = (): void => {
     if (kind === "changed") changesRequest.set(note);
     if (!isFolder) return go({ kind: "note", space: space.tag, note });
-    const line = lines.find(({ scope }) => scope === note);
+    const line = lines.find((each) => each.note === note);
     markAsRead(line && unread?.dismiss(line));
     go({ kind: "space", space: space.tag, list: "trash" });
   };

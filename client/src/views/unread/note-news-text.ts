@@ -10,6 +10,8 @@ export function actionText(kind: NoteNews["kind"], names: string): string {
       return t("Added by {names}", { names });
     case "changed":
       return t("Changed by {names}", { names });
+    case "edited in trash":
+      return t("In the trash, with changes that {names} made meanwhile", { names });
     case "trashed":
       return t("Moved to the trash by {names}", { names });
   }

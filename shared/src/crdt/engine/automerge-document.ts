@@ -20,7 +20,12 @@ import { fromHex, toHex } from "../../bytes/bytes.ts";
 import { Malformed } from "../../bytes/malformed.ts";
 import { Writer } from "../../bytes/writer.ts";
 import type { Applied } from "./applied.ts";
-import { changeOperationsMax, type ReadChange, readChange } from "./automerge-change.ts";
+import {
+  changeOperationsMax,
+  type MapOperation,
+  type ReadChange,
+  readChange,
+} from "./automerge-change.ts";
 import { writeChecksummed, readChecksummed } from "./checksummed.ts";
 
 /** Automerge's low-level API (`put`, `delete`, `getAll`, …), which takes object ids. */
@@ -75,6 +80,7 @@ export class AutomergeDocument<Actor extends WritingActor = WritingActor> {
   readonly #formerActors = new Set<string>();
   /** Hashes of local changes that have not come back from the log. */
   readonly #unlogged = new Set<string>();
+  readonly #concurrent: MapOperation[] = [];
   #damage: string | undefined;
 
   /** `snapshot` is a result of `snapshot()`. If it is unreadable, `damage` is set. */
@@ -148,6 +154,14 @@ export class AutomergeDocument<Actor extends WritingActor = WritingActor> {
     return this.#handle.diffIncremental();
   }
 
+  /**
+   * The operations since the last call whose authors lacked some of this document's changes. One
+   * that only adds or removes a losing value can have no patch.
+   */
+  takeConcurrent(): readonly MapOperation[] {
+    return this.#concurrent.splice(0);
+  }
+
   // Changes from the log
 
   /** Applies causally ordered changes, and returns an outcome for each. */
@@ -205,7 +219,10 @@ export class AutomergeDocument<Actor extends WritingActor = WritingActor> {
     const heads = this.#handle.getHeads();
     const isNow =
       heads.length === read.deps.length && heads.every((head) => read.deps.includes(head));
-    return this.#validateOperations(read, isNow ? undefined : [...read.deps]);
+    if (isNow) return this.#validateOperations(read, undefined);
+    const verdict = this.#validateOperations(read, [...read.deps]);
+    if (verdict === undefined) this.#concurrent.push(...read.operations);
+    return verdict;
   }
 
   #validateOperations(

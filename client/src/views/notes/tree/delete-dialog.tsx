@@ -1,9 +1,12 @@
 /** Confirms the permanent deletion of notes in the trash. */
 import { type ReactNode, useCallback } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { formatNames } from "../../../language/formatting.ts";
 import { t } from "../../../language/t.ts";
 import { lineageOf } from "../../../model/note/derived-ids.ts";
+import { noteLabel } from "../../../model/note/note-labels.ts";
 import { spaceOfNotes } from "../../../runtime/api/note-links.ts";
+import type { DeletionPlan } from "../../../runtime/audiences/sharing-api.ts";
 import { ConfirmDialog } from "../../../ui/confirm-dialog.tsx";
 import { FormError } from "../../../ui/form.tsx";
 import { showNotice } from "../../../ui/notices.tsx";
@@ -73,6 +76,7 @@ export function DeleteDialog({
         {count > 0 && `${erased} `}
         {t("You cannot undo this.")}
       </p>
+      {plan && <EditedMeanwhile plan={plan} />}
       {plan?.hadGuests && (
         <p>
           {t(
@@ -89,5 +93,22 @@ export function DeleteDialog({
       </p>
       {planning.kind === "failed" && <FormError>{failureText}</FormError>}
     </ConfirmDialog>
+  );
+}
+
+function EditedMeanwhile({ plan }: { readonly plan: DeletionPlan }): ReactNode {
+  const tree = useObservable(useSpace().catalog.tree);
+  const titles = useObservable(plan.editedMeanwhile).map((id) =>
+    t("“{name}”", { name: noteLabel(tree, id) }),
+  );
+  if (titles.length === 0) return null;
+  return (
+    <p role="alert">
+      <b>
+        {t("This also erases changes that arrived after the move to the trash, in {titles}.", {
+          titles: formatNames(titles),
+        })}
+      </b>
+    </p>
   );
 }

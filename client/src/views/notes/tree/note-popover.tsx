@@ -31,6 +31,7 @@ import { newList } from "../../lists/new-list.ts";
 import { useNewNote } from "./new-note.ts";
 import { documentOf, placeOf } from "../../../model/places/place.ts";
 import { lockEntry } from "../locking/lock-actions.tsx";
+import { titleEntries } from "../other-titles.tsx";
 import { toggleSelected } from "../selection/change-selection.ts";
 import type { NoteActions } from "./note-actions.ts";
 import { noteGestures } from "./note-gestures.ts";
@@ -113,6 +114,7 @@ export function NotePopover({
                 ],
               ]
             : [
+                ...(note.otherTitles ? [titleEntries(space, note)] : []),
                 ...(kind === "folder"
                   ? [
                       [

@@ -10,6 +10,7 @@ import {
   Plus,
   Trash2,
   Share2,
+  Split,
 } from "lucide-react";
 import { isEmoji } from "@skein/shared/chat/amendment.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
@@ -358,6 +359,7 @@ const NoteRow = memo(function NoteRow({ note, suffix, isCurrent, isExpanded }: N
       <bdi className={`row-label${title.trim() === "" ? " row-untitled" : ""}`}>
         {actions.name + suffix}
       </bdi>
+      {note.otherTitles && <Split className="row-sign" aria-label={t("Conflicting titles")} />}
       {note.locked && <Lock className="row-sign" aria-label={t("Locked", { context: "note" })} />}
     </>
   );

@@ -6,6 +6,7 @@ import { useSpace, useAppNavigation } from "../../common/app-context.ts";
 import { attempt } from "../../../ui/attempt.ts";
 import { Button, IconButton } from "../../../ui/button.tsx";
 import { useMayWrite } from "../../common/may-write.ts";
+import { Meanwhile } from "../../../ui/later.tsx";
 import { useObservable } from "../../../ui/observable.ts";
 import type { Deletion } from "./delete-dialog.tsx";
 import { erasableNotes } from "./erasable-notes.ts";
@@ -14,6 +15,7 @@ import { noteLabel } from "../../../model/note/note-labels.ts";
 import { formatNames } from "../../../language/formatting.ts";
 import { trashAndAnnounce } from "../trash-note.ts";
 import { DeleteDialog } from "./delete-dialog.tsx";
+import { TrashedEditList } from "./trashed-edit-list.tsx";
 import "./trash-view.css";
 
 const rowsAtOnce = 200;
@@ -61,6 +63,9 @@ export function TrashView() {
             )}
           </p>
         )}
+        <Meanwhile>
+          <TrashedEditList />
+        </Meanwhile>
         {rows.length === 0 ? (
           <p className="panel-quiet">
             {t("The trash is empty. Deleted notes appear here and can be restored.")}
