@@ -8,6 +8,7 @@
 import * as Y from "yjs";
 import type { MovedTextRange } from "@skein/shared/read-models/version-rows.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
+import { isSettlement } from "./bookkeeping.ts";
 
 /** A number of consecutive characters, and the client id of their author. */
 export type Written = readonly [count: number, client: number];
@@ -22,6 +23,8 @@ interface TextSpan {
 const restoredCharsMin = 8;
 /** How many recently deleted ranges are remembered. */
 const goneMax = 200;
+
+const unknownClient = 0;
 
 /** Deeper than any real nesting, and the same as in `live-content.ts`. */
 const depthMax = 60;
@@ -93,12 +96,29 @@ export class Authorship {
 
   #follow(transaction: Y.Transaction): void {
     const taken = transaction.deleteSet.clients.size === 0 ? [] : deletedBy(transaction);
+    const isCopied = isSettlement(transaction);
     for (const span of insertedBy(transaction)) {
       const before = span.text.length < restoredCharsMin ? [] : this.#gone;
-      for (const line of [...taken, ...before]) if (this.#match(span, line)) break;
+      if (isCopied) this.#creditCopy(transaction, span, [...taken, ...this.#gone]);
+      else for (const line of [...taken, ...before]) if (this.#match(span, line)) break;
     }
     const long = taken.filter((line) => textOf(line).length >= restoredCharsMin);
     if (long.length > 0) this.#gone = [...long, ...this.#gone].slice(0, goneMax);
+  }
+
+  /** Characters that a settlement copies keep their author, or else join the text beside them. */
+  #creditCopy(
+    transaction: Y.Transaction,
+    span: TextSpan,
+    gone: readonly (readonly TextSpan[])[],
+  ): void {
+    const original = gone.find((line) => textOf(line).includes(span.text));
+    if (original !== undefined && this.#match(span, original)) return;
+    const beside = characterBeside(transaction, span);
+    const [[, from] = [0, unknownClient]] = beside
+      ? this.#authors(beside.client, beside.clock, 1)
+      : [];
+    this.#learn({ client: span.client, clock: span.clock, length: span.text.length, from });
   }
 
   /** Transfers authorship if one text contains the other, as when part of a line was moved. */
@@ -170,6 +190,19 @@ function insertedBy({ beforeState, afterState, doc }: Y.Transaction): readonly T
     }
   }
   return put;
+}
+
+/** The nearest character of the line that is older than the transaction, if possible on the left. */
+function characterBeside({ doc, beforeState }: Y.Transaction, span: TextSpan): Y.ID | undefined {
+  const start = Y.getItem(doc.store, Y.createID(span.client, span.clock));
+  for (const side of ["left", "right"] as const) {
+    for (let item = start[side]; item !== null; item = item[side]) {
+      const { client, clock } = item.id;
+      if (!item.deleted && item.countable && clock < (beforeState.get(client) ?? 0))
+        return side === "left" ? item.lastId : item.id;
+    }
+  }
+  return undefined;
 }
 
 /** The deleted text, in contiguous groups. Yjs discards its content right after this event. */

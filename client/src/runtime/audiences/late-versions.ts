@@ -38,7 +38,13 @@ export async function lateVersions(
   };
   const { versions } = await readNoteHistory(holder, note, seen);
   const positions = versions.map(({ version }) => seqOf(version.vector, log));
-  const first = positions.findIndex((seq) => seq > seqOf(seen, log));
+  // A suggestion or settlement moves the position of a version that has none of its author's text.
+  const first = versions.findIndex(
+    ({ version: { by, vector }, isNew }) =>
+      isNew &&
+      seqOf(vector, log) > seqOf(seen, log) &&
+      by.some((each) => core.memberOf(each) === core.memberOf(log)),
+  );
   if (first < 0) return undefined;
   const contentOf = async (past: PastVersion | undefined): Promise<Content> => {
     if (past?.number === undefined) return past?.text?.content ?? [];

@@ -24,6 +24,8 @@ export interface NoteVersion {
   readonly isNew: boolean;
   /** Set if another device recorded the version: its member, or `own` if that is the user. */
   readonly toldBy: Author | "own" | undefined;
+  /** Who made and who accepted the suggestions in it. Each pair is listed once. */
+  readonly accepted?: readonly { readonly suggestedBy: Author; readonly acceptedBy: Author }[];
 }
 
 export interface VersionContent {

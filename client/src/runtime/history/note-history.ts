@@ -6,7 +6,7 @@ import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import { keyOfId, type RawOperation } from "@skein/shared/crdt/crdt.ts";
 import type { KeptOperation } from "@skein/shared/device/operation-rows.ts";
 import { versionText } from "@skein/shared/read-models/version-rows.ts";
-import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
+import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import {
   encodeNamedVersion,
   encodeVersionName,
@@ -18,6 +18,7 @@ import { t } from "../../language/t.ts";
 import type { Content } from "../../model/content/content.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
 import { nodesOf, readNodes } from "../../model/export/space-file.ts";
+import { acceptancesByVersion } from "../../model/history/acceptances.ts";
 import type { OpenNotes } from "../notes/open-notes.ts";
 import { Cell } from "../../platform/observable.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
@@ -195,13 +196,13 @@ export class NoteHistory {
 
   async #readNow(): Promise<void> {
     const { core, note, seen } = this.#options;
-    const [{ versions }, operations] = await Promise.all([
+    const [{ versions, suggestions = [] }, operations] = await Promise.all([
       readNoteHistory(core, note, seen),
       core.device.models.operations(core.tag, note),
     ]);
     this.#past = versions;
     this.#moved = movedVersionsIn(core, operations);
-    this.versions.set([
+    const all = [
       ...versions
         // A moved note starts as a repetition of the last version from before the move.
         .filter(
@@ -222,7 +223,17 @@ export class NoteHistory {
         })
         .toReversed(),
       ...this.#moved.map(({ version }) => version),
-    ]);
+    ];
+    const acceptances = acceptancesByVersion(all, suggestions);
+    this.versions.set(
+      all.map((version) => {
+        const accepted = acceptances.get(version)?.map(({ suggestedBy, acceptedBy }) => ({
+          suggestedBy: this.#member(suggestedBy),
+          acceptedBy: this.#member(acceptedBy),
+        }));
+        return accepted ? { ...version, accepted } : version;
+      }),
+    );
     const named = namedVersionsIn(operations);
     this.#named = new Map(named.map((each) => [`named ${keyOfId(each.operation.id)}`, each]));
     this.named.set(
@@ -237,9 +248,11 @@ export class NoteHistory {
   }
 
   #author(replica: ReplicaId): Author {
-    const { core } = this.#options;
-    const id = core.memberOf(replica);
-    return { id, name: id === undefined ? "" : core.nameOf(id) };
+    return this.#member(this.#options.core.memberOf(replica));
+  }
+
+  #member(id: MemberId | undefined): Author {
+    return { id, name: id === undefined ? "" : this.#options.core.nameOf(id) };
   }
 }
 

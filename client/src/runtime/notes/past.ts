@@ -23,12 +23,14 @@ import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { endsInitialText } from "@skein/shared/note/initial-text.ts";
 import { noteContent } from "@skein/shared/note/note-schema.ts";
 import { NoteSession } from "@skein/shared/note/note-session.ts";
+import { type SuggestionState, suggestionStates } from "@skein/shared/note/suggestions.ts";
 import { type Content, sizeOf } from "../../model/content/content.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
 import { nodesOf } from "../../model/export/space-file.ts";
 import type { Device } from "../../engine/core/device.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { Authorship, type Written } from "../../model/history/authorship.ts";
+import { isBookkeeping } from "../../model/history/bookkeeping.ts";
 import {
   type EditSize,
   gradualLosses,
@@ -81,6 +83,7 @@ export interface Past {
   /** The number of the newest stored version. */
   readonly newest: number;
   readonly moved: readonly MovedTextRange[];
+  readonly suggestions?: readonly SuggestionState[];
 }
 
 /** The `fromMs` of the version that a device first received, whose start is unknown. */
@@ -173,25 +176,41 @@ export async function readNoteHistory(
   const losses = gradualLosses(sizes);
   /** The version being collected begins at the edit `from`, and `at` is the next edit. */
   let [from, at] = [0, 0];
+  const uncredited = new Set<number>();
   const endVersion = (text: PlayedText): void => {
     const first = edits[from]?.update.id;
     const key = `${from < initial ? initialKeyPrefix : ""}${first?.replica}:${first?.seq}:${first?.index}`;
-    fresh.push({ sitting: sittingOver(edits.slice(from, at)), key, vector: new Map(vector), text });
+    const all = edits.slice(from, at);
+    const credited = all.filter(({ place }) => !uncredited.has(place));
+    const stored = before.at(-1);
+    const previous = fresh.at(-1)?.sitting ?? (stored && sittingOf(core, stored));
+    const sitting =
+      credited.length > 0
+        ? sittingOver(credited)
+        : previous
+          ? { ...previous, fromMs: previous.toMs }
+          : sittingOver(all);
+    fresh.push({ sitting, key, vector: new Map(vector), text });
     from = at;
   };
   /** Whether the last stored version must stay, even if its editing session continues. */
   let keepsStored = false;
+  /** Bookkeeping belongs to the version before it, so the next edit starts a version in its place. */
+  let isStartDue = false;
   for (const [place, update] of state.updates.entries()) {
     const isEdit = edits[at]?.place === place;
     const isTurn = merges.has(place) || losses.has(place);
     const size = sizes[place];
-    const mayEnd = isTurn || starts.has(at) || (size && mayBeLarge(size, () => player.content));
+    const isStart: boolean = isStartDue || starts.has(at);
+    const mayEnd = isTurn || isStart || (size && mayBeLarge(size, () => player.content));
     const before = isEdit && mayEnd ? player.text() : undefined;
-    player.play(update);
-    if (before !== undefined) {
+    const isCredited = player.play(update);
+    if (!isCredited) uncredited.add(place);
+    if (isEdit) isStartDue = !isCredited && (isStart || isTurn);
+    if (before !== undefined && isCredited) {
       const isLoss = (): boolean => isLargeLoss(before.content, player.content);
       if (at === 0) keepsStored = isTurn || isLoss();
-      else if (isTurn || starts.has(at) || isLoss()) endVersion(before);
+      else if (isTurn || isStart || isLoss()) endVersion(before);
     }
     const { replica, seq } = update.id;
     vector.set(replica, Math.max(seq, vector.get(replica) ?? 0));
@@ -203,10 +222,13 @@ export async function readNoteHistory(
     return { versions: [], replaced: undefined, newest, moved };
   }
   const authors = await writersOf(core, note, player.clients, state.updates);
-  const movedNow = player.moved;
+  const current = { newest, moved: player.moved, suggestions: player.suggestions };
   player.close();
 
-  const replicas = new Map(edits.map(({ by, update }) => [by, update.id.replica] as const));
+  const replicas = new Map([
+    ...(before.at(-1)?.version.by ?? []).map((log) => [core.memberOf(log) ?? log, log] as const),
+    ...edits.map(({ by, update }) => [by, update.id.replica] as const),
+  ]);
   const replicaOf = (name: string) => replicas.get(name) ?? (name as ReplicaId);
   const made = fresh.map(({ sitting, text: played, ...known }): PastVersion => {
     const text = textOf(played, authors);
@@ -221,7 +243,7 @@ export async function readNoteHistory(
   const [last, next] = [before.at(-1), made[0]];
   const isOurs = last?.version.from === undefined;
   if (last === undefined || next === undefined || last.isNew !== next.isNew || !isOurs) {
-    return { versions: [...before, ...made], replaced: undefined, newest, moved: movedNow };
+    return { versions: [...before, ...made], replaced: undefined, ...current };
   }
   const [one, other] = [last, next].map((each) => sittingOf(core, each));
   if (
@@ -231,13 +253,13 @@ export async function readNoteHistory(
     isInitial(last.version) ||
     !continues(one, other)
   ) {
-    return { versions: [...before, ...made], replaced: undefined, newest, moved: movedNow };
+    return { versions: [...before, ...made], replaced: undefined, ...current };
   }
   const { fromMs, toMs } = joined(one, other);
   const { key } = isInitial(next.version) ? next.version : last.version;
   const version = { ...last.version, ...next.version, key, fromMs, toMs };
   const versions = [...before.slice(0, -1), { ...next, version }, ...made.slice(1)];
-  return { versions, replaced: last.number, newest, moved: movedNow };
+  return { versions, replaced: last.number, ...current };
 }
 
 /**
@@ -412,6 +434,10 @@ class UpdateReplayer {
     return this.#authorship.movedIn(noteContent(this.#session.doc));
   }
 
+  get suggestions(): readonly SuggestionState[] {
+    return [...suggestionStates(this.#session.doc).values()];
+  }
+
   get isCarrier(): boolean {
     return isCarrier(this.#session.doc);
   }
@@ -435,8 +461,16 @@ class UpdateReplayer {
     };
   }
 
-  play(update: TailUpdate): void {
+  /** Returns whether the update's member is credited with it. */
+  play(update: TailUpdate): boolean {
+    let isCredited = true;
+    const judge = (transaction: Y.Transaction): void => {
+      if (isBookkeeping(transaction)) isCredited = false;
+    };
+    this.#session.doc.on("afterTransaction", judge);
     this.#session.receive(this.#authors.authored([update]));
+    this.#session.doc.off("afterTransaction", judge);
+    return isCredited;
   }
 
   text(): PlayedText {

@@ -12,7 +12,7 @@ import { useNow, useObservable } from "../../ui/observable.ts";
 import { formatDay, sameDay } from "../../ui/time-text.ts";
 import { useOpen } from "../../ui/use-open.ts";
 import { VersionView } from "./version-view.tsx";
-import { authorsText, versionTimeText } from "./version-text.ts";
+import { acceptanceTexts, authorsText, versionTimeText } from "./version-text.ts";
 import type { NoteHistory, NoteVersion } from "../../runtime/history/api.ts";
 import { PanelHead } from "../common/panel-head.tsx";
 import "./history-panel.css";
@@ -167,6 +167,11 @@ function List({ versions, left: focusKey, onShow }: ListProps) {
                         names: authorsText(people),
                       })}
                 </span>
+                {[...new Set(acceptanceTexts(version))].map((text) => (
+                  <span key={text} className="text-aside">
+                    {text}
+                  </span>
+                ))}
               </span>
               {isNew && <span className="version-new">{t("New to you")}</span>}
             </BareButton>

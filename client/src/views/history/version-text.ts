@@ -39,3 +39,11 @@ export function bylineText({ name, people, toldBy }: NoteVersion, time: string):
     ? t("By {names}, as recorded by {member}’s device", { names, member })
     : t("{time}, named by {names}, as recorded by {member}’s device", { time, names, member });
 }
+
+export const acceptanceTexts = ({ accepted = [] }: NoteVersion): string[] =>
+  accepted.map(({ suggestedBy, acceptedBy }) =>
+    t("Suggested by {name}, accepted by {member}", {
+      name: authorsText([suggestedBy]),
+      member: authorsText([acceptedBy]),
+    }),
+  );

@@ -11,7 +11,7 @@ import { useNow, useObservable } from "../../ui/observable.ts";
 import { formatDateTime } from "../../ui/time-text.ts";
 import { compare, type Shown, withAuthors } from "../../model/history/compare.ts";
 import { personClass, ShownText } from "../notes/changes/shown-text.tsx";
-import { bylineText } from "./version-text.ts";
+import { acceptanceTexts, bylineText } from "./version-text.ts";
 import type {
   Author,
   NoteHistory,
@@ -62,7 +62,9 @@ export function VersionView({ history, version, onGone }: VersionProps) {
         <h3 id="version-title" className="row-title">
           <bdi>{version.name ?? (at === 0 ? t("Now") : moment)}</bdi>
         </h3>
-        <p className="text-aside">{bylineText(version, moment)}</p>
+        <p className="text-aside">
+          {[bylineText(version, moment), ...acceptanceTexts(version)].join(" · ")}
+        </p>
       </header>
       {mayWrite && (
         <VersionActions
