@@ -6,15 +6,25 @@ import type { ChangeSize } from "./change-size.ts";
 export interface NoteNews {
   /**
    * `imported`: it was added together with others. `edited in trash`: an edit crossed its move to
-   * the trash, and the user made one of the two.
+   * the trash, and the user made one of the two. `suggested`: it has open suggestions. `crossed`:
+   * they come from a crossing of the user's own edit, and `by` is the other side.
    */
-  readonly kind: "added" | "imported" | "changed" | "trashed" | "edited in trash";
+  readonly kind:
+    | "added"
+    | "imported"
+    | "changed"
+    | "trashed"
+    | "edited in trash"
+    | "suggested"
+    | "crossed";
   readonly note: DocumentId;
   readonly by: readonly MemberId[];
   /** By the author's clock. */
   readonly atMs: number;
   /** Undefined if it is not measured yet, or this device lacks the earlier text. */
   readonly size?: ChangeSize | undefined;
+  /** The names of the suggestions, oldest first. */
+  readonly suggestions?: readonly string[];
 }
 
 export interface NewsLine {
@@ -33,7 +43,7 @@ export interface NewsLine {
 const addedLinesMax = 20;
 
 export const groupScope = (
-  kind: "rows" | "imported" | "added" | "trash",
+  kind: "rows" | "trash" | NoteNews["kind"],
   of: string | undefined,
 ): string => `${kind}-${of ?? ""}`;
 
@@ -44,7 +54,9 @@ export function newsLines(tree: NoteTree, news: readonly NoteNews[]): NewsLine[]
     news.filter(({ kind, note }) => kind === "added" && tree.listOf(note) === undefined),
     ({ by }) => by[0],
   );
-  const lineOf = ({ kind, note, by }: NoteNews): Pick<NewsLine, "kind" | "scope" | "note"> => {
+  const lineOf = (item: NoteNews): Pick<NewsLine, "kind" | "scope" | "note"> => {
+    const { kind, note, by, suggestions } = item;
+    if (suggestions !== undefined) return { kind: "note", scope: groupScope(kind, note), note };
     if (kind === "edited in trash") return { kind: "note", scope: groupScope("trash", note), note };
     const list = tree.listOf(note);
     if (list !== undefined && !(kind === "imported" && imported.has(list)))

@@ -2,6 +2,7 @@
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { endsInitialText } from "@skein/shared/note/initial-text.ts";
+import { mayHoldSuggestions } from "./suggestion-news.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { TreeChange } from "./tree-changes.ts";
 
@@ -13,6 +14,7 @@ export interface NoteEdits {
   readonly imported: VersionVector;
   /** By the author's clock. */
   readonly atMs: number;
+  readonly mayHaveSuggestions: boolean;
 }
 
 /** Undefined while the note is downloading. */
@@ -34,5 +36,8 @@ export async function readNoteEdits(
   for (const { id } of updates) vector.set(id.replica, id.seq);
   const newest = updates.at(-1);
   const atMs = newest?.timeMs ?? newest?.appliedAtMs ?? core.device.env.clock.now();
-  return { last: upTo, vector, imported, atMs };
+  const mayHaveSuggestions =
+    (snapshot !== undefined && mayHoldSuggestions(snapshot.bytes)) ||
+    updates.some(({ payload }) => mayHoldSuggestions(payload));
+  return { last: upTo, vector, imported, atMs, mayHaveSuggestions };
 }

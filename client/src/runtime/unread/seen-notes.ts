@@ -10,7 +10,7 @@ import type { Space } from "../../engine/space.ts";
 export interface Seen {
   /** Positions in logs, and in the changes of the catalog's actors. */
   readonly vector: VersionVector;
-  /** Heads of the catalog. */
+  /** Heads of the catalog, or digests of the names of suggestions. */
   readonly heads: readonly string[];
 }
 

@@ -7,7 +7,7 @@ import type { ChangeSize } from "../../model/history/change-size.ts";
 import type { TreeChange, TreeChanges } from "./tree-changes.ts";
 
 /** Raise it when the row's content changes. The row is then rebuilt. */
-const format = 1;
+const format = 2;
 
 export interface UnseenEdits {
   /** The last edit of each log that has unseen ones. */
@@ -22,7 +22,19 @@ export interface UnseenEdits {
   readonly isRough?: boolean;
 }
 
-export type CheckedNote = readonly [lastUpdate: number, unseen?: UnseenEdits];
+/** An open suggestion that concerns the user. */
+export interface ListedSuggestion {
+  readonly name: string;
+  readonly kind: "suggested" | "crossed";
+  readonly by: readonly MemberId[];
+  readonly atMs: number;
+}
+
+export type CheckedNote = readonly [
+  lastUpdate: number,
+  unseen?: UnseenEdits | null,
+  suggestions?: readonly ListedSuggestion[],
+];
 
 export interface StoredUnreadNotes {
   readonly notes: Map<DocumentId, CheckedNote>;

@@ -1,7 +1,7 @@
 /**
  * Lists the notes of a space that others added, changed or trashed since the user last looked. It
  * compares each note's edits and the catalog's history with the user's read marks and with what
- * they have dismissed. Events only say where to look again.
+ * they have dismissed. It also lists open suggestions. Events only say where to look again.
  */
 import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import { dominates, mergeVectors, type VersionVector } from "@skein/shared/clock/version-vector.ts";
@@ -31,6 +31,7 @@ import {
   type StoredUnreadNotes,
   type UnseenEdits,
 } from "./stored-unread-notes.ts";
+import { suggestionDigest, suggestionNews } from "./suggestion-news.ts";
 import { treeChanges } from "./tree-changes.ts";
 import { UserSight } from "./user-sight.ts";
 
@@ -170,6 +171,20 @@ export class UnreadNotes {
   /** Marks a line as read on all of the user's devices. Other members are not told. */
   async dismiss({ scope, items }: NewsLine): Promise<void> {
     const { notes, tree } = this.#stored;
+    const [first] = items;
+    if (first?.suggestions !== undefined) {
+      const { core } = this.#space;
+      const dismissed = this.#seen.get().byScope.get(scope)?.heads ?? [];
+      // The digests of decided suggestions are dropped.
+      const open = (notes.get(first.note)?.[2] ?? []).map(({ name }) =>
+        suggestionDigest(core, name),
+      );
+      const heads = [
+        ...open.filter((digest) => dismissed.includes(digest)),
+        ...first.suggestions.map((name) => suggestionDigest(core, name)),
+      ];
+      return this.#store(scope, new Map(), heads);
+    }
     let vector = this.#seen.get().byScope.get(scope)?.vector ?? new Map();
     for (const { kind, note } of items) {
       const change = (kind === "trashed" ? tree?.trashed : tree?.added)?.get(note);
@@ -188,6 +203,8 @@ export class UnreadNotes {
     // These lines ignore the common mark, which can cover an edit before its note is trashed.
     for (const line of this.list.get().lines)
       if (line.items[0]?.kind === "edited in trash") await this.dismiss(line);
+    const suggested = this.list.get().lines.filter(({ items }) => items[0]?.suggestions);
+    await Promise.all(suggested.map((line) => this.dismiss(line)));
     const before = this.#seen.get().byScope.get(everything);
     const heads = this.#stored.tree?.to;
     if (before && heads)
@@ -283,18 +300,18 @@ export class UnreadNotes {
     const { notes, tree } = this.#stored;
     for (const [note, unseen] of this.#unseenEdits()) {
       const wasRead = unseen.seenTo !== seenToIn(this.#space, sight, note, unseen.rows);
-      if (wasRead || (unseen.isRough && this.#watchers > 0)) this.#stale.add(note);
+      // The text of a muted note is compared once it is unmuted.
+      const needsText = unseen.isRough && (this.#watchers > 0 || unseen.by.length === 0);
+      if ((wasRead || needsText) && !sight.isMuted(note)) this.#stale.add(note);
     }
     // An import writes a note before it lists it. The others stay stale until they matter.
-    const due = [...this.#stale].filter(
-      (note) => listed.get(note) && !this.#viewed.includes(note) && !sight.isMuted(note),
-    );
+    const due = [...this.#stale].filter((note) => listed.get(note) && !this.#viewed.includes(note));
     const check = async (note: DocumentId): Promise<void> => {
       this.#stale.delete(note);
       const checked = await checkNote(this.#space, note, {
         sight,
         added: tree?.added.get(note),
-        known: notes.get(note)?.[1],
+        known: notes.get(note)?.[1] ?? undefined,
         needsDetails: this.#watchers > 0,
         loadMark: () => this.#loadMarks([note]),
       });
@@ -328,7 +345,7 @@ export class UnreadNotes {
   #show(state: UnreadNoteList["state"]): void {
     const sight = this.#sight();
     const news = this.#news(sight).filter(
-      ({ kind, note }) => kind === "edited in trash" || !sight.isMuted(note),
+      ({ kind, note }) => kind === "edited in trash" || kind === "crossed" || !sight.isMuted(note),
     );
     const lines = newsLines(sight.tree, news);
     const marked = markedNotes(sight.tree, lines);
@@ -363,6 +380,10 @@ export class UnreadNotes {
       const vector = new Map(rows);
       if (dominates(sight.seenOf(note, vector.keys(), reads.mark(note)), vector)) continue;
       news.push({ kind: "changed", note, by, atMs: shownMs(atMs), size });
+    }
+    for (const [note, [, , open]] of notes) {
+      if (open !== undefined && isLive(note) && !this.#viewed.includes(note))
+        news.push(...suggestionNews(core, note, open, this.#seen.get()));
     }
     const isUser = (member: MemberId | undefined): boolean =>
       member !== undefined && core.personOf(member) === core.me;

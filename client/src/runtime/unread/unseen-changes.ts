@@ -20,6 +20,8 @@ import { compare } from "../../model/history/compare.ts";
 import { cameFromSnapshot, type PastVersion, readNoteHistory } from "../notes/past.ts";
 import type { UnseenChanges } from "./api.ts";
 
+export { suggestionsForUser } from "./open-suggestions.ts";
+
 /** @param seen also covers the edits that are never news. Undefined if the text is as it was. */
 export async function unseenChanges(
   core: SpaceCore,

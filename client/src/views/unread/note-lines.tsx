@@ -2,6 +2,7 @@
 import { type ReactNode, useState } from "react";
 import {
   Check,
+  FileDiff,
   FilePlus2,
   Files,
   FileText,
@@ -22,9 +23,17 @@ import { Menu } from "../../ui/menu.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { formatTimeAgo } from "../../ui/time-text.ts";
 import { useAppNavigation } from "../common/app-context.ts";
+import { threadInList } from "../common/comment-requests.ts";
 import { changesRequest } from "./changes-request.ts";
 import { muteEntry } from "./mute-entry.tsx";
-import { actionText, notesText, rowsText, sizeTexts, wordsText } from "./note-news-text.ts";
+import {
+  actionText,
+  notesText,
+  rowsText,
+  sizeTexts,
+  suggestionsText,
+  wordsText,
+} from "./note-news-text.ts";
 import type { AudienceNews } from "./use-unread-notes.ts";
 
 export const linesAtOnce = 25;
@@ -35,6 +44,8 @@ const signs: Readonly<Record<NoteNews["kind"], LucideIcon>> = {
   changed: FileText,
   trashed: Trash2,
   "edited in trash": Trash2,
+  suggested: FileDiff,
+  crossed: FileDiff,
 };
 
 interface LineContext {
@@ -61,7 +72,9 @@ export function NoteLine({ line, onGone, ...context }: LineProps): ReactNode {
   const { kind, note, items } = line;
   const count = new Set(items.map((item) => item.note).filter((id) => id !== note)).size;
   const title = note === undefined ? notesText(count) : shownTitle(tree.get(note)?.title);
-  const folder = note && tree.parentOf(note);
+  // Muting does not hide the user's own crossings.
+  const mutable = items[0]?.kind === "crossed" ? undefined : note;
+  const folder = mutable && tree.parentOf(mutable);
   const entries = [
     {
       id: "read",
@@ -69,7 +82,7 @@ export function NoteLine({ line, onGone, ...context }: LineProps): ReactNode {
       icon: <Check aria-hidden />,
       onAction: () => markAsRead(unread?.dismiss(line)),
     },
-    ...(note === undefined ? [] : [muteEntry(space, note)]),
+    ...(mutable === undefined ? [] : [muteEntry(space, mutable)]),
     ...(folder === undefined
       ? []
       : [
@@ -145,8 +158,9 @@ export function NoteLine({ line, onGone, ...context }: LineProps): ReactNode {
 
 function ItemButton({ item, ...context }: LineContext & { readonly item: NoteNews }): ReactNode {
   const { space, unread, lines } = context.of;
-  const { kind, note, by, atMs, size } = item;
-  const { go } = useAppNavigation();
+  const { kind, note, by, atMs, size, suggestions = [] } = item;
+  const [name] = suggestions;
+  const { go, setSide } = useAppNavigation();
   const tree = useObservable(space.catalog.tree);
   const isFolder = tree.get(note)?.kind === "folder";
   const isInside = (id: DocumentId): boolean => tree.isWithin(id, note);
@@ -154,10 +168,17 @@ function ItemButton({ item, ...context }: LineContext & { readonly item: NoteNew
     ? [notesText(tree.notes.filter((each) => each.kind === "page" && isInside(each.id)).length)]
     : kind === "added" && size !== undefined
       ? [wordsText(size.added)]
-      : sizeTexts(size);
+      : name === undefined
+        ? sizeTexts(size)
+        : [suggestionsText(suggestions.length)];
   const facts = [actionText(kind, useNames(context.of, by)), ...amount];
   const Sign = signs[kind];
   const open = (): void => {
+    if (name !== undefined) {
+      threadInList.set({ note, name });
+      go({ kind: "note", space: space.tag, note });
+      return setSide({ kind: "comments", note });
+    }
     if (kind === "changed") changesRequest.set(note);
     if (!isFolder) return go({ kind: "note", space: space.tag, note });
     const line = lines.find((each) => each.note === note);

@@ -14,6 +14,12 @@ export function actionText(kind: NoteNews["kind"], names: string): string {
       return t("In the trash, with changes that {names} made meanwhile", { names });
     case "trashed":
       return t("Moved to the trash by {names}", { names });
+    case "suggested":
+      return t("Suggested by {names}", { names: names || t("somebody") });
+    case "crossed":
+      return names === ""
+        ? t("Your edit and another changed the same text")
+        : t("You and {names} changed the same text", { names });
   }
 }
 
@@ -31,6 +37,9 @@ export function sizeTexts({ added, removed }: ChangeSize = { added: 0, removed: 
 
 export const notesText = (count: number): string =>
   t("{count, plural, one {# note} other {# notes}}", { count });
+
+export const suggestionsText = (count: number): string =>
+  t("{count, plural, one {# open suggestion} other {# open suggestions}}", { count });
 
 export const rowsText = (count: number): string =>
   t("{count, plural, one {# row} other {# rows}}", { count });

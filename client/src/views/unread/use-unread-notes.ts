@@ -32,10 +32,11 @@ function newsOf(workspace: Space, space: Space): Observable<AudienceNews> {
 }
 
 function newsIn(workspace: Space): Observable<readonly AudienceNews[]> {
-  const shared = derived([workspace.audiences, workspace.guestNote], (audiences, guestNote) =>
-    audiences.filter(({ kind }) => kind !== "me" && !guestNote).map(({ space }) => space),
+  // Private notes count too, because the edits of the user's own devices can cross.
+  const spaces = derived([workspace.audiences, workspace.guestNote], (audiences, guestNote) =>
+    guestNote ? [] : audiences.map(({ space }) => space),
   );
-  return each(shared, (space) => newsOf(workspace, space));
+  return each(spaces, (space) => newsOf(workspace, space));
 }
 
 /** `spaces` must be stable. */
