@@ -5,6 +5,8 @@
 import type { RunningRelay } from "@skein/server/serve.ts";
 import { systemEnv } from "@skein/server/base/system-env.ts";
 import { newDocument } from "@skein/shared/crdt/engine/yjs-document.ts";
+import { recordSuggestion } from "@skein/shared/note/suggestions.ts";
+import { FlatNote } from "@skein/client/model/suggestions/flat-note.ts";
 import { Bridge, type BridgedNote } from "@skein/client/runtime/bridge/bridge.ts";
 import { emptyRoom } from "@skein/client/runtime/bridge/empty-room.ts";
 import type { RoomAddress } from "@skein/client/runtime/notes/api.ts";
@@ -301,6 +303,22 @@ describe("note publishing in the app", () => {
     write(contentOf(fred), "from Fred");
     await until(() => textOf(bens.doc.getXmlFragment(bens.fragment)) === "from Ben|from Fred");
     expect(isCarried()).toBe(true);
+  });
+
+  it("publishes neither text of a suggestion", async () => {
+    const [ana] = await together(world, "Ana");
+    const { catalog, notes, publishing } = ana.space;
+    const { note } = await written(ana, ana.space, "Bees", "six weeks");
+    const open = await notes.open(note);
+    const runs = [{ text: "Quinces", marks: {} }];
+    const suggestion = { name: "one", replaced: "Plums", runs, by: undefined, atMs: 1 };
+    recordSuggestion(open.doc, suggestion, new FlatNote(open.doc).placeAt(0, 3));
+    await open.close();
+    await publishing.publish(note, "open sesame");
+    room = catalog.notes.get()[0]?.published?.address.room ?? "";
+    const fred = await stranger();
+    await until(() => textOf(contentOf(fred)) === "six weeks");
+    expect(Buffer.from(Y.encodeStateAsUpdate(fred.doc)).toString()).not.toMatch(/Plums|Quinces/u);
   });
 
   it("publishes a row's value only while its list has the column", async () => {

@@ -13,6 +13,7 @@ import {
   type Piece,
   Text,
 } from "../content/content.ts";
+import type { SavedPlace } from "../suggestions/portable.ts";
 
 export interface SpaceFile {
   readonly format: typeof spaceFormat;
@@ -83,7 +84,25 @@ export interface SavedComment {
   /** The quoted text. Absent for a comment on the whole note. */
   readonly about?: string;
   readonly resolved?: boolean;
+  /** Set if the thread is about a suggested change. It may then have no messages. */
+  readonly suggestion?: SavedSuggestion;
   readonly messages: readonly SavedMessage[];
+}
+
+export interface SavedSuggestion {
+  readonly at: string;
+  readonly author: string;
+  /** Empty for an addition. */
+  readonly replaced: string;
+  /** The suggested text. Its marks are keyed by their type. */
+  readonly runs: readonly {
+    readonly text: string;
+    readonly marks: Readonly<Record<string, unknown>>;
+  }[];
+  /** A resolved suggestion was declined unless this is true. */
+  readonly accepted?: boolean;
+  /** Absent if its line has been deleted. */
+  readonly place?: SavedPlace;
 }
 
 /** `id` matches the `file` attribute of nodes in the content. */
@@ -186,6 +205,7 @@ export function readSpaceFile(text: string): SpaceFile | string {
     isRecord(comment) &&
     typeof (comment["about"] ?? "") === "string" &&
     (comment["resolved"] ?? true) === true &&
+    (comment["suggestion"] === undefined || isSuggestion(comment["suggestion"])) &&
     isListOf(comment["messages"], isMessage);
   const isChannel = (channel: unknown): boolean =>
     hasTexts(channel, "name") &&
@@ -203,6 +223,16 @@ export function readSpaceFile(text: string): SpaceFile | string {
   if (!isListOf(file["documents"] ?? [], isDocument)) return "a document in it is damaged";
   if (!isListOf(file["files"] ?? [], isProgramFile)) return "a file in it is damaged";
   return file as unknown as SpaceFile;
+}
+
+function isSuggestion(suggestion: unknown): boolean {
+  if (!hasTexts(suggestion, "at", "author", "replaced")) return false;
+  const { runs, place } = suggestion;
+  return (
+    isListOf(runs, (run) => hasTexts(run, "text") && isRecord(run["marks"])) &&
+    (place === undefined ||
+      (hasTexts(place, "before", "text", "after") && Number.isInteger(place["offset"])))
+  );
 }
 
 const isProgramFile = (file: unknown): boolean =>

@@ -20,9 +20,8 @@ import { copyOrigin, withNote, withPair } from "./note-pair.ts";
 import { type NoteRef, parentOf } from "./note-ref.ts";
 import type { Space } from "../../engine/space.ts";
 import type { OpenSpaces } from "../../engine/open-spaces.ts";
-import { readThreads } from "../export/comments.ts";
 import { guestHeader } from "../../model/chat/imported.ts";
-import { copyComments } from "./copy-comments.ts";
+import { copyComments, hasThreads } from "./copy-comments.ts";
 import type { LinkRecord } from "./records.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { savePrivately } from "./save-privately.ts";
@@ -161,7 +160,7 @@ export async function keepGuestWork(
       from,
       (copy) => !isSame(copy.base(from.note)?.content ?? [], copy.text.content),
     ));
-  const hasComments = !mayWrite && (await readThreads(guests.core, from.note)).size > 0;
+  const hasComments = !mayWrite && (await hasThreads(from));
   const kept = (hasEdits || hasComments) && (await keepCopy(held, from));
   if (kept && hasComments) await copyComments(from, kept, guestHeader);
   return true;

@@ -6,11 +6,15 @@ import { seqOf, type VersionVector } from "@skein/shared/clock/version-vector.ts
 import { bytesOfId } from "@skein/shared/id/id.ts";
 import { commentsOn } from "@skein/shared/note/comments-channel.ts";
 import { readStoredVersions } from "@skein/shared/read-models/version-rows.ts";
+import { suggestedText } from "@skein/shared/note/suggestions.ts";
+import { isSuggestionMessage } from "../../model/chat/suggestion-message.ts";
 import { type Content, Element, keysIn } from "../../model/content/content.ts";
 import { plainLine } from "../../model/events/event-content.ts";
 import { commentsOf, lastEdits } from "../erasure/note-writers.ts";
 import { amendedMessages, textOf } from "../messages/amended-messages.ts";
 import { textToShow } from "../messages/mention-text.ts";
+import { nameOfStamp } from "../messages/message-views.ts";
+import { storedSuggestions } from "../notes/stored-suggestions.ts";
 import { copyFiles } from "./copy-files.ts";
 import { newLateEditsNote } from "./late-edits-note.ts";
 import { lastLabels, lateTitle, lateVersions } from "./late-versions.ts";
@@ -67,8 +71,16 @@ async function lateComments(
   const late = messages.filter(
     ({ id }) => id.replica === core.log && id.seq > seqOf(seen, core.log),
   );
+  if (late.length === 0) return [];
+  const suggestions = await storedSuggestions(core, note);
+  /** The comment that announces a suggestion has only the start of its text. */
+  const wholeText = (name: string, text: string): string => {
+    const suggestion = suggestions.find(({ messages: linked }) => linked.includes(name));
+    return (suggestion && isSuggestionMessage(text) && suggestedText(suggestion)) || text;
+  };
   return (await amendedMessages(core, commentsOn(core.device.suite, note), late))
     .filter(({ isDeleted }) => !isDeleted)
-    .flatMap((comment) => textToShow(core, textOf(comment)).text.split("\n"))
+    .map((each) => wholeText(nameOfStamp(each.message), textToShow(core, textOf(each)).text))
+    .flatMap((text) => text.split("\n"))
     .map((line) => new Element("paragraph", {}, plainLine(line)));
 }

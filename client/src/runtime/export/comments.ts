@@ -5,6 +5,8 @@ import type { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { commentsOn } from "@skein/shared/note/comments-channel.ts";
 import type { CommentMark } from "@skein/shared/note/comment-places.ts";
+import { suggestedText } from "@skein/shared/note/suggestions.ts";
+import type { PortableSuggestion } from "../../model/suggestions/portable.ts";
 import { amendedMessages } from "../messages/amended-messages.ts";
 import { nameOfStamp } from "../messages/message-views.ts";
 import { shownMs } from "../../engine/core/shown-ms.ts";
@@ -16,14 +18,22 @@ import { currentText } from "../messages/mention-text.ts";
 
 const pageMessages = 1_000;
 
-/** Returns the threads in the order they were started, without deleted comments. */
+/** What a note's document stores about its threads. */
+export interface ThreadRecords {
+  readonly marks: ReadonlyMap<string, CommentMark>;
+  readonly suggestions: readonly PortableSuggestion[];
+}
+
+/** Returns the threads in the order they were started, then the suggestions. Omits deleted comments. */
 export async function readComments(
   core: SpaceCore,
   note: DocumentId,
-  marks: ReadonlyMap<string, CommentMark>,
+  { marks, suggestions }: ThreadRecords,
 ): Promise<readonly SavedComment[]> {
   const threads = await readThreads(core, note);
-  return [...threads].map(([name, messages]) => {
+  const linked = new Set(suggestions.flatMap(({ messages }) => messages));
+  const comments = [...threads].flatMap(([name, messages]) => {
+    if (linked.has(name)) return [];
     const { place, isResolved = false } = marks.get(name) ?? {};
     return {
       ...(place && { about: place.quote }),
@@ -31,6 +41,20 @@ export async function readComments(
       messages,
     };
   });
+  const suggested = suggestions.map(({ replaced, runs, by, atMs, place, decision, messages }) => ({
+    ...(replaced !== "" && { about: replaced }),
+    ...(decision && { resolved: true }),
+    suggestion: {
+      at: new Date(shownMs(Math.max(0, atMs || 0))).toISOString(),
+      author: savedName(core, by),
+      replaced,
+      runs,
+      ...(decision?.kind === "accepted" && { accepted: true }),
+      ...(place && { place }),
+    },
+    messages: messages.flatMap((name) => threads.get(name) ?? []),
+  }));
+  return [...comments, ...suggested];
 }
 
 /** Returns the comments that are not deleted, keyed by the name of their thread's first comment. */
@@ -72,16 +96,23 @@ export async function readThreads(
   return threads;
 }
 
+const quoted = (text: string): string => `“${text.replaceAll(/\s+/gu, " ")}”`;
+
 /** @param names the member names that can follow an `@`. */
 export function commentsMarkdown(
   title: string,
   comments: readonly SavedComment[],
   names: readonly string[],
 ): string {
-  const threads = comments.map(({ about, resolved, messages }) => {
+  const threads = comments.map(({ about, resolved, suggestion, messages }) => {
     // Untranslated: exports are the same in every language.
-    const head = about === undefined ? "The whole note" : `“${about.replaceAll(/\s+/gu, " ")}”`;
-    const name = resolved === true ? `${head} (resolved)` : head;
+    const subject = about === undefined ? "The whole note" : quoted(about);
+    // Untranslated: exports are the same in every language.
+    const head = suggestion
+      ? `Suggestion: ${quoted(suggestion.replaced)} → ${quoted(suggestedText(suggestion))}`
+      : subject;
+    const outcome = suggestion ? (suggestion.accepted ? "accepted" : "declined") : "resolved";
+    const name = resolved === true ? `${head} (${outcome})` : head;
     return channelMarkdown({ name, messages }, names, 2);
   });
   // Untranslated: exports are the same in every language.

@@ -9,7 +9,7 @@ import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { ObjectRef } from "@skein/shared/crypto/encrypted-object.ts";
 import { NoteAuthors } from "@skein/shared/read-models/authored-updates.ts";
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
-import { type CommentMark, commentMarks } from "@skein/shared/note/comment-places.ts";
+import { commentMarks } from "@skein/shared/note/comment-places.ts";
 import { noteContent } from "@skein/shared/note/note-schema.ts";
 import type { CatalogNote } from "@skein/shared/catalog/catalog-view.ts";
 import { NoteTree } from "@skein/shared/catalog/note-tree.ts";
@@ -24,7 +24,8 @@ import { programFiles } from "../../engine/blobs/program-files.ts";
 import { shownMs } from "../../engine/core/shown-ms.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { Space } from "../../engine/space.ts";
-import { commentsMarkdown, readComments } from "./comments.ts";
+import { portableSuggestions } from "../../model/suggestions/portable.ts";
+import { commentsMarkdown, readComments, type ThreadRecords } from "./comments.ts";
 import { asGuestComments, type FindSpace, guestCopiesOf } from "./guest-comments.ts";
 import { guestNoteId } from "../../model/note/derived-ids.ts";
 import { fileNames, splitName } from "../../model/export/file-names.ts";
@@ -160,11 +161,11 @@ async function exportNotes(
         (member) => roster.get(member)?.label,
       ),
     );
-    const comments = [...(await readComments(space.core, id, read.marks))];
+    const comments = [...(await readComments(space.core, id, read))];
     for (const guests of guestCopies.get(id) ?? []) {
       const copy = guestNoteId(guests.tag);
-      const { marks } = await readNote(guests, copy);
-      comments.push(...asGuestComments(await readComments(guests, copy, marks), comments));
+      const records = await readNote(guests, copy);
+      comments.push(...asGuestComments(await readComments(guests, copy, records), comments));
     }
     const files = await exportNoteFiles(space, id, content, writer);
     notes.push({
@@ -358,10 +359,7 @@ async function* wholeOf(files: SpaceFiles, object: ObjectRef): AsyncGenerator<Ui
 async function readNote(
   { device, tag }: SpaceCore,
   note: DocumentId,
-): Promise<{
-  readonly content: Content;
-  readonly marks: ReadonlyMap<string, CommentMark>;
-}> {
+): Promise<ThreadRecords & { readonly content: Content }> {
   const { snapshot, updates } = await device.models.document(tag, note);
   let damage: string | undefined;
   const session = new NoteSession({
@@ -374,10 +372,10 @@ async function readNote(
   });
   const live = new LiveContent(noteContent(session.doc));
   const { content } = live;
-  const marks = commentMarks(session.doc);
+  const [marks, suggestions] = [commentMarks(session.doc), portableSuggestions(session.doc)];
   live.close();
   session.close();
   if (damage !== undefined)
     throw new ExportRefused(t("A note cannot be read: {detail}.", { detail: damage }));
-  return { content, marks };
+  return { content, marks, suggestions };
 }

@@ -20,6 +20,12 @@ export async function guestCopiesOf(
   return copies;
 }
 
+// Untranslated: exports are the same in every language.
+const byGuest = <Saved extends { readonly author: string }>(saved: Saved): Saved => ({
+  ...saved,
+  author: `${saved.author} (via guest link)`,
+});
+
 /** Marks the authors as guests, and omits the threads that a closing link has added to the note. */
 export function asGuestComments(
   threads: readonly SavedComment[],
@@ -27,17 +33,16 @@ export function asGuestComments(
 ): SavedComment[] {
   const known = ofNote.flatMap(({ messages }) => messages);
   return threads
-    .filter(({ messages }) =>
-      messages.some(
-        ({ at, text }) => !known.some((one) => one.at === at && one.text.endsWith(text)),
-      ),
+    .filter(({ messages, suggestion }) =>
+      suggestion
+        ? !ofNote.some((one) => one.suggestion?.at === suggestion.at)
+        : messages.some(
+            ({ at, text }) => !known.some((one) => one.at === at && one.text.endsWith(text)),
+          ),
     )
     .map((thread) => ({
       ...thread,
-      // Untranslated: exports are the same in every language.
-      messages: thread.messages.map((one) => ({
-        ...one,
-        author: `${one.author} (via guest link)`,
-      })),
+      ...(thread.suggestion && { suggestion: byGuest(thread.suggestion) }),
+      messages: thread.messages.map(byGuest),
     }));
 }

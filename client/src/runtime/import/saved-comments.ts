@@ -17,6 +17,7 @@ import { commentsOn } from "@skein/shared/note/comments-channel.ts";
 import { noteContent } from "@skein/shared/note/note-schema.ts";
 import { remapNoteLinks } from "../api/note-links.ts";
 import type { SavedComment, SavedMessage } from "../../model/export/space-file.ts";
+import { addSuggestions, type PortableSuggestion } from "../../model/suggestions/portable.ts";
 import { nameOfStamp } from "../messages/message-views.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { timeOf } from "./saved-messages.ts";
@@ -36,6 +37,7 @@ export interface ImportedComment {
   readonly name: string;
   readonly about: string | undefined;
   readonly isResolved: boolean;
+  readonly suggestion?: PortableSuggestion;
 }
 
 /** Posts the comments. Resolves once all are committed. */
@@ -66,11 +68,21 @@ export async function importSavedComments(
     return { id: { replica: core.signerOf(head.replica), seq: head.to, index }, lamport };
   };
   const threads = await Promise.all(
-    comments.map(async ({ about, resolved, messages: [first, ...answers] }) => {
+    comments.map(async (comment, index): Promise<ImportedComment[]> => {
+      const [first, ...answers] = comment.messages;
       const written = first && (await postComment(first));
-      if (written === undefined) return [];
-      await Promise.all(answers.map((answer) => postComment(answer, written)));
-      return [{ name: nameOfStamp(written), about, isResolved: resolved === true }];
+      if (written) await Promise.all(answers.map((answer) => postComment(answer, written)));
+      const roots = written ? [nameOfStamp(written)] : [];
+      const { about, resolved: isResolved = false, suggestion: saved } = comment;
+      if (saved === undefined) return roots.map((name) => ({ name, about, isResolved }));
+      const { replaced, runs, place, accepted } = saved;
+      const [name, atMs] = [`imported-${index}`, timeOf(saved.at)];
+      // An export has names but no ids. The thread's first message names any other author.
+      const by = saved.author === mine ? core.me : undefined;
+      const kind = accepted === true ? "accepted" : "declined";
+      const decision = isResolved ? ({ kind, by: undefined, atMs } as const) : undefined;
+      const suggestion = { name, replaced, runs, by, atMs, place, decision, messages: roots };
+      return [{ name, about, isResolved, suggestion }];
     }),
   );
   return threads.flat();
@@ -85,7 +97,11 @@ function postOf(text: string, timeMs: number): RawOperation | undefined {
 /** Anchors the comments to their quoted text in the note's document. */
 export function anchorImportedComments(doc: Y.Doc, said: readonly ImportedComment[]): void {
   const content = noteContent(doc);
-  for (const { name, about, isResolved } of said) {
+  addSuggestions(
+    doc,
+    said.flatMap(({ suggestion }) => suggestion ?? []),
+  );
+  for (const { name, about, isResolved } of said.filter(({ suggestion }) => !suggestion)) {
     if (about !== undefined) placeComment(doc, name, placeOf(content, about));
     if (isResolved) resolveComment(doc, name, true);
   }
