@@ -47,6 +47,7 @@ export const shortcuts: readonly {
       [mod("Shift D"), t("Duplicate the block")],
       [mod("F"), t("Find and replace")],
       [mod("Alt M"), t("Comment on the selected text")],
+      [mod("Alt S"), t("Suggest a change to the selected text, or at the cursor")],
       [mod("Z"), t("Undo")],
       [mod("Shift Z"), t("Redo")],
     ],

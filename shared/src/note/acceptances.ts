@@ -3,7 +3,7 @@
  * several devices accept one suggestion at once, the text of all but one is deleted again.
  */
 import * as Y from "yjs";
-import { isElement, isLeaf, typeIn } from "./elements.ts";
+import { isElement, isLeaf, markOf, typeIn } from "./elements.ts";
 import { isCount, recordsOf } from "./settlements.ts";
 import { type Decider, decisionKey, decisionRecords, storeDecision } from "./suggestions.ts";
 
@@ -79,7 +79,7 @@ function deleteAcceptance(transaction: Y.Transaction, acceptance: Acceptance): v
     if (!(item instanceof Y.Item) || item.deleted || item.parentSub !== null) return;
     const type = typeIn(item);
     if (item.content instanceof Y.ContentString || isLeaf(type)) item.delete(transaction);
-    else if (isElement(type)) blocks.push(type);
+    else if (isElement(type) && markOf(type) === undefined) blocks.push(type);
   });
   // A new line stays if someone has written in it since.
   for (const block of blocks.toReversed())

@@ -2,7 +2,6 @@
 import { useCallback, useContext, useEffect, useRef, useState } from "react";
 import { Check, MoreHorizontal, Pencil, RotateCcw, Trash2 } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { CommentPlace } from "@skein/shared/note/comment-places.ts";
 import { isolate, t } from "../../language/t.ts";
 import { MentionContext, MessageText, useMentionable } from "../chat/message-content.tsx";
 import type { ReadWatch } from "../chat/read-watch.ts";
@@ -30,10 +29,18 @@ import {
 } from "../common/comment-requests.ts";
 import { CommentField } from "./comment-field.tsx";
 import { GuestComments, useEditLinks } from "./guest-comments.tsx";
-import { type CommentThread, type NoteComments, draftName } from "../../runtime/comments/api.ts";
+import {
+  type CommentThread,
+  type DraftPlace,
+  type NoteComments,
+  draftName,
+} from "../../runtime/comments/api.ts";
 import { PanelHead } from "../common/panel-head.tsx";
 import { editableText } from "../../model/chat/member-mentions.ts";
 import { deletedText, UnlessBlocked, useMayModerate } from "../common/moderating.tsx";
+import type { Located } from "../../model/suggestions/locate-suggestion.ts";
+import { Suggested, useLocated } from "./suggestion.tsx";
+import { type RangeFieldProps, SuggestionField } from "./suggestion-field.tsx";
 import "./comments-panel.css";
 
 const close = (comments: NoteComments) => comments.close();
@@ -91,14 +98,19 @@ function Threads({ comments }: { readonly comments: NoteComments }) {
   const at = places?.note === note ? places.at : undefined;
   const placeOf = ({ name }: CommentThread) => at?.get(name) ?? Infinity;
   const open = threads.filter(({ mark }) => !mark.isResolved);
+  const located = useLocated(
+    comments,
+    open.some(({ suggestion }) => suggestion !== undefined),
+  );
   const inOrder = open.toSorted((a, b) => {
     const [one, other] = [placeOf(a), placeOf(b)];
     return one === other ? 0 : one - other;
   });
   const resolved = threads.filter(({ mark }) => mark.isResolved);
   const soughtName = sought?.note === note ? sought.name : undefined;
-  const has = ({ messages }: CommentThread, name: string | undefined) =>
-    name !== undefined && messages.some(({ key }) => channel.nameOf(key) === name);
+  const has = ({ messages, announcements = [] }: CommentThread, name: string | undefined) =>
+    name !== undefined &&
+    [...announcements, ...messages].some(({ key }) => channel.nameOf(key) === name);
   const isSought = (thread: CommentThread) => thread.name === soughtName || has(thread, soughtName);
   // A search result can be in a resolved thread, so expand those, once per request. A thread that
   // is resolved later is hidden as usual.
@@ -124,17 +136,19 @@ function Threads({ comments }: { readonly comments: NoteComments }) {
   // or goes to the toggle if the thread is hidden.
   const moving = useRef<string>(undefined);
   const toggle = useRef<HTMLDivElement>(null);
-  const onResolve = (thread: CommentThread) => {
+  const onMove = (thread: CommentThread) => {
     moving.current = thread.name;
     keepVisible([thread], false);
-    comments.resolve(thread, !thread.mark.isResolved);
   };
   useEffect(() => {
     const name = moving.current;
     if (name === undefined || document.activeElement !== document.body) return;
     moving.current = undefined;
     const holder = document.getElementById(idOf(name)) ?? toggle.current;
-    holder?.querySelector<HTMLElement>(":scope > button:last-child")?.focus();
+    const button = ":scope > button:last-child, :scope > .comment-acts > button:last-child";
+    (
+      holder?.querySelector<HTMLElement>(button) ?? toggle.current?.querySelector("button")
+    )?.focus();
   }, [threads]);
   const show = (thread: CommentThread) => (
     <Thread
@@ -144,7 +158,8 @@ function Threads({ comments }: { readonly comments: NoteComments }) {
       isSought={soughtName !== undefined && isSought(thread)}
       isGone={at?.has(thread.name) === true && at.get(thread.name) === undefined}
       watch={watch}
-      onResolve={() => onResolve(thread)}
+      now={located.get(thread.name)}
+      onMove={() => onMove(thread)}
     />
   );
   return (
@@ -194,21 +209,25 @@ function Threads({ comments }: { readonly comments: NoteComments }) {
   );
 }
 
+const draftNameOf = (place: DraftPlace) =>
+  place.isSuggestion ? draftName.suggest(place) : draftName.words(place);
+
 /** The fields for new comments: for the selection and each drafted range, or the whole note. */
 function NewComments({ comments }: { readonly comments: NoteComments }) {
   const { note, drafts } = comments;
   const range = useObservable(commentedRange);
   const begun = useObservable(drafts.places);
   const selected = range?.note === note ? range.place : undefined;
-  const nameOfSelected = selected && draftName.words(selected);
-  const isBegun = begun.some((place) => draftName.words(place) === nameOfSelected);
+  const nameOfSelected = selected && draftNameOf(selected);
+  const isBegun = begun.some((place) => draftNameOf(place) === nameOfSelected);
   const places = selected === undefined || isBegun ? begun : [selected, ...begun];
   return (
     <section className="stack-loose" aria-label={t("New comment")}>
       {places.map((place) => {
-        const name = draftName.words(place);
+        const name = draftNameOf(place);
+        const Field = place.isSuggestion ? SuggestionField : RangeCommentField;
         return (
-          <RangeCommentField
+          <Field
             key={name}
             comments={comments}
             place={place}
@@ -229,13 +248,7 @@ function NewComments({ comments }: { readonly comments: NoteComments }) {
   );
 }
 
-interface RangeCommentFieldProps {
-  readonly comments: NoteComments;
-  readonly place: CommentPlace;
-  readonly startsFocused: boolean;
-}
-
-function RangeCommentField({ comments, place, startsFocused }: RangeCommentFieldProps) {
+function RangeCommentField({ comments, place, startsFocused }: RangeFieldProps) {
   const { note, drafts } = comments;
   const name = draftName.words(place);
   return (
@@ -270,14 +283,16 @@ interface ThreadProps {
   /** Whether the commented text has been deleted from the note. */
   readonly isGone: boolean;
   readonly watch: ReadWatch;
-  /** Resolves the thread, or reopens it if it is resolved. */
-  readonly onResolve: () => void;
+  /** The text that an open suggestion would replace. */
+  readonly now: Located | undefined;
+  /** Called before the thread is resolved or reopened. */
+  readonly onMove: () => void;
 }
 
 const idOf = (thread: string): string => `thread-${thread}`;
 
-function Thread({ comments, thread, isSought, isGone, watch, onResolve }: ThreadProps) {
-  const { name, mark, messages } = thread;
+function Thread({ comments, thread, isSought, isGone, watch, now, onMove }: ThreadProps) {
+  const { name, mark, messages, suggestion, announcements = [] } = thread;
   const mayWrite = useMayWrite();
   const { setSide } = useAppNavigation();
   const isNarrow = useNarrow();
@@ -285,10 +300,23 @@ function Thread({ comments, thread, isSought, isGone, watch, onResolve }: Thread
   useEffect(() => {
     if (isSought) box.current?.scrollIntoView({ block: "nearest" });
   }, [isSought]);
-  const quote = mark.place?.quote;
-  const isCommitted = comments.channel.nameOf(messages[0]?.key ?? "") !== undefined;
+  const onShow = () => {
+    threadInText.set({ note: comments.note, name });
+    // On narrow screens the panel covers the text.
+    if (isNarrow) setSide(undefined);
+  };
+  const onResolve = () => {
+    onMove();
+    comments.resolve(thread, !mark.isResolved);
+  };
+  const quote = suggestion ? undefined : mark.place?.quote;
+  const isCommitted =
+    suggestion !== undefined || comments.channel.nameOf(messages[0]?.key ?? "") !== undefined;
   return (
     <li ref={box} id={idOf(name)} className={`comment-thread${isSought ? " is-sought" : ""}`}>
+      {suggestion && (
+        <Suggested {...{ comments, suggestion, announcements, now, watch, onShow, onMove }} />
+      )}
       {quote !== undefined &&
         (isGone ? (
           <p className="comment-quote is-gone">
@@ -296,20 +324,13 @@ function Thread({ comments, thread, isSought, isGone, watch, onResolve }: Thread
             {isolate(quote)}
           </p>
         ) : (
-          <BareButton
-            className="comment-quote"
-            onPress={() => {
-              threadInText.set({ note: comments.note, name });
-              // On narrow screens the panel covers the text.
-              if (isNarrow) setSide(undefined);
-            }}
-          >
+          <BareButton className="comment-quote" onPress={onShow}>
             <span className="visually-hidden">{t("Show in the text:")} </span>
             {isolate(quote)}
           </BareButton>
         ))}
       {isGone && <p className="text-caption">{t("This text is no longer in the note.")}</p>}
-      <ol className="comment-messages">
+      <ol className="comment-messages" hidden={messages.length === 0}>
         {messages.map((message) => (
           <Comment
             key={message.key}
@@ -331,14 +352,16 @@ function Thread({ comments, thread, isSought, isGone, watch, onResolve }: Thread
               onSend={(text) => comments.answer(thread, text)}
             />
           )}
-          <Button
-            size="small"
-            look="quiet"
-            icon={mark.isResolved ? <RotateCcw aria-hidden /> : <Check aria-hidden />}
-            onPress={onResolve}
-          >
-            {mark.isResolved ? t("Reopen") : t("Resolve")}
-          </Button>
+          {!suggestion && (
+            <Button
+              size="small"
+              look="quiet"
+              icon={mark.isResolved ? <RotateCcw aria-hidden /> : <Check aria-hidden />}
+              onPress={onResolve}
+            >
+              {mark.isResolved ? t("Reopen") : t("Resolve")}
+            </Button>
+          )}
         </>
       )}
     </li>

@@ -2,6 +2,7 @@
 import { useEffect, useId, useMemo } from "react";
 import {
   BookOpen,
+  Diff,
   Download,
   FolderInput,
   Globe,
@@ -19,6 +20,7 @@ import { t } from "../../language/t.ts";
 import type { NoteRow, OpenNote, PublishedNote } from "../../runtime/notes/api.ts";
 import { BackArrow } from "../common/back-arrow.tsx";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
+import { suggestOnSelection } from "../common/comment-requests.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { Button, IconButton } from "../../ui/button.tsx";
@@ -76,6 +78,13 @@ export function NoteBar({ id, row, note, reading, isLocked }: NoteBarProps) {
   const listed = useObservable(space.catalog.tree).get(id);
   const locking = listed === undefined ? [] : [lockEntry(space, listed)];
   const showComments = () => setSide({ kind: "comments", note: id });
+  const onSuggest = useObservable(suggestOnSelection);
+  const suggesting = onSuggest && {
+    id: "suggest",
+    label: t("Suggest a change"),
+    icon: <Diff aria-hidden />,
+    onAction: onSuggest,
+  };
   const publishing = {
     id: "publish",
     label:
@@ -162,6 +171,7 @@ export function NoteBar({ id, row, note, reading, isLocked }: NoteBarProps) {
               icon: <MessageSquareText aria-hidden />,
               onAction: showComments,
             },
+            ...(suggesting ? [suggesting] : []),
             {
               id: "history",
               label: t("History"),

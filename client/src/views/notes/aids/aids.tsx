@@ -2,7 +2,7 @@
  * Mounts the editing tools of a note: menus, autocomplete, find and highlighting. It is loaded
  * after the note is on screen, so it does not delay opening.
  */
-import { useEffect, useMemo, useRef, useState } from "react";
+import { useEffect, useEffectEvent, useMemo, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import type { Editor } from "@tiptap/core";
 import type { Node } from "@tiptap/pm/model";
@@ -34,6 +34,7 @@ import { syncTypedTags, showTags } from "./tags-in-text.ts";
 import { watchAssignments } from "./typed-assignments.ts";
 import { announceTypedEvent, watchTypedEvent } from "./typed-events.ts";
 import { announceTask, notAnnounced } from "../../../runtime/api/announce-task.ts";
+import { useSuggesting } from "./use-suggesting.ts";
 import { addWritingKeys } from "./writing-keys.ts";
 import { useSource } from "../source/use-source.ts";
 import { embedView } from "../source/source-commands.ts";
@@ -80,6 +81,8 @@ export function Aids({
     beginComment(editor, note.id);
     setSide({ kind: "comments", note: note.id });
   };
+  const onSuggest = useSuggesting(editor, note, mayComment);
+  const showComments = useEffectEvent(() => setSide({ kind: "comments", note: note.id }));
   const members = useMembers();
   const outer = spaceOfNotes(useApp(), space);
   const linkable = useMemo(() => linkableNotes(space, outer), [space, outer]);
@@ -92,7 +95,10 @@ export function Aids({
   useCuts(editor, note, readOnly);
   useColouredCode(editor);
   useSource(editor, space, note.id);
-  useEffect(() => markComments(editor, note, mayComment), [editor, note, mayComment]);
+  useEffect(
+    () => markComments(editor, note, mayComment, () => showComments()),
+    [editor, note, mayComment],
+  );
   useEffect(() => repeatTasks(editor, note.doc.getXmlFragment(note.fragment)), [editor, note]);
   useEffect(
     () =>
@@ -140,7 +146,9 @@ export function Aids({
           onClose={() => onFinding(false)}
         />
       )}
-      {readOnly && mayComment && hasMouse && <CommentTool editor={editor} onComment={onComment} />}
+      {readOnly && mayComment && hasMouse && (
+        <CommentTool editor={editor} onComment={onComment} onSuggest={onSuggest} />
+      )}
       {showsAuthors && (
         <AuthorsBar editor={editor} note={note} onClose={() => authorsShownIn.set(undefined)} />
       )}
@@ -174,7 +182,14 @@ export function Aids({
         </Meanwhile>
       )}
       <LinkTools editor={editor} onLink={onLink} />
-      {hasMouse && <SelectionTools editor={editor} onLink={onLink} onComment={onComment} />}
+      {hasMouse && (
+        <SelectionTools
+          editor={editor}
+          onLink={onLink}
+          onComment={onComment}
+          onSuggest={onSuggest}
+        />
+      )}
       {hasMouse && <BlockHandle editor={editor} />}
     </>
   );

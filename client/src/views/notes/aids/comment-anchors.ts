@@ -43,6 +43,12 @@ export function anchorAt(editor: Editor, range: TextRange, quote: string): Comme
 
 /** The range of the anchor's characters, or their copies after a split. Undefined if deleted. */
 export function anchoredRange(editor: Editor, place: CommentPlace): TextRange | undefined {
+  const range = anchoredEnds(editor, place);
+  return range && textIn(editor.state.doc, range).trim() !== "" ? range : undefined;
+}
+
+/** Like `anchoredRange`, even if there is no text between the ends. */
+export function anchoredEnds(editor: Editor, place: CommentPlace): TextRange | undefined {
   const { doc, type, binding } = syncOf(editor);
   const [from, to] = [place.from, place.to].map((encoded): unknown => {
     try {
@@ -55,7 +61,7 @@ export function anchoredRange(editor: Editor, place: CommentPlace): TextRange | 
   });
   if (typeof from !== "number" || typeof to !== "number" || to > editor.state.doc.content.size)
     return undefined;
-  return textIn(editor.state.doc, { from, to }).trim() === "" ? undefined : { from, to };
+  return { from, to };
 }
 
 /**

@@ -1,6 +1,7 @@
 /** Highlights the commented ranges of a note, and links them with the comment list. */
 import type { Editor } from "@tiptap/core";
 import { commentMarks, watchComments } from "@skein/shared/note/comment-places.ts";
+import { suggestionsIn } from "@skein/shared/note/suggestions.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import {
   commentedRange,
@@ -13,6 +14,7 @@ import type { OpenNote } from "../../../runtime/notes/api.ts";
 import { anchorAt, rangeOf, textIn, type TextRange } from "./comment-anchors.ts";
 import { followComments } from "./follow-comments.ts";
 import { keepPainted, rangeIn } from "./painting.ts";
+import { SuggestionMarks } from "./suggestion-marks.ts";
 
 /** Starts a comment on the selection, or on the whole note if nothing is selected. */
 export function beginComment(editor: Editor, note: DocumentId): void {
@@ -25,19 +27,26 @@ export function beginComment(editor: Editor, note: DocumentId): void {
 
 const paintAfterMs = 150;
 
-/** Highlights open comments and links them to the list. Returns a function that stops it. */
+/**
+ * Shows open comments and suggestions, and links them to the list. Returns a function that stops it.
+ * @param onSuggestion called when the user clicks a suggestion.
+ */
 export function markComments(
   editor: Editor,
   note: OpenNote,
   mayComment = editor.isEditable,
+  onSuggestion?: () => void,
 ): () => void {
   const { dom } = editor.view;
   let ranges: ReadonlyMap<string, TextRange> = new Map();
+  const suggestions = new SuggestionMarks(editor, note.doc);
   const painting = keepPainted(editor, ["comment", "comment-now"], paintAfterMs, () => {
+    const shown = new Map(suggestions.draw());
     const at = new Map<string, number | undefined>();
-    const shown = new Map<string, TextRange>();
+    for (const [name, { from }] of shown) at.set(name, from);
+    const suggested = new Set(suggestionsIn(note.doc).map(({ name }) => name));
     for (const [name, { place, isResolved }] of commentMarks(note.doc)) {
-      if (place === undefined) continue;
+      if (place === undefined || suggested.has(name)) continue;
       const range = rangeOf(editor, place);
       at.set(name, range?.from);
       if (range !== undefined && !isResolved) shown.set(name, range);
@@ -47,7 +56,9 @@ export function markComments(
     const sought = threadInText.get()?.name;
     const begun = commentedRange.get();
     const isActive = ([name]: readonly [string, TextRange]) => name === sought;
-    const quiet = [...shown].filter((each) => !isActive(each)).map(([, range]) => range);
+    const quiet = [...shown].flatMap((each) =>
+      isActive(each) || suggested.has(each[0]) ? [] : each[1],
+    );
     const active = [...shown].filter(isActive).map(([, range]) => range);
     // The selection disappears when the comment box takes the focus, so highlight it too.
     const selected = begun?.note === note.id ? rangeOf(editor, begun.place) : undefined;
@@ -66,8 +77,14 @@ export function markComments(
     const element = node instanceof Element ? node : node.parentElement;
     element?.scrollIntoView({ block: "center" });
   };
-  const click = () => {
+  const click = ({ target }: MouseEvent) => {
+    const clicked = (target as Element).closest<HTMLElement>("[data-suggestion]");
+    const suggestion = clicked?.dataset["suggestion"];
     const { selection } = editor.state;
+    if (suggestion !== undefined && (selection.empty || clicked?.localName === "ins")) {
+      threadInList.set({ note: note.id, name: suggestion });
+      return onSuggestion?.();
+    }
     if (!selection.empty) return;
     const { from } = selection;
     const [name] = [...ranges].find(([, each]) => each.from <= from && from <= each.to) ?? [];
@@ -77,7 +94,11 @@ export function markComments(
   const undo = [
     painting.end,
     followComments(editor, note.doc),
-    watchComments(note.doc, painting.soon),
+    () => suggestions.end(),
+    // An accepted suggestion must not be shown beside its own text, even for a moment.
+    watchComments(note.doc, () =>
+      suggestions.isEmpty ? painting.soon() : queueMicrotask(painting.now),
+    ),
     threadInText.subscribe(scrollToThread),
     commentedRange.subscribe(painting.now),
     () => dom.removeEventListener("click", click),

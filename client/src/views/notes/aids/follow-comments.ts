@@ -13,8 +13,10 @@ import {
   placeComment,
   watchComments,
 } from "@skein/shared/note/comment-places.ts";
+import { suggestionsIn } from "@skein/shared/note/suggestions.ts";
 import {
   anchorAt,
+  anchoredEnds,
   anchoredRange,
   occurrences,
   rangeOf,
@@ -33,6 +35,15 @@ interface Missing {
   twins: number;
 }
 
+interface Followed {
+  place: CommentPlace;
+  range: TextRange | undefined;
+  /** Spaces at the ends of a suggestion's text belong to it. */
+  readonly isSuggestion: boolean;
+  /** Set if `place` is the word beside an anchor without text. Gives that anchor from the word. */
+  readonly beside?: (word: TextRange) => CommentPlace;
+}
+
 interface Edit {
   readonly before: Node;
   readonly after: Node;
@@ -48,7 +59,7 @@ const wrappingSize = 8;
 
 /** Returns a function that stops it. */
 export function followComments(editor: Editor, doc: Y.Doc): () => void {
-  const known = new Map<string, { readonly place: CommentPlace; range: TextRange | undefined }>();
+  const known = new Map<string, Followed>();
   const missing = new Map<string, Missing>();
   let isStale = true;
   let isLocal = false;
@@ -58,9 +69,18 @@ export function followComments(editor: Editor, doc: Y.Doc): () => void {
     isLocal = local;
     if (!local) isStale = true;
     else if (isStale && !editor.isDestroyed) {
+      const suggested = new Map(suggestionsIn(doc).map(({ name, replaced }) => [name, replaced]));
+      const before = new Map(known);
       known.clear();
-      for (const [name, { place }] of commentMarks(doc))
-        if (place !== undefined) known.set(name, { place, range: rangeOf(editor, place) });
+      for (const [name, { place }] of commentMarks(doc)) {
+        if (place === undefined) continue;
+        const [replaced, last] = [suggested.get(name), before.get(name)];
+        // A word that was cut may still be pasted.
+        const isCut = last?.beside && missing.has(name) && !anchoredRange(editor, last.place);
+        const word = isCut ? last : wordBeside(editor, place, replaced);
+        const isSuggestion = replaced !== undefined;
+        known.set(name, word ?? { place, range: rangeOf(editor, place), isSuggestion });
+      }
       isStale = false;
     }
   };
@@ -76,7 +96,7 @@ export function followComments(editor: Editor, doc: Y.Doc): () => void {
   /** Returns the comment's new anchor, or undefined if it needs none. */
   const follow = (
     name: string,
-    place: CommentPlace,
+    { place, isSuggestion }: Followed,
     was: TextRange | undefined,
     edit: Edit,
   ): CommentPlace | undefined => {
@@ -93,7 +113,8 @@ export function followComments(editor: Editor, doc: Y.Doc): () => void {
       return undefined;
     if (range === undefined) {
       const sought =
-        (was === undefined ? missing.get(name) : undefined) ?? describe(place, was, edit);
+        (was === undefined ? missing.get(name) : undefined) ??
+        describe(place, was, edit, isSuggestion);
       missing.set(name, sought);
       range = findReturned(sought, edit, was !== undefined);
     }
@@ -116,9 +137,11 @@ export function followComments(editor: Editor, doc: Y.Doc): () => void {
       each.range = range && mapIntact(range, mapping);
       // Resolving every anchor would slow down typing in a long note.
       if (isTyping && (range === undefined || each.range !== undefined)) return [];
-      const next = follow(name, place, range, edit);
-      each.range = rangeOf(editor, next ?? place);
-      return next === undefined ? [] : [[name, next] as const];
+      const next = follow(name, each, range, edit);
+      each.place = next ?? place;
+      each.range = rangeOf(editor, each.place);
+      const stored = next && each.beside ? each.range && each.beside(each.range) : next;
+      return stored === undefined ? [] : [[name, stored] as const];
     });
     if (changed.length === 0) return;
     doc.transact(() => {
@@ -134,6 +157,31 @@ export function followComments(editor: Editor, doc: Y.Doc): () => void {
     doc.off("beforeTransaction", beforeChange);
     editor.off("beforeTransaction", beforeEdit).off("transaction", afterEdit);
   };
+}
+
+/** A suggestion without text of its own, such as an addition, follows the word beside it. */
+function wordBeside(
+  editor: Editor,
+  place: CommentPlace,
+  replaced: string | undefined,
+): Followed | undefined {
+  const ends = replaced?.trim() === "" ? anchoredEnds(editor, place) : undefined;
+  if (ends === undefined) return undefined;
+  const { doc } = editor.state;
+  const { from, to } = replaced === "" ? { from: ends.to, to: ends.to } : ends;
+  const [start, end] = [doc.resolve(from).start(), doc.resolve(to).end()];
+  const left = textIn(doc, { from: Math.max(start, from - contextLength), to: from });
+  const right = textIn(doc, { from: to, to: Math.min(end, to + contextLength) });
+  const after = /\S$/u.test(left) ? undefined : /^\S+/u.exec(right)?.[0];
+  const word = after ?? /\S+\s*$/u.exec(left)?.[0];
+  if (word === undefined) return undefined;
+  const range = after ? { from, to: to + word.length } : { from: from - word.length, to };
+  const beside = (moved: TextRange): CommentPlace => {
+    const at = after ? moved.from : moved.to - (to - from);
+    return anchorAt(editor, { from: at, to: at + to - from }, place.quote);
+  };
+  const exact = { ...anchorAt(editor, range, textIn(doc, range)), exact: true } as const;
+  return { place: exact, range, isSuggestion: true, beside };
 }
 
 function isKeystroke({ maps }: Mapping): boolean {
@@ -167,10 +215,11 @@ function describe(
   { quote }: CommentPlace,
   was: TextRange | undefined,
   { before, after }: Edit,
+  keepsSpaces: boolean,
 ): Missing {
   if (was === undefined)
     return { text: quote.trim(), before: "", after: "", size: quote.length, twins: 0 };
-  const last = textIn(before, was).trim();
+  const last = keepsSpaces ? textIn(before, was) : textIn(before, was).trim();
   // Deleting with Backspace leaves only one character at the end, so use the quote instead.
   const text = last.length > 1 ? last : quote.trim();
   return { text, ...contextOf(before, was), size: difference(before, after).size, twins: 0 };

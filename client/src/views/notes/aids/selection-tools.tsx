@@ -9,6 +9,7 @@ import {
   Bold,
   ChevronDown,
   Code,
+  Diff,
   Italic,
   Link2,
   MessageSquarePlus,
@@ -43,6 +44,7 @@ export interface SelectionToolsProps {
   readonly editor: Editor;
   readonly onLink: () => void;
   readonly onComment: () => void;
+  readonly onSuggest: () => void;
 }
 
 /** Names the selection's block type, even a pasted heading level that the menu lacks. */
@@ -52,7 +54,7 @@ function kindHere(editor: Editor): string {
   return known?.name ?? (level === undefined ? t("Text") : t("Heading {level}", { level }));
 }
 
-export function SelectionTools({ editor, onLink, onComment }: SelectionToolsProps) {
+export function SelectionTools({ editor, onLink, onComment, onSuggest }: SelectionToolsProps) {
   const isSelecting = useSelecting(editor);
   const hasFocus = useFocus(editor);
   const [isOpen, setOpen] = useState(false);
@@ -148,14 +150,23 @@ export function SelectionTools({ editor, onLink, onComment }: SelectionToolsProp
           >
             <MessageSquarePlus aria-hidden />
           </IconButton>
+          <SuggestButton onSuggest={onSuggest} />
         </Toolbar>
       </div>
     </Floating>
   );
 }
 
-/** The only tool for selected text that cannot be edited. */
-export function CommentTool({ editor, onComment }: Omit<SelectionToolsProps, "onLink">) {
+function SuggestButton({ onSuggest }: Pick<SelectionToolsProps, "onSuggest">) {
+  return (
+    <IconButton label={t("Suggest a change")} keys={mod("Alt S")} onPress={onSuggest}>
+      <Diff aria-hidden />
+    </IconButton>
+  );
+}
+
+/** The only tools for selected text that cannot be edited. */
+export function CommentTool({ editor, onComment, onSuggest }: Omit<SelectionToolsProps, "onLink">) {
   const isSelecting = useSelecting(editor);
   const range = useEditorState(
     editor,
@@ -178,6 +189,7 @@ export function CommentTool({ editor, onComment }: Omit<SelectionToolsProps, "on
           <IconButton label={t("Comment", { context: "verb" })} onPress={onComment}>
             <MessageSquarePlus aria-hidden />
           </IconButton>
+          <SuggestButton onSuggest={onSuggest} />
         </Toolbar>
       </div>
     </Floating>

@@ -20,6 +20,7 @@ import { MemberMentions } from "./member-mentions.ts";
 import { ContactLinks } from "./contact-links.ts";
 import { DigitOrder } from "./digit-order.ts";
 import { ListNumbers } from "./list-numbers.ts";
+import { Overlays } from "./overlays.ts";
 
 export interface NoteParts {
   readonly fragment: Y.XmlFragment;
@@ -51,6 +52,7 @@ export function noteExtensions({
     InlineRules,
     ListNumbers,
     ContactLinks,
+    Overlays,
     UndoSelection,
     BlockDirection,
     DigitOrder,

@@ -1,0 +1,27 @@
+/** Words a suggestion that stands for an edit that could not be applied. */
+import type { MemberId } from "@skein/shared/id/id.ts";
+import type { Suggestion } from "@skein/shared/note/suggestions.ts";
+import { t } from "../../language/t.ts";
+import type { Roster } from "../../model/chat/roster.ts";
+
+export const memberLabel = (roster: Roster, member: MemberId | undefined): string =>
+  roster.get(member ?? "")?.label ?? t("Somebody");
+
+export function crossingText({ by, crossing }: Suggestion, roster: Roster): string {
+  const [author, other] = [by, crossing?.against].map((member) => roster.get(member ?? ""));
+  if (other === undefined || author?.id === other.id)
+    return t("This was changed in two places at once. The other version is in the note.");
+  const name = memberLabel(roster, by);
+  if (author?.isMe)
+    return t("You changed this at the same time as {other}. {other}’s version is in the note.", {
+      other: other.label,
+    });
+  if (other.isMe)
+    return t("{author} changed this at the same time as you. Your version is in the note.", {
+      author: name,
+    });
+  return t("{author} changed this at the same time as {other}. {other}’s version is in the note.", {
+    author: name,
+    other: other.label,
+  });
+}
