@@ -3,7 +3,7 @@
  * others made apart (docs/design/concurrent-editing.md).
  */
 import type { VersionVector } from "../clock/version-vector.ts";
-import type { DocumentId, SpaceTag } from "../id/id.ts";
+import type { DocumentId, ReplicaId, SpaceTag } from "../id/id.ts";
 import { beginningWith, partOf } from "./key.ts";
 import { keysIn, type Kv, type Reading, type Writing } from "./kv.ts";
 import { packUpdates, unpackUpdates, type UpdateColumns } from "./packed-rows.ts";
@@ -25,6 +25,14 @@ export interface NoteEdits {
   readonly steps: readonly StoredStep[];
 }
 
+/** Retained edits that are settled, and are needed only for edits that other devices may still send. */
+export interface Wait {
+  /** The own entry that those devices have to receive first. */
+  readonly seq: number;
+  /** The devices that have it, and whose earlier edits are settled. */
+  readonly met: readonly ReplicaId[];
+}
+
 interface Row {
   readonly form: number;
   readonly base: NoteState | undefined;
@@ -35,6 +43,7 @@ interface Row {
 
 const form = 1;
 const prefix = "retained edits";
+const waitPrefix = "retained edits wait";
 
 export const isUpdate = (step: StoredStep): step is TailUpdate => "id" in step;
 
@@ -59,10 +68,25 @@ export function putRetainedEdits(
   const updates = packUpdates(steps.filter(isUpdate));
   const states = steps.flatMap((step, at) => (isUpdate(step) ? [] : [[at, step] as const]));
   tx.put(stores.versions, [space, prefix, note], { form, base, updates, states } satisfies Row);
+  tx.delete(stores.versions, [space, waitPrefix, note]);
+}
+
+/** Undefined until the retained edits are settled. It has a row of its own, which is small. */
+export async function waitOf(
+  tx: Reading,
+  space: SpaceTag,
+  note: DocumentId,
+): Promise<Wait | undefined> {
+  const row = await tx.get(stores.versions, [space, waitPrefix, note]);
+  return (row as { form: number } | undefined)?.form === form ? (row as Wait) : undefined;
+}
+
+export function putWait(tx: Writing, space: SpaceTag, note: DocumentId, wait: Wait): void {
+  tx.put(stores.versions, [space, waitPrefix, note], { form, ...wait });
 }
 
 export function deleteRetainedEdits(tx: Writing, space: SpaceTag, note: DocumentId): void {
-  tx.delete(stores.versions, [space, prefix, note]);
+  for (const each of [prefix, waitPrefix]) tx.delete(stores.versions, [space, each, note]);
 }
 
 export async function notesWithRetainedEdits(kv: Kv, space: SpaceTag): Promise<DocumentId[]> {

@@ -82,7 +82,8 @@ export const stores = {
    * [space, note, number] → a note version's metadata. [space, note, "text", number] → its text.
    * [space, note, "moved"] → the original authors of moved text (version-rows.ts).
    * [space, note, "base"] → line digests of the text that a program last read (sdk/note-base.ts).
-   * [space, "retained edits", note] → edits that a merge may need (retained-edit-rows.ts).
+   * [space, "retained edits", note] → edits that a merge may need. [space, "retained edits wait",
+   * note] → the devices that they are no longer needed for (retained-edit-rows.ts).
    * [space, "deleted documents", document, seq] → unseen edits (erasure/kept-documents.ts).
    */
   versions: "versions",

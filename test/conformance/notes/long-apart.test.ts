@@ -23,7 +23,7 @@ import { ArchiveWorld, eagerSnapshots, onlyConfirming } from "../../support/arch
 import { idle } from "../../support/chatting.ts";
 import { append, linesOf, written } from "../../support/note-places.ts";
 import { PeerHub } from "../../support/peer-hub.ts";
-import { typeIn } from "../../support/typist.ts";
+import { suggestedLines, typeIn } from "../../support/typist.ts";
 
 const at = (time: string): string => `We meet at ${time} today.`;
 
@@ -42,7 +42,7 @@ async function shareNote(): Promise<void> {
   [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
   const place = await written(ana, ana.space, "Plan", at("10:00"));
   note = place.note;
-  await append(ana, place, "Minutes");
+  for (const line of ["Ana: ", "Ben: "]) await append(ana, place, line);
   await idle(ana, ben, cleo);
 }
 
@@ -62,11 +62,12 @@ async function runCompaction({ space }: Talker): Promise<void> {
   await compactTails(withSnapshots(space, leading), () => false);
 }
 
-/** Types in the second line, with one update for each text, until the tail is compacted. */
+/** Types in the person's own line, with one update for each text, until the tail is compacted. */
 async function typeAndCompact(person: Talker, texts = Array<string>(510).fill("x")): Promise<void> {
   const { core, notes, tag } = person.space;
   const open = await notes.loaded.carry(note);
-  const line = (noteContent(open.doc).get(1) as Y.XmlElement).get(0) as Y.XmlText;
+  const block = noteContent(open.doc).get(person === ana ? 1 : 2) as Y.XmlElement;
+  const line = block.get(0) as Y.XmlText;
   for (const text of texts) {
     line.insert(line.length, text);
     await open.commit?.();
@@ -111,12 +112,18 @@ async function replayed({ space }: Talker): Promise<string[]> {
   return [...lines];
 }
 
+/** The first line, and how each suggestion would change its line. */
+async function outcome(person: Talker): Promise<string[]> {
+  const [line] = await linesOf(person, { space: person.space.tag, note });
+  return [line, ...(await suggestedLines(person.space, note))];
+}
+
 async function expectMerged(): Promise<void> {
   await setOffline(false, ana, ben);
   await idle(ana, ben, cleo);
-  const [base, oneSide] = await replayed(ben);
-  expect(base).toBe(at("10:00"));
-  expect([at("11:00"), at("10:30")]).toContain(oneSide);
+  const [hers, ...others] = await Promise.all([ana, ben, cleo].map(outcome));
+  expect(hers.toSorted()).toEqual([at("10:30"), at("11:00")]);
+  expect(others).toEqual([hers, hers]);
 }
 
 it.each(["offline", "online", "offline and online"])(
@@ -163,6 +170,27 @@ it("merges whole values of two devices that are never online together", async ()
   await setOffline(false, ana, cleo);
   await idle(ana);
   await expectMerged();
+});
+
+it("merges whole values if each device was in sync, and compacted, while the other was away", async () => {
+  await shareNote();
+  await setOffline(true, ana, cleo);
+  await toEleven(ana);
+  await typeAndCompact(ben);
+  await setOffline(true, ben);
+  await toHalfPast(ben);
+  await setOffline(false, ana);
+  await idle(ana);
+  await runCompaction(ana);
+  expect(await retaining(ana)).toEqual([note]);
+  // Until an absent device writes, the merge does not read them.
+  expect(await replayed(ana)).toEqual([at("11:00")]);
+  await setOffline(false, ben);
+  await idle(ana, ben);
+  await setOffline(false, cleo);
+  await expectMerged();
+  await runCompaction(ana);
+  expect(await retaining(ana)).toEqual([]);
 });
 
 it.each([

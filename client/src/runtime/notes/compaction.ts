@@ -1,8 +1,8 @@
 /** Compacts the stored updates of notes and the catalog, and preserves the notes' histories. */
+import { notesWithRetainedEdits } from "@skein/shared/device/retained-edit-rows.ts";
 import type { TailCompaction } from "../../engine/core/tail-compaction.ts";
 import { hasCarriers } from "./has-carriers.ts";
 import { loadNoteJobs } from "./load-note-jobs.ts";
-import { releaseEdits } from "./release-edits.ts";
 import type { Leading, Space } from "../../engine/space.ts";
 
 export function withSnapshots(space: Space, { epoch, onFenced }: Leading): TailCompaction {
@@ -29,6 +29,9 @@ export function withSnapshots(space: Space, { epoch, onFenced }: Leading): TailC
       if (snapshot && catalog.tree.get().get(document)) await retainOwnEdits(core, document);
       return snapshot;
     },
-    afterRun: () => releaseEdits(space),
+    async afterRun() {
+      for (const note of await notesWithRetainedEdits(core.device.kv, core.tag))
+        await (await loadNoteJobs()).releaseEdits(space, note);
+    },
   };
 }

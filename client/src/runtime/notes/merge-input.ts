@@ -11,7 +11,7 @@ export async function readMergeInput(
   core: Pick<SpaceCore, "device" | "tag">,
   note: DocumentId,
 ): Promise<MergeInput | undefined> {
-  const edits = await readEdits(core, note, { skipsSoleWriter: true });
+  const edits = await readEdits(core, note, { onlyIfNeeded: true });
   if (edits === undefined) return undefined;
   const authors = new NoteAuthors(core.device.suite, note);
   const steps = edits.steps.flatMap((step): MergeInput["steps"] => {

@@ -1,7 +1,7 @@
 /**
  * Retains the edits of a note that compaction or a space snapshot replaces, because merging by words
- * needs both sides and their base. Of two authors, the one whose edit reaches the relay later then
- * has all three (release-edits.ts). Loads Yjs.
+ * needs both sides and their base. They are deleted when no edit can cross them any more
+ * (release-edits.ts). Loads Yjs.
  */
 import { covers, dominates, type VersionVector } from "@skein/shared/clock/version-vector.ts";
 import {
@@ -12,9 +12,10 @@ import {
   putRetainedEdits,
   retainedEdits,
   type StoredStep,
+  waitOf,
 } from "@skein/shared/device/retained-edit-rows.ts";
 import { stores } from "@skein/shared/device/stores.ts";
-import { documentRow, documentState, type DocumentState } from "@skein/shared/device/tail-rows.ts";
+import { documentRow, documentState } from "@skein/shared/device/tail-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { Space } from "../../engine/space.ts";
@@ -30,20 +31,21 @@ const scope = [stores.documents, stores.tails, stores.snapshots, stores.pending,
 
 /**
  * The retained edits, followed by the tail. Undefined while the note's snapshot is pending.
- * @param skipsSoleWriter omits retained edits if only one device has ever written the note.
+ * @param onlyIfNeeded omits retained edits that cross neither each other nor an edit of the tail.
  */
 export function readEdits(
   { device, tag }: Core,
   note: DocumentId,
-  { skipsSoleWriter = false } = {},
+  { onlyIfNeeded = false } = {},
 ): Promise<(NoteEdits & { readonly upTo: number }) | undefined> {
   return device.kv.read(scope, async (tx) => {
-    const stored = await documentState(tx, tag, note);
-    const { snapshot, updates, upTo, pending } = stored;
+    const { snapshot, updates, upTo, pending } = await documentState(tx, tag, note);
     if (pending) return undefined;
     if (snapshot === undefined) return { base: undefined, steps: updates, upTo };
     const current = { state: snapshot.bytes, vector: snapshot.vector };
-    const isSkipped = skipsSoleWriter && hasOneWriter(stored);
+    const soleWriter = snapshot.vector.size === 1 ? [...snapshot.vector.keys()] : undefined;
+    const met = onlyIfNeeded ? ((await waitOf(tx, tag, note))?.met ?? soleWriter) : undefined;
+    const isSkipped = met !== undefined && updates.every(({ id }) => met.includes(id.replica));
     const retained = isSkipped ? undefined : await retainedEdits(tx, tag, note);
     // What the snapshot lacks is either in the tail again, or was undone.
     const earlier = retained && within(retained, snapshot.vector);
@@ -129,6 +131,3 @@ function vectorOf({ base, steps }: NoteEdits): VersionVector {
   }
   return vector;
 }
-
-const hasOneWriter = ({ snapshot, updates }: DocumentState): boolean =>
-  snapshot?.vector.size === 1 && updates.every(({ id }) => snapshot.vector.has(id.replica));
