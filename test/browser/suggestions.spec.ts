@@ -59,6 +59,24 @@ test("a suggestion that two members accept while apart appears once", async ({
   await expect(ana.page.getByRole("list", { name: "Resolved comments" })).toContainText(
     /Accepted by (Ben|Cy)/,
   );
+
+  // Edits that cross become a suggestion too, and both authors are told.
+  await switchOffline(ben);
+  await expect(ben.syncPill).toContainText(/offline/i);
+  for (const [tab, word] of [
+    [ana, "weekly"],
+    [ben, "twice"],
+  ] as const) {
+    await tab.caretAtEndOf(1);
+    for (const _ of "daily") await tab.page.keyboard.press("Backspace");
+    await tab.page.keyboard.type(word);
+  }
+  await switchOffline(ben);
+  const notices = [ana, ben].map(({ page }) => page.locator(".notices"));
+  await Promise.all(notices.map((each) => expect(each).toContainText("at the same time as")));
+  await expect(ana.page.getByRole("list", { name: "Open comments" })).toContainText(
+    "version is in the note",
+  );
 });
 
 const accept = ({ page }: DeviceTab) => page.getByRole("button", { name: "Accept", exact: true });

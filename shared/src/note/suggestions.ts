@@ -54,9 +54,12 @@ export function suggestionsIn(doc: Y.Doc): readonly Suggestion[] {
   return [...recordsOf(doc)].flatMap(([key, value]) => {
     if (!key.startsWith(suggestionPrefix) || !isRecord(value) || value["form"] !== form) return [];
     const { replaced, runs, by, against, time } = value;
-    if (typeof replaced !== "string" || typeof time !== "number" || !Array.isArray(runs)) return [];
+    if (typeof replaced !== "string" || !isTime(time) || !Array.isArray(runs)) return [];
+    const name = key.slice(suggestionPrefix.length);
+    // No decision could name it.
+    if (!/^\S+$/u.test(name)) return [];
     return {
-      name: key.slice(suggestionPrefix.length),
+      name,
       replaced,
       runs: runs.flatMap(runIn),
       by: memberIn(by),
@@ -149,12 +152,16 @@ export function decisionRecords(doc: Y.Doc): readonly DecisionRecord[] {
     // Otherwise a member could have other devices delete someone else's text.
     if (client !== undefined && records._map.get(key)?.id.client !== client) return [];
     const { by, time } = value;
-    return typeof time === "number" ? { name, client, by: memberIn(by), atMs: time, value } : [];
+    return isTime(time) ? { name, client, by: memberIn(by), atMs: time, value } : [];
   });
 }
 
 const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === "object" && value !== null;
+
+/** Formatting any other number as a date throws. */
+const isTime = (value: unknown): value is number =>
+  typeof value === "number" && !Number.isNaN(new Date(value).getTime());
 
 const memberIn = (value: unknown): MemberId | undefined =>
   typeof value === "string" ? (value as MemberId) : undefined;

@@ -9,6 +9,7 @@ import { noteContent } from "@skein/shared/note/note-schema.ts";
 import { recordSuggestion } from "@skein/shared/note/suggestions.ts";
 import { eventually, type Person, together } from "../../support/app-people.ts";
 import { AppWorld } from "../../support/app-world.ts";
+import { untilIdle } from "../../support/idle.ts";
 
 let world: AppWorld;
 beforeEach(() => {
@@ -100,3 +101,36 @@ it("a crossing that two devices announce is one thread with all replies, and men
   const mentions = () => people.map(({ space }) => space.chat.news.get()[0]?.mentions.length);
   await expect.poll(mentions, eventually).toEqual([1, 1, 0]);
 });
+
+it.each([
+  ["two", 0],
+  ["two", 1],
+  ["two\nlong", 0],
+  ["two\nlong", 1],
+])(
+  "%j is merged once if two members accept it apart, and accepter %i types on",
+  async (text, who) => {
+    const people = await together(world, "Ana", "Ben");
+    const note = await notePlans(people[0]);
+    const views = await Promise.all(people.map((each) => open(each, note)));
+    const idle = () => untilIdle(...people.map(({ browser }) => browser));
+    await views[0]!.suggestions.suggest(views[0]!.six(), text);
+    await idle();
+    for (const { tab } of people) await tab.app.setOffline(true);
+    for (const { suggestions, thread } of views)
+      expect(suggestions.accept(thread().name)).toBe("accepted");
+    const { doc } = views.toSorted((a, b) => a.comments.doc.clientID - b.comments.doc.clientID)[
+      who
+    ]!.comments;
+    (new FlatNote(doc).lines[0]!.parts[0]!.type as Y.XmlText).insert(10, "!");
+    await idle();
+    for (const { tab } of people) await tab.app.setOffline(false);
+    await idle();
+    for (const { space } of people) await space.notes.crossings.settle(note);
+    await idle();
+    for (const each of views) {
+      expect(each.text()).toBe(`Sow in ${text.replace("two", "two!")} weeks`);
+      expect(each.threads()).toEqual([["accepted"]]);
+    }
+  },
+);

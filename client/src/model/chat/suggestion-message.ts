@@ -12,13 +12,8 @@ const headers = {
   crossing: "*Two edits changed the same text*",
 } as const;
 
-const startsWithHeader = (text: string, header: string): boolean => text.startsWith(`${header}\n`);
-
-export const isCrossingMessage = (text: string): boolean =>
-  startsWithHeader(text, headers.crossing);
-
 export const isSuggestionMessage = (text: string): boolean =>
-  Object.values(headers).some((header) => startsWithHeader(text, header));
+  Object.values(headers).some((header) => text.startsWith(`${header}\n`));
 
 /** As code, so that it is shown as typed and mentions nobody. Two excerpts fit in a message. */
 function excerpt(text: string): string {

@@ -152,6 +152,16 @@ it("ignores an acceptance that names another writer's clocks, or clocks that do 
   expect(settled(doc, other)).toEqual(["(new text)", "(new text)"]);
 });
 
+it.each([
+  ["two words", 1],
+  ["s", Number.NaN],
+  ["s", 1e20],
+])("ignores a suggestion with the name %j and the time %d", (name, time) => {
+  const doc = note(p("old"));
+  doc.getMap("comments").set(`suggestion ${name}`, { form: 1, replaced: "", runs: [], time });
+  expect(suggestionStates(doc).size).toBe(0);
+});
+
 it("drops marks that the editor does not allow", () => {
   const doc = suggest(note(p("old")), "[old]", "new", { bold: {}, onclick: {} });
   accept(doc, "s", ben);

@@ -85,7 +85,8 @@ export function Suggested(props: SuggestionProps) {
         <del className="suggested" data-label={t("Suggested deletion:")} dir="auto">
           {withBreaks(replaced)}
         </del>
-      )}{" "}
+      )}
+      {replaced !== "" && text !== "" && " "}
       {text !== "" && (
         <ins className="suggested" data-label={t("Suggested addition:")} dir="auto">
           {withBreaks(text)}
