@@ -243,6 +243,9 @@ it("merges whole values on a restored device, whose edit is signed again after a
   await idle(ana, ben, cleo);
   ben.tab.close();
   await toEleven(ana);
+  await typeAndCompact(ana);
+  await idle(ana, cleo);
+  await runCompaction(cleo);
   restore();
   ben = await another(ben);
   await toHalfPast(ben);
