@@ -279,6 +279,7 @@ const kindLabels: Readonly<Record<DocumentKind, string>> = {
   note: "a note (Yjs)",
   rich: "a note with bold text",
   recorded: "a note, from a recorded editing trace",
+  plan: "a note that merges by words",
   channel: "a channel",
   catalog: "the list of notes (Automerge)",
   "counter-operations": "a counter (operation-based)",

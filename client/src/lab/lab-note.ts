@@ -12,7 +12,9 @@ import {
 } from "@skein/shared/note/note-session.ts";
 import { type NotePeer, NotePeers } from "../engine/core/note-peers.ts";
 import { updateKind } from "@skein/shared/device/placement.ts";
-import { addParagraph, boldnessOf, paragraphsOf, textOf } from "./paragraphs.ts";
+import type { TailUpdate } from "@skein/shared/device/tail-rows.ts";
+import { LabMerge } from "./lab-merge.ts";
+import { addParagraph, boldnessOf, paragraphsOf, retype, textOf } from "./paragraphs.ts";
 import { recordedTypists, recordedBefore } from "./recording.ts";
 import { randomWord, between, randomWords } from "./edit-input.ts";
 import type { DocumentPorts, LabDocument, TextLine } from "./lab-document.ts";
@@ -23,8 +25,10 @@ const note = documentId(new Uint8Array(8).fill(0xd0));
 const wordsMax = 36;
 const paragraphsMax = 4;
 
-/** The kind of automatic edits. */
-type Writing = "words" | "bold words" | "recorded";
+const plan = ["We meet on Monday at 10:00.", "Bring 12 chairs."];
+
+/** The kind of automatic edits. Only a plan is merged by words; the others show Yjs alone. */
+type Writing = "words" | "bold words" | "recorded" | "plan";
 
 export class LabNote implements LabDocument {
   readonly #ports: DocumentPorts;
@@ -32,6 +36,7 @@ export class LabNote implements LabDocument {
   readonly #authors: NoteAuthors;
   readonly #peers: NotePeers;
   #session: NoteSession<NotePeer>;
+  #merge: LabMerge | undefined;
   readonly #writing: Writing;
   /** The recorded keystrokes that this device has yet to type, and its caret. */
   #keys: readonly string[];
@@ -50,7 +55,7 @@ export class LabNote implements LabDocument {
 
   get lines(): readonly TextLine[] {
     const seen = new Map<string, number>();
-    return paragraphsOf(this.#session.doc).map((paragraph, at) => ({
+    const paragraphs = paragraphsOf(this.#session.doc).map((paragraph, at) => ({
       key: String(at),
       units: boldnessOf(paragraph).map(({ text, isBold }) => {
         const look = isBold ? `${text} in bold` : text;
@@ -59,6 +64,7 @@ export class LabNote implements LabDocument {
         return { key: `${look} ${nth}`, text, isBold };
       }),
     }));
+    return [...paragraphs, ...(this.#merge?.suggestions ?? [])];
   }
 
   get digest(): string {
@@ -68,13 +74,13 @@ export class LabNote implements LabDocument {
   async pull(): Promise<void> {
     const news = await this.#tail.news();
     if (news === undefined) await this.reopen();
-    else this.#session.receive(this.#authors.authored(news));
+    else this.#receive(news);
   }
 
   async reopen(): Promise<void> {
     this.#session.close();
     this.#session = this.#open();
-    this.#session.receive(this.#authors.authored(await this.#tail.all()));
+    this.#receive(await this.#tail.all());
   }
 
   write(text: string | undefined): void {
@@ -83,6 +89,7 @@ export class LabNote implements LabDocument {
     if (text === undefined && this.#writing === "recorded") {
       return doc.transact(() => this.#typeNextKey(doc));
     }
+    if (this.#writing === "plan") return doc.transact(() => this.#changePlan(doc, text));
     doc.transact(() => {
       const texts = paragraphsOf(doc);
       const count = texts.reduce((sum, each) => sum + wordsOf(textOf(each)).length, 0);
@@ -105,6 +112,22 @@ export class LabNote implements LabDocument {
       if (isFull && at + length <= before.length) into.delete(at, length);
       else into.insert(at, `${randomWord(dice)} `);
     });
+  }
+
+  /** `old > new` replaces words, and any other text is added at the end. */
+  #changePlan(doc: Y.Doc, text: string | undefined): void {
+    const { dice } = this.#ports;
+    const texts = paragraphsOf(doc);
+    const last = texts.at(-1);
+    if (last === undefined) {
+      for (const line of plan) addParagraph(doc, line);
+    } else if (text === undefined) {
+      const words = texts.flatMap((each) => wordsOf(textOf(each)));
+      retype(doc, words[between(dice, 0, words.length - 1)] ?? "", randomWord(dice));
+    } else if (text.includes(">")) {
+      const [old = "", replacement = ""] = text.split(">", 2).map((part) => part.trim());
+      retype(doc, old, replacement);
+    } else last.insert(last.length, ` ${text}`);
   }
 
   /** Types the next recorded key at the caret's current position. */
@@ -150,12 +173,19 @@ export class LabNote implements LabDocument {
     this.#session.close();
   }
 
+  #receive(updates: readonly TailUpdate[]): void {
+    this.#merge?.receive(updates);
+    this.#session.receive(this.#authors.authored(updates));
+  }
+
   #open(): NoteSession<NotePeer> {
     const session: NoteSession<NotePeer> = new NoteSession<NotePeer>({
       clock: this.#ports.env.clock,
       emit: (effect) => this.#do(session, effect),
       nextPeer: () => this.#peers.next(note),
     });
+    if (this.#writing === "plan")
+      this.#merge = new LabMerge(this.#ports, session.doc, this.#authors);
     return session;
   }
 

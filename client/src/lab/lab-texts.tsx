@@ -136,6 +136,8 @@ function hintOf({ world }: LabRun): string {
     case "map":
     case "map-operations":
       return "name: value";
+    case "plan":
+      return "old > new";
     default:
       return "Write here";
   }

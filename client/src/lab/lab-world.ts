@@ -61,6 +61,8 @@ function newDocument(kind: DocumentKind, ports: DocumentPorts): LabDocument {
       return new LabNote(ports, "bold words");
     case "recorded":
       return new LabNote(ports, "recorded");
+    case "plan":
+      return new LabNote(ports, "plan");
     case "channel":
       return new LabChannel(ports);
     case "catalog":
@@ -189,7 +191,8 @@ export class LabWorld {
     for (const line of this.lines) this.#connect(line);
     // Create the initial content before other devices write.
     this.#write(0, undefined);
-    this.#write(0, undefined);
+    // A plan is complete after one edit, and another would change one of its words.
+    if (this.scenario.document !== "plan") this.#write(0, undefined);
     for (const step of steps) this.#plan(step);
     this.#keepWriting();
   }

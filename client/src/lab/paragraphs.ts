@@ -25,6 +25,24 @@ export const textOf = (text: Y.XmlText): string =>
     .map(({ insert }) => insert)
     .join("");
 
+/** Changes the first occurrence of `old`. Like a person, it retypes only the characters that differ. */
+export function retype(doc: Y.Doc, old: string, text: string): void {
+  const paragraph = paragraphsOf(doc).find((each) => textOf(each).includes(old));
+  if (paragraph === undefined) return;
+  const [before, after] = [Array.from(old), Array.from(text)];
+  let at = textOf(paragraph).indexOf(old);
+  while (before.length > 0 && before[0] === after[0]) {
+    at += before.shift()?.length ?? 0;
+    after.shift();
+  }
+  while (before.length > 0 && before.at(-1) === after.at(-1)) {
+    before.pop();
+    after.pop();
+  }
+  paragraph.delete(at, before.join("").length);
+  paragraph.insert(at, after.join(""));
+}
+
 /** Splits the text into words. A word is bold if its first character is. */
 export function boldnessOf(text: Y.XmlText): { readonly text: string; readonly isBold: boolean }[] {
   const characters = partsOf(text).flatMap(({ insert, attributes }) =>

@@ -40,6 +40,32 @@ export const presets: readonly [Preset, ...Preset[]] = [
     },
   },
   {
+    name: "Two times for one meeting",
+    speed: 1,
+    scenario: {
+      ...standard,
+      seed: 29,
+      replicas: 3,
+      document: "plan",
+      writes: 0,
+      steps: [
+        { kind: "cut", of: [0], atMs: 3_000 },
+        { kind: "write", of: 0, text: "10:00 > 11:00", atMs: 4_000 },
+        { kind: "write", of: 1, text: "10:00 > 10:30", atMs: 5_000 },
+        { kind: "write", of: 0, text: "12 > 40", atMs: 6_000 },
+        { kind: "write", of: 1, text: "Monday > Friday", atMs: 7_000 },
+        { kind: "heal", of: [0], atMs: 11_000 },
+      ],
+    },
+    look: "Ana goes offline and moves a meeting from 10:00 to 11:00, while Ben moves it to 10:30. When she reconnects, Yjs combines their digits into 11:30, which nobody wrote. The lab shows that for a moment. Then one time stands and the other becomes a suggestion. Their changes to different words both apply.",
+    why: "Each edit records what its writer had seen, so any device can find edits that were made apart. It compares each side’s line with the one they started from, word by word. Where both changed a word, the order of the log picks the same side on every device.",
+    paper: {
+      title:
+        "Khanna, Kunal, Pierce: A Formal Investigation of Diff3 (2007), about three-way merges",
+      address: "https://doi.org/10.1007/978-3-540-77050-3_40",
+    },
+  },
+  {
     name: "Split brain for an hour",
     speed: 240,
     scenario: {

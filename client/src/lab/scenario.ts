@@ -7,7 +7,7 @@ import type { Network } from "./line.ts";
 export const topologies = ["relay", "relays", "mesh", "ring"] as const;
 export type Topology = (typeof topologies)[number];
 
-const spaceKinds = ["note", "rich", "recorded", "channel", "catalog"] as const;
+const spaceKinds = ["note", "rich", "recorded", "plan", "channel", "catalog"] as const;
 /**
  * The document types of a space, then the CRDTs of docs/design/crdts.md. Those are state-based
  * unless named `-operations`.

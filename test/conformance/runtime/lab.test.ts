@@ -122,6 +122,23 @@ describe("the app's sync demonstration page", () => {
     expect(logs.map(({ name }) => name)).toEqual(["Ana", "Ben", "Cleo", "Dora", "Ben, branch"]);
   });
 
+  it("keeps one of two times that were written apart, and shows the other as a suggestion", async () => {
+    const { scenario } =
+      presets.find(({ name }) => name === "Two times for one meeting") ?? presets[0];
+    const { at } = await begin(scenario);
+    const shown = ({ replicas }: LabState) =>
+      replicas.map(({ lines }) =>
+        lines.map(({ by, units }) => [by ?? [], units.map(({ text }) => text)].flat().join(" ")),
+      );
+    const plan = (time: string) => [`We meet on Friday at ${time}.`, "Bring 40 chairs."];
+    const onAll = (lines: readonly string[]) => [lines, lines, lines];
+    expect(shown(await at(13_000))).toEqual(onAll(plan("11:30")));
+    expect(shown(await at(30_000))).toBeOneOf([
+      onAll([...plan("11:00"), "Ben suggests “10:30” instead of “11:00”"]),
+      onAll([...plan("10:30"), "Ana suggests “11:00” instead of “10:30”"]),
+    ]);
+  });
+
   it("detects devices leaving and returning without a central list", async () => {
     const { scenario } = presets.find(({ name }) => name === "Who is here?") ?? presets[0];
     const { at } = await begin(scenario);
