@@ -1,8 +1,8 @@
 /** Writes an edit within one line, which is most keystrokes, without comparing the blocks or the table around it. */
-import type { Node } from "@tiptap/pm/model";
+import type { Node, Slice } from "@tiptap/pm/model";
 import type { StepMap } from "@tiptap/pm/transform";
 import { updateYFragment } from "@tiptap/y-tiptap";
-import type * as Y from "yjs";
+import * as Y from "yjs";
 import { restoreBlock } from "@skein/shared/note/lines.ts";
 import type { Bound } from "./write-blocks.ts";
 
@@ -35,6 +35,23 @@ export function writeLine(
   }
   for (const [depth, each] of [content, ...path].entries()) mapping.set(each, $new.node(depth));
   restoreBlock(type);
+  // Comparing texts cannot tell which of two equal neighbours was typed or deleted.
+  if (from === to || from === newTo)
+    writeAt(type, $old.parentOffset, to - from, after.slice(from, newTo));
   updateYFragment(content.doc as Y.Doc, type, $new.parent, binding as never);
   return path;
+}
+
+/** Inserts or deletes plain text within one of the block's Yjs texts. It writes no other edit. */
+function writeAt(block: Y.XmlElement, offset: number, deleted: number, { content }: Slice): void {
+  if (!content.content.every(({ isText }) => isText)) return;
+  let at = offset;
+  for (const child of block.toArray()) {
+    if (child instanceof Y.XmlText && at >= 0 && at + deleted <= child.length) {
+      if (deleted > 0) child.delete(at, deleted);
+      else child.insert(at, content.textBetween(0, content.size));
+      return;
+    }
+    at -= child instanceof Y.XmlText ? child.length : 1;
+  }
 }
