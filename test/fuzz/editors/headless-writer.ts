@@ -1,20 +1,12 @@
-/** The app's schema, commands, key bindings and Yjs binding on a view that draws nothing, for Node. */
-import { Editor, type JSONContent } from "@tiptap/core";
+/** A person's editor and Yjs document in Node, without a runtime. */
+import type { Editor, JSONContent } from "@tiptap/core";
 import { yUndoPluginKey, yXmlFragmentToProseMirrorRootNode } from "@tiptap/y-tiptap";
 import * as Y from "yjs";
 import { newDocument, remoteOrigin } from "@skein/shared/crdt/engine/yjs-document.ts";
 import { defineNote, trackSchemaVersion, noteContent } from "@skein/shared/note/note-schema.ts";
-import { noteExtensions } from "../../../client/src/views/notes/editor/extensions.ts";
-import { makeSchemaTolerant } from "../../../client/src/views/notes/editor/tolerant-schema.ts";
-import { noteKit } from "../../../client/src/model/note/note-kit.ts";
+import { headlessEditor, pressKey } from "../../support/headless-editor.ts";
 
-type View = Editor["view"];
 export type Node = Editor["state"]["doc"];
-
-const withoutDom = new Set([
-  ...noteKit.map(({ name }) => name).filter((name) => name !== "dropCursor"),
-  ...["stranger", "strangerMark", "enter", "collaboration", "quietBinding"],
-]);
 
 export class Writer {
   readonly doc = newDocument();
@@ -25,19 +17,7 @@ export class Writer {
     if (saved) this.receive(saved);
     this.doc.clientID = client;
     trackSchemaVersion(this.doc);
-    const extensions = noteExtensions({ fragment: noteContent(this.doc) } as never);
-    this.editor = new Editor({
-      element: null,
-      content: { type: "doc", content: [{ type: "paragraph" }] },
-      extensions: extensions.filter(({ name }) => withoutDom.has(name)),
-      enablePasteRules: false,
-      enableInputRules: false,
-      enableCoreExtensions: { delete: false },
-    });
-    makeSchemaTolerant(this.editor.schema, () => {
-      throw new Error("the editor met something from a newer version");
-    });
-    mount(this.editor);
+    this.editor = headlessEditor(this.doc);
   }
 
   get shown(): Node {
@@ -91,9 +71,7 @@ export class Writer {
   }
 
   press(key: string, shiftKey = false): this {
-    const { view, state } = this.editor;
-    const event = { key, shiftKey } as KeyboardEvent;
-    state.plugins.some((plugin) => plugin.props.handleKeyDown?.call(plugin, view, event));
+    pressKey(this.editor, key, shiftKey);
     return this;
   }
 
@@ -107,24 +85,6 @@ export class Writer {
     );
     return this;
   }
-}
-
-function mount(editor: Editor): void {
-  const { view: unmounted, extensionManager } = editor;
-  const pluginViews: { update?: (view: View, before: View["state"]) => void }[] = [];
-  const view = {
-    state: editor.state.reconfigure({ plugins: extensionManager.plugins }),
-    dispatch: unmounted.dispatch.bind(unmounted),
-    editable: true,
-    hasFocus: () => false,
-    updateState(state: View["state"]) {
-      const before = view.state;
-      view.state = state;
-      for (const each of pluginViews) each.update?.(view, before);
-    },
-  } as View;
-  Object.assign(editor, { editorView: view });
-  for (const { spec } of view.state.plugins) if (spec.view) pluginViews.push(spec.view(view));
 }
 
 export const line = (text: string): JSONContent => ({

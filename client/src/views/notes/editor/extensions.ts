@@ -1,6 +1,5 @@
 /** Lists the note editor's Tiptap extensions: schema, editing behaviour and collaboration. */
 import type { Extensions } from "@tiptap/core";
-import Collaboration from "@tiptap/extension-collaboration";
 import type * as Y from "yjs";
 import type { Awareness } from "y-protocols/awareness";
 import { Carets, type CaretsOptions } from "./carets.ts";
@@ -12,7 +11,7 @@ import { LinkKeys } from "../../../model/note/links.ts";
 import { noteKit } from "../../../model/note/note-kit.ts";
 import { LargePastes, type PasteStatus, type PasteOptions } from "./paste.ts";
 import { UnknownNode, UnknownMark } from "./tolerant-schema.ts";
-import { QuietBinding } from "./quiet-binding.ts";
+import { bindingTo } from "./quiet-binding.ts";
 import { SettledCaret } from "./settled-caret.ts";
 import { BlockDirection } from "./text-direction.ts";
 import { UndoSelection } from "./undo-selection.ts";
@@ -64,9 +63,8 @@ export function noteExtensions({
     Enter,
     LinkKeys.configure({ onLink }),
     LargePastes.configure({ onNews: onPaste, onFiles, onPictures, onLatePaste, target }),
-    Collaboration.configure({ fragment }),
+    ...bindingTo(fragment),
     Carets.configure({ awareness, user }),
-    QuietBinding,
     SettledCaret.configure({ doc: fragment.doc }),
   ];
 }

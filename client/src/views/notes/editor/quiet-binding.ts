@@ -5,7 +5,8 @@
  * viewing it. Here the binding writes only when the editor's document has changed, and derives the
  * write from the editor's steps (write-blocks.ts).
  */
-import { Extension } from "@tiptap/core";
+import { Extension, type Extensions } from "@tiptap/core";
+import Collaboration from "@tiptap/extension-collaboration";
 import { Plugin, Selection, type Transaction } from "@tiptap/pm/state";
 import type { Node } from "@tiptap/pm/model";
 import { StepMap } from "@tiptap/pm/transform";
@@ -36,7 +37,12 @@ interface SyncState {
 /** Emitted on the Yjs document inside the transaction that writes a local edit. */
 export const wroteEvent = "wrote" as never;
 
-export const QuietBinding = Extension.create({
+export const bindingTo = (fragment: Y.XmlFragment): Extensions => [
+  Collaboration.configure({ fragment }),
+  QuietBinding,
+];
+
+const QuietBinding = Extension.create({
   name: "quietBinding",
   // After the binding's own plugin.
   priority: 1,
