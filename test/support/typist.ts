@@ -1,10 +1,11 @@
 /** Changes an open note character by character, as an editor does, and reads its comments. */
 import { cutBy, entriesOf } from "@skein/client/model/history/cuts.ts";
+import { FlatNote } from "@skein/client/model/suggestions/flat-note.ts";
+import { openSuggestions } from "@skein/client/model/suggestions/open-suggestions.ts";
 import type { OpenNote } from "@skein/client/runtime/notes/api.ts";
 import type { Space } from "@skein/client/engine/space.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { commentMarks } from "@skein/shared/note/comment-places.ts";
-import { suggestedText, suggestionsIn } from "@skein/shared/note/suggestions.ts";
+import { suggestedText } from "@skein/shared/note/suggestions.ts";
 import { noteContent, noteCopies } from "@skein/shared/note/note-schema.ts";
 import * as Y from "yjs";
 
@@ -77,10 +78,14 @@ export async function typeIn(
   await open.close();
 }
 
-/** The first message of each thread that the note shows. */
+/** The first message of each thread that the note shows, or the text that it suggests. */
 export async function commentsIn(space: Space, note: DocumentId): Promise<string[]> {
   const comments = await space.comments.open(note);
-  const texts = comments.threads.get().map(({ messages }) => messages[0]?.text ?? "");
+  const texts = comments.threads
+    .get()
+    .map(({ messages, suggestion }) =>
+      suggestion ? suggestedText(suggestion) : (messages[0]?.text ?? ""),
+    );
   comments.close();
   return texts;
 }
@@ -88,15 +93,11 @@ export async function commentsIn(space: Space, note: DocumentId): Promise<string
 /** For each suggestion, its line as it would read if that suggestion alone were accepted. */
 export async function suggestedLines(space: Space, note: DocumentId): Promise<string[]> {
   const { doc, close } = await space.notes.loaded.carry(note);
-  const lines = suggestionsIn(doc).map((suggestion) => {
-    const place = commentMarks(doc).get(suggestion.name)?.place;
-    const [from, to] = [place?.from, place?.to].map(
-      (encoded) =>
-        encoded &&
-        Y.createAbsolutePositionFromRelativePosition(Y.decodeRelativePosition(encoded), doc),
-    );
-    const line = textOf(from?.type as Y.XmlText);
-    return line.slice(0, from?.index) + suggestedText(suggestion) + line.slice(to?.index);
+  const { text } = new FlatNote(doc);
+  const lines = openSuggestions(doc).map((suggestion) => {
+    const { from, to } = suggestion.now;
+    const [before, after] = [text.slice(0, from).split("\n").at(-1), text.slice(to).split("\n")[0]];
+    return `${before}${suggestedText(suggestion)}${after}`;
   });
   await close();
   return lines.toSorted();

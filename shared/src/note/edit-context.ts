@@ -4,20 +4,23 @@
  */
 import * as Y from "yjs";
 import { prefixOf, type ReplicaId } from "../id/id.ts";
+import { contextTag } from "./context-tag.ts";
 
 /** It holds for the update that contains it, and for that client's later ones. */
 export interface EditContext {
-  /** For each replica's prefix, the last entry that the writer's document included. */
+  /** The prefix of the writer's replica. */
+  readonly writer: string;
+  /** For each other replica's prefix, the last entry that the writer's document included. */
   readonly seen: ReadonlyMap<string, number>;
   /** The prefixes of the replicas whose cursors the writer had in view. */
   readonly inView: ReadonlySet<string>;
+  /** The writer's Yjs clock when `inView` last changed. */
+  readonly inViewSince: number;
 }
 
-/** The first item of a stored context. An update that overwrites a map value omits the key. */
-export const contextTag = "skein:context 1";
-const keyPrefix = "context ";
 /** The key in `meta` under which a device lists the lines that it has merged. */
 export const settledKey = "settled";
+const keyPrefix = "context ";
 /** Each context names every writer, so keeping all would take quadratic space. */
 const contextsMax = 16;
 
@@ -25,97 +28,105 @@ const metaOf = (doc: Y.Doc): Y.Map<unknown> => doc.getMap("meta");
 
 /** Undefined if `value` is not a valid context. */
 export function contextIn(value: unknown): EditContext | undefined {
-  const [tag, seen, inView] = Array.isArray(value) ? (value as readonly unknown[]) : [];
+  const [tag, writer, seen, inView, since] = Array.isArray(value)
+    ? (value as readonly unknown[])
+    : [];
   if (tag !== contextTag || typeof seen !== "object" || !seen || !Array.isArray(inView))
     return undefined;
-  const positions = Object.entries(seen).filter(([, seq]) => typeof seq === "number");
-  return { seen: new Map(positions), inView: new Set(inView.map(String)) };
+  return {
+    writer: String(writer),
+    seen: new Map(Object.entries(seen).filter(([, seq]) => typeof seq === "number")),
+    inView: new Set(inView.map(String)),
+    inViewSince: Number(since),
+  };
 }
 
-/** The contexts that a document holds now, by the Yjs client that wrote each. */
+/** The latest context of a Yjs client. Undefined if it has recorded none, or long ago. */
+export function contextOf(doc: Y.Doc, client: number): EditContext | undefined {
+  const [meta, key] = [metaOf(doc), keyPrefix + client];
+  return meta._map.get(key)?.id.client === client ? contextIn(meta.get(key)) : undefined;
+}
+
+/** The latest contexts, by Yjs client. */
 export function contextsIn(doc: Y.Doc): ReadonlyMap<number, EditContext> {
-  const meta = metaOf(doc);
+  const clients = [...metaOf(doc).keys()]
+    .filter((key) => key.startsWith(keyPrefix))
+    .map((key) => Number(key.slice(keyPrefix.length)));
   return new Map(
-    [...meta._map].flatMap(([key, { id }]) => {
-      const context = contextIn(meta.get(key));
-      return context ? [[id.client, context]] : [];
+    clients.flatMap((client) => {
+      const context = contextOf(doc, client);
+      return context ? [[client, context]] : [];
     }),
+  );
+}
+
+/** Whether two writers had each other's cursors in view. Their edits count as made in turn. */
+export const areLive = (a: EditContext | undefined, b: EditContext | undefined): boolean =>
+  a !== undefined && b !== undefined && a.inView.has(b.writer) && b.inView.has(a.writer);
+
+/** Whether two clients' latest edits were made apart, as far as the note can tell. */
+export function wroteApart(doc: Y.Doc, ...clients: readonly [number, number]): boolean {
+  const [one, other] = clients.map((client) => contextOf(doc, client));
+  return (
+    one !== undefined && other !== undefined && one.writer !== other.writer && !areLive(one, other)
   );
 }
 
 /** Adds the writer's context to each local edit before which it has changed. */
 export class ContextRecorder {
-  readonly #meta: Y.Map<unknown>;
-  readonly #own: string;
+  readonly #doc: Y.Doc;
+  readonly #writer: string;
   readonly #seen = new Map<string, number>();
-  /** The replicas whose edits have arrived since the last record. */
-  readonly #heard = new Set<string>();
-  /** The last record, and the stored context that each replica in view had then. */
-  #recorded: { readonly value: unknown; readonly inView: Map<string, unknown> } | undefined;
+  /** The clients whose edits have arrived since the last record. -1 stands for a snapshot. */
+  readonly #heard = new Set<number>();
+  /** The contexts in the note at the time of the last record. */
+  #known: ReadonlyMap<number, EditContext> | undefined;
 
-  constructor(doc: Y.Doc, own: ReplicaId, inView: () => readonly ReplicaId[] = () => []) {
-    this.#meta = metaOf(doc);
-    this.#own = prefixOf(own);
+  constructor(doc: Y.Doc, own: ReplicaId, watchers: () => readonly ReplicaId[] = () => []) {
+    this.#doc = doc;
+    this.#writer = prefixOf(own);
     doc.on("afterTransaction", ({ local, changed }) => {
       if (!local) return;
       // Nobody watches a merge being typed, so whatever crosses it is merged in turn.
-      if (changed.get(this.#meta as never)?.has(settledKey)) this.#record([]);
-      else if ([...changed.keys()].some(isContent)) this.#record(inView());
+      if (changed.get(metaOf(doc) as never)?.has(settledKey)) this.#record([]);
+      else if ([...changed.keys()].some(isContent)) this.#record(watchers());
     });
   }
 
-  /** Call it with everything that the document is given. */
-  saw(positions: Iterable<readonly [ReplicaId, number]>): void {
+  /** Call it with the log positions of everything that the document is given, and their writers. */
+  saw(positions: Iterable<readonly [ReplicaId, number]>, clients: readonly number[] = [-1]): void {
     for (const [replica, seq] of positions) {
       const prefix = prefixOf(replica);
-      if (prefix === this.#own || seq <= (this.#seen.get(prefix) ?? 0)) continue;
+      if (prefix === this.#writer || seq <= (this.#seen.get(prefix) ?? 0)) continue;
       this.#seen.set(prefix, seq);
-      this.#heard.add(prefix);
+      for (const client of clients) if (client !== this.#doc.clientID) this.#heard.add(client);
     }
   }
 
-  /** Writes nothing if the last record still holds. */
   #record(watchers: readonly ReplicaId[]): void {
-    const inView = new Map<string, unknown>();
-    for (const prefix of watchers.map(prefixOf))
-      if (prefix !== this.#own) inView.set(prefix, this.#stored(prefix));
-    if (this.#isRecorded(inView)) return;
-    const value = [contextTag, Object.fromEntries(this.#seen), [...inView.keys()]];
-    this.#recorded = { value, inView };
+    const doc = this.#doc;
+    const last = contextOf(doc, doc.clientID);
+    const inView = new Set(watchers.map(prefixOf).filter((each) => each !== this.#writer));
+    const isSameView =
+      last?.inView.size === inView.size && [...inView].every((each) => last.inView.has(each));
+    const isHeardLive = (client: number): boolean => {
+      const now = contextOf(doc, client);
+      return areLive(last, now) && now?.inViewSince === this.#known?.get(client)?.inViewSince;
+    };
+    // People who have each other in view need no record for each key that they see typed.
+    const isRecorded =
+      this.#known !== undefined && isSameView && [...this.#heard].every(isHeardLive);
     this.#heard.clear();
-    this.#meta.doc?.transact(() => {
-      this.#meta.set(keyPrefix + this.#own, value);
-      this.#pruneOldest();
+    if (isRecorded) return;
+    const known = (this.#known = contextsIn(doc));
+    const since = isSameView ? last.inViewSince : Y.getState(doc.store, doc.clientID);
+    const value = [contextTag, this.#writer, Object.fromEntries(this.#seen), [...inView], since];
+    doc.transact(() => {
+      // The map keeps its keys in the order in which this device first had them.
+      for (const client of [...known.keys()].slice(0, -contextsMax))
+        metaOf(doc).delete(keyPrefix + client);
+      metaOf(doc).set(keyPrefix + doc.clientID, value);
     });
-  }
-
-  #stored(prefix: string): unknown {
-    return this.#meta.get(keyPrefix + prefix);
-  }
-
-  /** People who have each other in view need no record for each key that they see typed. */
-  #isRecorded(inView: ReadonlyMap<string, unknown>): boolean {
-    const recorded = this.#recorded;
-    const writer = this.#meta._map.get(keyPrefix + this.#own)?.id.client;
-    return (
-      recorded !== undefined &&
-      recorded.value === this.#stored(this.#own) &&
-      writer === this.#meta.doc?.clientID &&
-      recorded.inView.size === inView.size &&
-      [...inView].every(
-        ([each, now]) => recorded.inView.has(each) && recorded.inView.get(each) === now,
-      ) &&
-      [...this.#heard].every((each) => contextIn(inView.get(each))?.inView.has(this.#own))
-    );
-  }
-
-  #pruneOldest(): void {
-    const keys = [...this.#meta.keys()].filter((key) => key.startsWith(keyPrefix));
-    const progressOf = (key: string): number =>
-      [...(contextIn(this.#meta.get(key))?.seen.values() ?? [])].reduce((a, b) => a + b, 0);
-    const others = keys.filter((key) => key !== keyPrefix + this.#own);
-    for (const key of others.toSorted((a, b) => progressOf(b) - progressOf(a)).slice(contextsMax))
-      this.#meta.delete(key);
   }
 }
 

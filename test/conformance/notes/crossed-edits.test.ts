@@ -270,7 +270,7 @@ const cases: Record<string, Case> = {
   ],
 };
 
-it("leaves one value in the note and the other in one comment, on both devices", async () => {
+it("leaves one value in the note and the other in one suggestion, on both devices", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const notes = await crossed(ana, ben, ...Object.values(cases));
   await setOffline(false, ana, ben);
@@ -285,7 +285,7 @@ it("leaves one value in the note and the other in one comment, on both devices",
   }
 });
 
-it("shows one comment and restores text once when three devices settle a crossing at once", async () => {
+it("shows one suggestion and restores text once when three devices settle a crossing at once", async () => {
   const [ana, ben, cy] = await together(world, "Ana", "Ben", "Cy");
   const [note] = await crossed(ana, ben, cases["ranges that overlap"]);
   const everyone = [ana, ben, cy];
@@ -313,7 +313,7 @@ it("shows one comment and restores text once when three devices settle a crossin
   for (const person of everyone) {
     expect(await outcome(person, note)).toEqual(expected);
     const comments = await person.space.comments.open(note);
-    expect(comments.channel.messages.get().filter(({ isDeleted }) => !isDeleted)).toHaveLength(1);
+    expect(comments.threads.get()).toHaveLength(1);
     comments.close();
   }
 });

@@ -86,8 +86,8 @@ async function restarted(person: Talker): Promise<Talker> {
 }
 
 /** Ana chats until the relay prunes. Ben, who is offline, then needs a snapshot. */
-async function prune(): Promise<void> {
-  await idle(ana, cleo);
+async function prune(witness = cleo): Promise<void> {
+  await idle(ana, witness);
   world.snapshots = eagerSnapshots;
   await chatUntilPruneCommand(world, await restarted(ana), "Filler");
   await world.idle(45);
@@ -191,6 +191,25 @@ it("merges whole values if each device was in sync, and compacted, while the oth
   await expectMerged();
   await runCompaction(ana);
   expect(await retaining(ana)).toEqual([]);
+});
+
+it("suggests nothing for an edit that saw only a part of a loaded snapshot", async () => {
+  await shareNote();
+  await setOffline(true, ben);
+  await append(ben, { space: ben.space.tag, note }, "Away");
+  await toEleven(ana);
+  await idle(ana, cleo);
+  await setOffline(true, cleo);
+  await typeIn(cleo.space, note, (typist) => typist.typeOver("11", "12"));
+  await append(ana, { space: ana.space.tag, note }, "Later");
+  // Another member has to confirm the snapshot.
+  const dev = await world.join("Dev", ana.space);
+  await prune(dev);
+  await setOffline(false, ben);
+  await idle(ana, ben);
+  await setOffline(false, cleo);
+  await idle(ana, ben, cleo);
+  expect(await outcome(ben)).toEqual([at("12:00")]);
 });
 
 it.each([

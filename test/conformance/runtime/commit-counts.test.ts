@@ -66,6 +66,8 @@ it("stores a key with one commit on each side, and its receipts with one more", 
   await sleep(1_000);
   const copy = await ben.space.notes.open(id);
   copy.awareness.setLocalStateField("user", { name: "Ben" });
+  // The first key after a cursor appears also records that it is in view.
+  await sleep(1_000);
   text.insert(0, "a");
   await sleep(quietMs);
   const transactions = record({ ana, ben });

@@ -15,6 +15,7 @@ import * as Y from "yjs";
 import { type Content, keyOf } from "../../model/content/content.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
 import { mergeWithMoves } from "../../model/content/merge-moves.ts";
+import { trackMoves } from "../../model/history/moved-text.ts";
 import { bindNewAssignees } from "../../model/tasks/bind-assignees.ts";
 import { rosterOf } from "../../runtime/api/roster.ts";
 import type { Space } from "../../engine/space.ts";
@@ -168,6 +169,7 @@ async function withSession<Result>(
       }
     },
   });
+  trackMoves(session.doc);
   const context = new ContextRecorder(session.doc, core.replica);
   context.saw([
     ...(snapshot?.vector ?? []),

@@ -25,16 +25,16 @@ function compoundPattern(): RegExp {
     }),
   );
   const month = `(?:${[...new Set(names)].filter((name) => /^[\p{L}\p{M}]+$/u.test(name)).join("|")})`;
-  const [day, year] = [
-    String.raw`\d{1,2}(?:st|nd|rd|th|er|\.)?`,
-    String.raw`(?:,? (?:de )?\d{4})?`,
-  ];
-  const date = String.raw`(?:${day} (?:de )?${month}|${month}\.? \d{1,2}(?:st|nd|rd|th)?)${year}`;
+  const day = String.raw`(?:[0-2]?\d|3[01])(?:st|nd|rd|th|er)?`;
+  const year = String.raw`(?:,? (?:de )?\d{4})?`;
+  const date = String.raw`(?:${day}\.? (?:de )?${month}|${month}\.? ${day})${year}`;
   const time = String.raw`\d{1,2}(?:[:.]\d\d)? [ap]m`;
+  const number = String.raw`\d{1,3}(?:[^\S\n]\d{3})+(?:[.,]\d\d?)?`;
+  const start = String.raw`(?<![\p{L}\p{N}]|\d[.,:/-])`;
   return new RegExp(
     [
       String.raw`(?<![a-z])[a-z]+://[!-~]*[\w/=#]`,
-      String.raw`(?<![\p{L}\p{N}])(?:${date}|${time})(?![\p{L}\p{N}])`,
+      String.raw`${start}(?:${date}|${time}|${number})(?![\p{L}\p{N}]|[.,:/-]\d)`,
       String.raw`(?<!\d)(?:\d+[年月日時时点分秒]){2,}`,
     ].join("|"),
     "gu",
@@ -49,7 +49,8 @@ export function wordBoundaries(text: string): IsBoundary {
     values ??= /\d|:\/\//u.test(text) ? [...text.matchAll((compounds ??= compoundPattern()))] : [];
     if (values.some(({ index, 0: value }) => index < at && at < index + value.length)) return false;
     const [before, after] = [text.charAt(at - 1), text.charAt(at)];
-    if (/\s\s/u.test(before + after)) return true;
+    // Only a space in a number such as 20 000 is inside a word, and that is one of the values.
+    if (/\s/u.test(before + after)) return true;
     starts ??= new Set(startsOf(unitsOf(text), 0));
     if (!starts.has(at)) return false;
     if (!unspaced.test(before) || !unspaced.test(after)) return true;

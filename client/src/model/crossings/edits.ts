@@ -9,7 +9,8 @@ import {
   type UpdateParts,
 } from "@skein/shared/crdt/engine/yjs-update.ts";
 import { prefixOf, type ReplicaId } from "@skein/shared/id/id.ts";
-import { contextIn, contextTag, type EditContext } from "@skein/shared/note/edit-context.ts";
+import { mayHaveContext } from "@skein/shared/note/context-tag.ts";
+import { areLive, contextIn, type EditContext } from "@skein/shared/note/edit-context.ts";
 import * as Y from "yjs";
 import type { MergeInput, StateStep, UpdateStep } from "./merge-input.ts";
 
@@ -84,8 +85,9 @@ export const rangeOf = (client: number, { start, end }: ClockSpan): Deletion => 
 
 function stateEdit(step: StateStep, number: number, before: readonly Edit[]): Edit {
   const positions = positionsOf(step.vector);
-  const context = { seen: new Map(positions), inView: new Set<string>() };
-  const run: Run = { replica: undefined, prefix: `state ${number}`, context, edits: [] };
+  const writer = `state ${number}`;
+  const context = { writer, seen: new Map(positions), inView: new Set<string>(), inViewSince: 0 };
+  const run: Run = { replica: undefined, prefix: writer, context, edits: [] };
   const lamport = 1 + before.reduce((most, edit) => Math.max(most, edit.lamport), 0);
   run.edits.push({ run, step, number, lamport, positions, insertions: [], deletions: [] });
   return run.edits[0] as Edit;
@@ -95,15 +97,11 @@ interface Parts extends UpdateParts {
   readonly context: EditContext | undefined;
 }
 
-const decoder = new TextDecoder("latin1");
-
 function partsOf({ client, update }: UpdateStep): Parts | undefined {
   const parts = resolveUpdate(update, client);
   if (isMalformed(parts)) return undefined;
   const { span, structCount, structs, deletions } = parts;
-  const hasContext =
-    structs.length > contextTag.length && decoder.decode(structs).includes(contextTag);
-  const context = hasContext
+  const context = mayHaveContext(structs)
     ? Y.decodeUpdate(joinUpdates(client, [parts]))
         .structs.flatMap((struct) => (struct instanceof Y.Item ? [struct.content] : []))
         .flatMap((content) => (content instanceof Y.ContentAny ? (content.arr as unknown[]) : []))
@@ -129,19 +127,17 @@ function contextOfEdit(
   return undefined;
 }
 
-/** Whether both writers had the other's cursor in view. Their edits count as made in turn. */
-export const isLive = (a: Run, b: Run): boolean =>
-  a.context?.inView.has(b.prefix) === true && b.context?.inView.has(a.prefix) === true;
-
 /** Whether the writer of `later` had `earlier`. An edit follows itself. */
 export function follows(later: Edit, earlier: Edit): boolean {
   if (later.number <= earlier.number) return later === earlier;
   const { context, prefix } = later.run;
   if (context === undefined || prefix === earlier.run.prefix) return true;
-  if (isLive(later.run, earlier.run)) return true;
-  return earlier.positions.every(
-    ([each, seq]) => each === prefix || (context.seen.get(each) ?? 0) >= seq,
-  );
+  if (areLive(context, earlier.run.context)) return true;
+  const has = ([each, seq]: Edit["positions"][number]): boolean =>
+    each === prefix || (context.seen.get(each) ?? 0) >= seq;
+  // A snapshot cannot be divided, and a writer who had a part of it may have changed that part.
+  if ("state" in earlier.step && positionsOf(earlier.step.firstNew).some(has)) return true;
+  return earlier.positions.every(has);
 }
 
 export const areApart = (a: Edit, b: Edit): boolean =>
@@ -182,4 +178,22 @@ export function pairsIn(heads: readonly Edit[]): readonly Pair[] {
   for (const [at, one] of heads.entries())
     for (const other of heads.slice(at + 1)) if (areApart(one, other)) pairs.push([one, other]);
   return pairs;
+}
+
+/**
+ * The devices whose latest runs cross nothing, however they continue: each has seen every edit, or
+ * has its writer in view.
+ */
+export function inStep(edits: readonly Edit[]): ReadonlySet<ReplicaId> {
+  const heads = headsOf(edits);
+  const latest = new Map(
+    heads.toSorted((a, b) => a.number - b.number).map((head) => [head.run.replica, head]),
+  );
+  const hasSeenAll = (head: Edit): boolean =>
+    heads.every((other) => follows({ ...head, number: Infinity }, other));
+  return new Set(
+    [...latest].flatMap(([replica, head]) =>
+      replica && head.run.context && hasSeenAll(head) ? replica : [],
+    ),
+  );
 }

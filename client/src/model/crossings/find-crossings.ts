@@ -5,11 +5,11 @@ import type * as Y from "yjs";
 import type { CharId } from "../history/cuts.ts";
 import { crossedAttribute, crossedLinks } from "./crossed-links.ts";
 import type { Crossing } from "./crossing.ts";
-import { areApart, type Edit, follows, headsOf, type Pair, startsFrom } from "./edits.ts";
-import { type Family, Layout } from "./layout.ts";
+import { type Edit, type Pair, startsFrom } from "./edits.ts";
+import { familiesOf, type Family, type Letter } from "./families.ts";
 import { Formatting, type LineEdit, type Splice, splicesOf } from "./line-edit.ts";
 import type { MergeInput } from "./merge-input.ts";
-import { type Loss, mergeVersions } from "./merge-versions.ts";
+import { type Loss, type Merged, VersionMerger } from "./merge-versions.ts";
 import { type Replay, textOf, type Unit } from "./replay.ts";
 import { isLine, Suspects } from "./suspects.ts";
 
@@ -37,29 +37,31 @@ export interface Findings {
 
 export function findCrossings(replay: Replay, { vector }: Pick<MergeInput, "vector">): Findings {
   const suspects = new Suspects(replay);
-  const layout = new Layout(replay, suspects.lines);
-  const formatting = new Formatting(replay);
   const canJudge = (pair: Pair): boolean => pair.every(({ run }) => startsFrom(run, vector));
   const values = suspects.pairs
     .filter(canJudge)
     .flatMap((pair) => suspects.attributes.flatMap((item) => crossedAttribute(item, replay, pair)));
   const [lines, lost, crossed]: [LineEdit[], LostChange[], Pair[]] = [[], [], []];
-  for (const family of layout.families) {
-    const stored = [...family.lines.keys()];
-    const edits = editsIn(replay, stored);
-    const pairs = suspects.openPairs(stored, edits);
+  for (const family of familiesOf(replay, suspects.lines)) {
+    const stored = family.lines;
+    const edits = suspects.editsIn(stored);
+    const pairs = suspects.openPairs(edits, stored);
     if (
       pairs.length === 0 ||
       !pairs.every(canJudge) ||
       !stored.every((line) => isPlain(replay, line))
     )
       continue;
+    if (suspects.isEndless(edits, stored)) continue;
     const links = stored.flatMap((line) => crossedLinks(replay.unitsOf(line), pairs));
-    const merged = mergeFamily({ replay, layout, formatting }, family, pairs, edits);
-    const isChanged =
-      merged.lost.length > 0 || merged.lines.some(({ splices }) => splices.length > 0);
-    if (isChanged) lines.push(...merged.lines);
-    if (isChanged || links.length > 0) crossed.push(...pairs);
+    const merger = new VersionMerger(family, edits, (some) => suspects.openPairs(some, stored));
+    const merged = findingsOf(
+      replay,
+      family,
+      merger.merged(() => true),
+    );
+    lines.push(...merged.lines);
+    if (merged.lines.length > 0 || links.length > 0) crossed.push(...pairs);
     lost.push(...merged.lost);
     values.push(...links);
   }
@@ -72,14 +74,6 @@ export function findCrossings(replay: Replay, { vector }: Pick<MergeInput, "vect
   };
 }
 
-function editsIn(replay: Replay, lines: readonly Y.XmlText[]): readonly Edit[] {
-  const edits = new Set<Edit>();
-  for (const line of lines)
-    for (let item = line._start; item !== null; item = item.right)
-      for (const edit of replay.editsOf(item)) edits.add(edit);
-  return [...edits].toSorted((a, b) => a.number - b.number);
-}
-
 const visibleIn = (replay: Replay, line: Y.XmlText): readonly Unit[] =>
   replay.unitsOf(line).filter(({ isVisible, text }) => isVisible && text !== "");
 
@@ -87,37 +81,55 @@ const visibleIn = (replay: Replay, line: Y.XmlText): readonly Unit[] =>
 const isPlain = (replay: Replay, line: Y.XmlText): boolean =>
   isLine(line) && visibleIn(replay, line).length === line.length;
 
-interface Readers {
-  readonly replay: Replay;
-  readonly layout: Layout;
-  readonly formatting: Formatting;
-}
-
-function mergeFamily(
-  { replay, layout, formatting }: Readers,
+function findingsOf(
+  replay: Replay,
   family: Family,
-  pairs: readonly Pair[],
-  edits: readonly Edit[],
+  { letters, losses }: Merged,
 ): Pick<Findings, "lines" | "lost"> {
-  const heads = sidesOf(pairs);
-  const later = edits.filter((edit) => !heads.some((head) => follows(head, edit)));
-  const merged = Array.from(family.lines, ([text, all]) => {
-    const { units, losses } = mergeVersions(layout, all, heads, later);
-    const visible = visibleIn(replay, text);
-    const line = (text._item as Y.Item).id;
-    return { line, units, losses, visible, splices: splicesOf(visible, units) };
+  const formatting = new Formatting(replay);
+  const now = family.inVersion(() => true);
+  const ranges = family.rangesIn(now);
+  const merged = family.rangesIn(letters).map(([from, to], at) => {
+    const text = family.lines[at] as Y.XmlText;
+    const visible = now.slice(...(ranges[at] ?? []));
+    const expected = visible.map(({ unit }) => unit);
+    const splices = splicesOf(visible, letters.slice(from, to));
+    return { line: (text._item as Y.Item).id, from, to, expected, visible, splices };
   });
-  // Editors delete one of two visible copies, so only a character that shows nowhere else is a source.
-  const shown = new Set(merged.flatMap(({ visible, splices }) => keptIn(visible, splices)));
-  const sourceOf = (unit: Unit): CharId | undefined => {
-    if (unit.client < 0 || layout.copiesOf(unit).some((each) => shown.has(each))) return undefined;
-    shown.add(unit);
+  if (losses.length === 0 && merged.every(({ splices }) => splices.length === 0))
+    return { lines: [], lost: [] };
+  // A version has each character once, so one that shows elsewhere cannot be a source.
+  const shown = new Set(
+    merged
+      .flatMap(({ visible, splices }) => keptIn(visible, splices))
+      .map(({ unit }) => family.copiesOf(unit)[0]),
+  );
+  const sourceOf = ({ unit }: Letter): CharId | undefined => {
+    const [first = unit] = family.copiesOf(unit);
+    if (unit.client < 0 || shown.has(first)) return undefined;
+    shown.add(first);
     return unit;
   };
+  const lostChange = ({ name, by, against, lost, from, to }: Loss): readonly LostChange[] => {
+    const within = merged.find((each) => from <= each.to);
+    const replaced = textOf(letters.slice(from, to));
+    if (within === undefined || replaced === textOf(lost)) return [];
+    const range = { line: within.line, from: from - within.from, to: to - within.from };
+    return [
+      {
+        name,
+        ...range,
+        replaced,
+        runs: formatting.runsOf(lost),
+        by: by?.run.replica,
+        against: against?.run.replica,
+      },
+    ];
+  };
   return {
-    lines: merged.map(({ line, visible, splices }) => ({
+    lines: merged.map(({ line, expected, splices }) => ({
       line,
-      expected: visible,
+      expected,
       splices: splices.map(({ at, removed, added }) => ({
         at,
         removed,
@@ -125,40 +137,13 @@ function mergeFamily(
         sources: added.map(sourceOf),
       })),
     })),
-    lost: merged.flatMap(({ line, units, losses }) =>
-      losses.flatMap((loss) => lostChange(loss, line, units, formatting)),
-    ),
+    lost: [...new Map(losses.map((loss) => [loss.name, loss])).values()].flatMap(lostChange),
   };
 }
 
-/** Leaves out an edit that a later one continues, unless that one's writer saw it cross another. */
-function sidesOf(pairs: readonly Pair[]): readonly Edit[] {
-  const heads = headsOf(pairs.flat());
-  const continues = (later: Edit, head: Edit): boolean =>
-    later !== head &&
-    follows(later, head) &&
-    !heads.some((each) => areApart(each, head) && follows(later, each));
-  return heads.filter((head) => !heads.some((later) => continues(later, head)));
-}
-
-function keptIn(visible: readonly Unit[], splices: readonly Splice[]): readonly Unit[] {
+function keptIn<T>(visible: readonly T[], splices: readonly Splice[]): readonly T[] {
   const removed = new Set(
     splices.flatMap(({ at, removed: count }) => visible.slice(at, at + count)),
   );
-  return visible.filter((unit) => !removed.has(unit));
-}
-
-/** Empty if the line has come to read as the losing side wrote it. */
-function lostChange(
-  { name, by, against, lost, from, to }: Loss,
-  line: CharId,
-  units: readonly Unit[],
-  formatting: Formatting,
-): readonly LostChange[] {
-  const replaced = textOf(units.slice(from, to));
-  if (replaced === textOf(lost)) return [];
-  const runs = formatting.runsOf(lost);
-  return [
-    { name, line, from, to, replaced, runs, by: by?.run.replica, against: against?.run.replica },
-  ];
+  return visible.filter((each) => !removed.has(each));
 }

@@ -2,22 +2,30 @@
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import type { SuggestedRun } from "@skein/shared/note/suggestions.ts";
 import * as Y from "yjs";
+import { longestRise } from "../content/longest-rise.ts";
 import { inCommon } from "../content/words.ts";
 import { type CharId, type CopiedRange, itemOf } from "../history/cuts.ts";
+import { rangesOf } from "../history/moved-text.ts";
 import { type Edit, follows } from "./edits.ts";
+import type { Letter } from "./families.ts";
 import { isIn, type Replay, textOf, type Unit } from "./replay.ts";
-import { keptPlaces } from "./word-changes.ts";
 
 /** Replaces `removed` visible characters from index `at`. */
 export interface Splice {
   readonly at: number;
   readonly removed: number;
-  readonly added: readonly Unit[];
+  readonly added: readonly Letter[];
 }
 
 /** In the order of the line. Equal text that is already in place stays, whoever wrote it. */
-export function splicesOf(visible: readonly Unit[], wanted: readonly Unit[]): readonly Splice[] {
+export function splicesOf(
+  visible: readonly Letter[],
+  wanted: readonly Letter[],
+): readonly Splice[] {
   if (textOf(visible) === textOf(wanted)) return [];
+  const indexes = new Map(visible.map(({ original }, index) => [original, index]));
+  const shared = [...wanted.keys()].filter((at) => indexes.has((wanted[at] as Letter).original));
+  const places = shared.map((at) => indexes.get((wanted[at] as Letter).original) ?? 0);
   const splices: Splice[] = [];
   let [from, at] = [0, 0];
   const reach = (to: number, until: number): void => {
@@ -34,7 +42,8 @@ export function splicesOf(visible: readonly Unit[], wanted: readonly Unit[]): re
     }
     [from, at] = [to + 1, until + 1];
   };
-  for (const [until, to] of keptPlaces(visible, wanted).entries()) if (to >= 0) reach(to, until);
+  for (const each of [...longestRise(places)].toReversed())
+    reach(places[each] ?? 0, shared[each] ?? 0);
   reach(visible.length, wanted.length);
   return splices.filter(({ removed, added }) => removed > 0 || added.length > 0);
 }
@@ -50,9 +59,9 @@ export class Formatting {
     this.#replay = replay;
   }
 
-  runsOf(units: readonly Unit[]): readonly SuggestedRun[] {
+  runsOf(letters: readonly Letter[]): readonly SuggestedRun[] {
     const runs: { text: string; readonly marks: Marks }[] = [];
-    for (const unit of units) {
+    for (const { unit } of letters) {
       const [marks, last] = [this.#marksOf(unit), runs.at(-1)];
       if (last && JSON.stringify(last.marks) === JSON.stringify(marks)) last.text += unit.text;
       else runs.push({ text: unit.text, marks });
@@ -126,29 +135,18 @@ export function canApply(doc: Y.Doc, { line, expected }: LineEdit): boolean {
 /** Returns the copies that it made. Call it in a transaction. */
 export function applyLineEdit(doc: Y.Doc, { line, splices }: LineEdit): readonly CopiedRange[] {
   const text = textAt(doc, line) as Y.XmlText;
-  const sources = new Map<number, CharId | undefined>();
   let shift = 0;
-  for (const splice of splices) {
-    let at = splice.at + shift;
-    for (const [offset, source] of splice.sources.entries()) sources.set(at + offset, source);
-    for (const { text: added, marks } of splice.runs) {
-      text.insert(at, added, { ...marks });
-      at += added.length;
+  const inserted = splices.map(({ at, removed, runs, sources }) => {
+    const start = at + shift;
+    let end = start;
+    for (const { text: added, marks } of runs) {
+      text.insert(end, added, { ...marks });
+      end += added.length;
     }
-    text.delete(at, splice.removed);
-    shift += splice.sources.length - splice.removed;
-  }
-  const chars = sources.size > 0 ? visibleChars(text) : [];
-  const pieces: CopiedRange[] = [];
-  for (const [at, source] of sources) {
-    const [copy, last] = [chars[at], pieces.at(-1)];
-    if (source === undefined || copy === undefined) continue;
-    const isNext =
-      last?.client === source.client &&
-      last.clock + last.length === source.clock &&
-      last.copy.clock + last.length === copy.clock;
-    if (isNext) pieces[pieces.length - 1] = { ...last, length: last.length + 1 };
-    else pieces.push({ client: source.client, clock: source.clock, length: 1, copy });
-  }
-  return pieces;
+    text.delete(end, removed);
+    shift += sources.length - removed;
+    return { start, end, sources };
+  });
+  const chars = visibleChars(text);
+  return inserted.flatMap(({ start, end, sources }) => rangesOf(sources, chars.slice(start, end)));
 }

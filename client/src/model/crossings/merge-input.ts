@@ -10,6 +10,8 @@ export interface StateStep {
   readonly state: Uint8Array;
   /** The log positions that the state includes. */
   readonly vector: VersionVector;
+  /** For each other device, the first position that only the state includes. */
+  readonly firstNew: VersionVector;
 }
 
 export interface MergeInput {

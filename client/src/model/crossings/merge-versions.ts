@@ -1,141 +1,225 @@
-/** Merges all versions of one line that were written apart, and collects the changes that lose. */
-import { type Edit, follows, totalOrder, type Version, versionAt } from "./edits.ts";
-import type { Layout } from "./layout.ts";
+/** Merges all versions of some lines that were written apart, and collects the changes that lose. */
+import { crc32 } from "@skein/shared/bytes/crc32.ts";
+import { nameOf } from "../history/cuts.ts";
+import {
+  type Edit,
+  follows,
+  headsOf,
+  type Pair,
+  totalOrder,
+  type Version,
+  versionAt,
+} from "./edits.ts";
+import type { Family, Letter } from "./families.ts";
 import { type Contest, mergeWords, type Side } from "./merge-words.ts";
 import { textOf, type Unit } from "./replay.ts";
-import { type Change, changesOf, LineText } from "./word-changes.ts";
+import { Revision, Wording } from "./revision.ts";
 
-/** One writer's version of a range of the merged line, in which another's stands. */
+/** One writer's version of a range of the merged text, in which another's stands. */
 export interface Loss {
   readonly name: string;
   readonly by: Edit | undefined;
   readonly against: Edit | undefined;
-  readonly lost: readonly Unit[];
+  readonly lost: readonly Letter[];
   readonly from: number;
   readonly to: number;
 }
 
-export interface MergedLine {
-  readonly units: readonly Unit[];
+export interface Merged {
+  readonly letters: readonly Letter[];
   readonly losses: readonly Loss[];
 }
 
-/**
- * Merges one version after another in the total order, each from what it shares with those before.
- * @param heads the last edit of each side.
- * @param later the edits that no side includes. Their writers saw the text as Yjs combined it.
- */
-export function mergeVersions(
-  layout: Layout,
-  line: readonly Unit[],
-  heads: readonly Edit[],
-  later: readonly Edit[],
-): MergedLine {
-  const merged: Edit[] = [];
-  const isMerged: Version = (edit) => merged.some((head) => follows(head, edit));
-  const isStillTyping = ({ run }: Edit): boolean => later.at(-1)?.run.prefix === run.prefix;
-  let result: MergedLine = { units: [], losses: [] };
+/** Only people who type together with hidden cursors leave deeper chains of crossed edits. */
+const depthMax = 4;
 
-  /** @param tieWinner undefined if the version's writer had seen all that is merged. */
-  const merge = (version: Version, tieWinner: Side | undefined): MergedLine => {
-    const base = layout.inVersion(line, (edit) => version(edit) && isMerged(edit));
-    const decided: (readonly [Contest, Side])[] = [];
-    const units = mergeWords(base, result.units, layout.inVersion(line, version), {
-      order: (a, b) => line.indexOf(a) - line.indexOf(b),
-      decide(contest) {
-        if (tieWinner === undefined) return continued(contest);
-        const winner = contest.container ?? contest.writer ?? tieWinner;
-        if (contest.container === undefined) decided.push([contest, winner]);
-        return contest[winner];
-      },
-    });
-    const versions = { ours: isMerged, theirs: version };
-    const added = decided.map(([contest, winner]) => ({
-      ...lossOf(layout, contest, winner, versions),
-      ...rangeIn(units, contest[winner]),
-    }));
-    return { units, losses: [...movedLosses(result, units), ...added] };
-  };
-  for (const head of heads.toSorted(totalOrder)) {
-    const version = versionAt(head);
-    const tieWinner = merged.some(isStillTyping) && !isStillTyping(head) ? "ours" : "theirs";
-    if (merged.length === 0) result = { units: layout.inVersion(line, version), losses: [] };
-    else result = merge(version, merged.every(version) ? undefined : tieWinner);
-    merged.push(head);
+/** A family's stored edits, from which it computes the merged text of any version. */
+export class VersionMerger {
+  readonly #family: Family;
+  readonly #edits: readonly Edit[];
+  readonly #openPairs: (edits: readonly Edit[]) => readonly Pair[];
+  readonly #known = new Map<string, Merged>();
+
+  /** @param openPairs returns the pairs among some edits that are not merged yet. */
+  constructor(
+    family: Family,
+    edits: readonly Edit[],
+    openPairs: (edits: readonly Edit[]) => readonly Pair[],
+  ) {
+    this.#family = family;
+    this.#edits = edits;
+    this.#openPairs = openPairs;
   }
-  return later.length > 0 ? merge(() => true, undefined) : result;
+
+  /**
+   * Merges one side after another in the total order. A side, and the base that it shares with
+   * those before it, can contain crossed edits too, so each is merged first.
+   */
+  merged(version: Version, depth = 0): Merged {
+    const edits = this.#edits.filter(version);
+    const key = headsOf(edits)
+      .map(({ number }) => number)
+      .join();
+    const known = this.#known.get(key);
+    if (known !== undefined) return known;
+    const crossed = depth < depthMax ? headsOf(this.#openPairs(edits).flat()) : [];
+    const sides = crossed.filter(
+      (edit) => !crossed.some((other) => other !== edit && follows(other, edit)),
+    );
+    const result =
+      sides.length === 0
+        ? { letters: this.#family.inVersion(version), losses: [] }
+        : this.#mergeSides(version, sides.toSorted(totalOrder), edits, depth + 1);
+    this.#known.set(key, result);
+    return result;
+  }
+
+  #mergeSides(
+    version: Version,
+    sides: readonly Edit[],
+    edits: readonly Edit[],
+    depth: number,
+  ): Merged {
+    const upTo =
+      (count: number): Version =>
+      (edit) =>
+        sides.some((side, at) => at < count && follows(side, edit));
+    const later = edits.findLast((edit) => !upTo(sides.length)(edit));
+    let ours = this.merged(upTo(1), depth);
+    for (const [at, side] of sides.entries()) {
+      if (at === 0) continue;
+      const versions = { ours: upTo(at), theirs: versionAt(side) };
+      const base = this.merged(
+        (edit) => versions.ours(edit) && versions.theirs(edit),
+        depth,
+      ).letters;
+      const theirs = this.merged(versions.theirs, depth);
+      const decided: (readonly [Contest, Side])[] = [];
+      const letters = mergeWords(
+        { base, ours: ours.letters, theirs: theirs.letters },
+        (contest) => {
+          const winner = contest.container ?? contest.writer ?? laterSide(contest, later);
+          if (contest.container === undefined) decided.push([contest, winner]);
+          return contest[winner];
+        },
+      );
+      const added = decided.map(([contest, winner]) => ({
+        ...lossOf(this.#family, contest, winner, versions),
+        ...rangeIn(letters, contest[winner]),
+      }));
+      ours = {
+        letters,
+        losses: [...movedLosses(ours, letters), ...movedLosses(theirs, letters), ...added],
+      };
+    }
+    if (later === undefined) return ours;
+    // Later writers saw the text as Yjs combined it.
+    const [base, theirs] = [
+      this.#family.inVersion(upTo(sides.length)),
+      this.#family.inVersion(version),
+    ];
+    const letters = mergeWords({ base, ours: ours.letters, theirs }, continued);
+    return { letters, losses: movedLosses(ours, letters) };
+  }
 }
 
-function rangeIn(units: readonly Unit[], part: readonly Unit[]): Pick<Loss, "from" | "to"> {
-  const own = new Set(part);
-  const isOwn = (unit: Unit): boolean => own.has(unit);
-  return { from: Math.max(0, units.findIndex(isOwn)), to: units.findLastIndex(isOwn) + 1 };
+const originalsOf = (letters: readonly Letter[]): ReadonlySet<Unit> =>
+  new Set(letters.map(({ original }) => original));
+
+/** The newest character that a side has written in a contested range. */
+const newestIn = (contest: Contest, side: Side): Unit | undefined =>
+  [...originalsOf(contest[side]).difference(originalsOf(contest.base))]
+    .filter(({ inserter, text }) => inserter !== undefined && text.trim() !== "")
+    .toSorted((a, b) => totalOrder(b.inserter as Edit, a.inserter as Edit) || b.clock - a.clock)[0];
+
+/**
+ * The side that wrote last in the total order, unless one of them has gone on writing in the line.
+ * It depends on who wrote the words and not on who merged them, so devices cannot take turns.
+ */
+function laterSide(contest: Contest, later: Edit | undefined): Side {
+  const [ours, theirs] = [
+    newestIn(contest, "ours")?.inserter,
+    newestIn(contest, "theirs")?.inserter,
+  ];
+  const rank = (edit: Edit | undefined): number =>
+    edit ? 1 + Number(edit.run.prefix === later?.run.prefix) : 0;
+  const byText = Number(textOf(contest.ours) > textOf(contest.theirs));
+  return (rank(ours) - rank(theirs) || (ours && theirs && totalOrder(ours, theirs)) || byText) > 0
+    ? "ours"
+    : "theirs";
+}
+
+/** The longest run of `letters` that belongs to `part`. */
+function rangeIn(letters: readonly Letter[], part: readonly Letter[]): Pick<Loss, "from" | "to"> {
+  const own = originalsOf(part);
+  let [longest, from] = [{ from: 1, to: 1 }, 0];
+  for (const [at, { original }] of letters.entries()) {
+    if (!own.has(original)) from = at + 1;
+    else if (at + 1 - from > longest.to - longest.from) longest = { from, to: at + 1 };
+  }
+  return longest;
 }
 
 /**
  * A writer who changed the combined text has decided it. One who only went on typing their own
  * word, as the other's edit arrived, has not.
  */
-function continued({ base, ours, theirs }: Contest): readonly Unit[] {
-  const [before, kept, now] = [new Set(base), new Set(ours), new Set(theirs)];
-  const continues = (unit: Unit, at: number): boolean => {
+function continued({ base, ours, theirs }: Contest): readonly Letter[] {
+  const [before, kept, now] = [originalsOf(base), originalsOf(ours), originalsOf(theirs)];
+  const stands = ({ original }: Letter): boolean => kept.has(original) || !before.has(original);
+  const continues = ({ original }: Letter, at: number): boolean => {
     const left = theirs[at - 1];
-    const isOwn = left?.inserter?.run.prefix === unit.inserter?.run.prefix;
-    return left !== undefined && isOwn && (kept.has(left) || !before.has(left));
+    return (
+      left !== undefined &&
+      stands(left) &&
+      left.original.inserter?.run.prefix === original.inserter?.run.prefix
+    );
   };
   const isTyping =
-    base.every((unit) => now.has(unit)) &&
-    ours.every((unit) => before.has(unit)) &&
-    theirs.every((unit, at) => before.has(unit) || continues(unit, at));
-  return isTyping ? theirs.filter((unit) => kept.has(unit) || !before.has(unit)) : theirs;
+    before.isSubsetOf(now) &&
+    kept.isSubsetOf(before) &&
+    theirs.every((letter, at) => before.has(letter.original) || continues(letter, at));
+  return isTyping ? theirs.filter(stands) : theirs;
 }
 
 /** When text that had won is replaced in turn, the changes that lost to it apply to its replacement. */
-function movedLosses({ units, losses }: MergedLine, now: readonly Unit[]): readonly Loss[] {
-  const changes = losses.length > 0 ? changesOf(new LineText(units), now) : [];
-  const growthOf = (some: readonly Change[]): number =>
-    some.reduce((sum, { from, to, added }) => sum + added.length - (to - from), 0);
+function movedLosses({ letters, losses }: Merged, now: readonly Letter[]): readonly Loss[] {
+  if (losses.length === 0) return [];
+  const { changes } = new Revision(new Wording(letters), new Wording(now), { trims: false });
   return losses.map((loss) => {
     const inside = changes.filter(({ from, to }) => from < loss.to && to > loss.from);
-    const from = Math.min(loss.from, inside[0]?.from ?? Infinity);
-    const to = Math.max(loss.to, inside.at(-1)?.to ?? 0);
-    const shift = growthOf(changes.filter((change) => change.to <= loss.from));
-    const lost = [...units.slice(from, loss.from), ...loss.lost, ...units.slice(loss.to, to)];
-    return { ...loss, lost, from: from + shift, to: to + shift + growthOf(inside) };
+    const from = Math.min(loss.from, ...inside.map((change) => change.from));
+    const to = Math.max(loss.to, ...inside.map((change) => change.to));
+    const lost = [...letters.slice(from, loss.from), ...loss.lost, ...letters.slice(loss.to, to)];
+    return {
+      ...loss,
+      lost,
+      ...rangeIn(now, [...letters.slice(from, to), ...inside.flatMap(({ added }) => added)]),
+    };
   });
 }
 
-/** It is named after its newest character, so a longer version of one change gets another name. */
+/** It is named after its newest character, or the winner's if it only deletes, its place and its text. */
 function lossOf(
-  layout: Layout,
+  family: Family,
   contest: Contest,
   winner: Side,
   versions: Readonly<Record<Side, Version>>,
 ): Omit<Loss, "from" | "to"> {
-  const before = new Set(contest.base);
-  const traceOf = (side: Side): { readonly unit?: Unit; readonly edit?: Edit | undefined } => {
-    const has = new Set(contest[side]);
-    const [unit] = contest[side]
-      .filter((each) => !before.has(each))
-      .flatMap((each) => layout.copiesOf(each).slice(0, 1))
-      .filter(({ inserter }) => inserter !== undefined)
-      .toSorted((a, b) => totalOrder(b.inserter as Edit, a.inserter as Edit) || b.clock - a.clock);
-    if (unit !== undefined) return { unit, edit: unit.inserter };
-    const copies = layout.copiesOf(
-      contest.base.find((each) => !has.has(each)) ?? (contest.base[0] as Unit),
-    );
-    return {
-      unit: copies[0] as Unit,
-      edit: copies.flatMap((each) => each?.deleters ?? []).findLast(versions[side]),
-    };
+  const before = originalsOf(contest.base);
+  const traceOf = (side: Side): { readonly added?: Unit; readonly edit: Edit | undefined } => {
+    const has = originalsOf(contest[side]);
+    const added = newestIn(contest, side);
+    if (added !== undefined) return { added, edit: added.inserter };
+    const [unit] = before.difference(has);
+    const deleters = unit ? family.copiesOf(unit).flatMap((each) => each.deleters) : [];
+    return { edit: deleters.findLast(versions[side]) };
   };
   const loser = winner === "ours" ? "theirs" : "ours";
-  const { unit, edit } = traceOf(loser);
-  const lost = contest[loser];
-  return {
-    name: `${unit?.client}:${unit?.clock}/${edit?.run.replica?.slice(0, 8) ?? ""}/${textOf(lost).length}`,
-    by: edit,
-    against: traceOf(winner).edit,
-    lost,
-  };
+  const [own, other, lost] = [traceOf(loser), traceOf(winner), contest[loser]];
+  const ends = [own.added ?? other.added, contest.base[0]?.original].map(
+    (unit) => unit && nameOf(unit),
+  );
+  const name = [...ends, crc32(new TextEncoder().encode(textOf(lost)))].join("/");
+  return { name, by: own.edit, against: other.edit, lost };
 }

@@ -1,107 +1,126 @@
 /**
- * Merges two versions of a line. Where both changed the same words, one side's whole version of
+ * Merges two versions of a text. Where both changed the same words, one side's whole version of
  * them stands, so the result has no word that nobody wrote.
  */
 import { needsSpace, wordBoundaries } from "../content/word-boundaries.ts";
-import { textOf, type Unit } from "./replay.ts";
-import { type Change, changesOf, LineText } from "./word-changes.ts";
+import { arrange, spaceAfter } from "./arrange.ts";
+import type { Letter } from "./families.ts";
+import { textOf } from "./replay.ts";
+import { type Change, Revision, Wording } from "./revision.ts";
 
 export type Side = "ours" | "theirs";
 
 /** A range that both sides changed, in each of the three versions. */
-export interface Contest extends Readonly<Record<Side | "base", readonly Unit[]>> {
+export interface Contest extends Readonly<Record<Side | "base", readonly Letter[]>> {
   /** The side whose version contains the other's changes, if there is one. */
   readonly container: Side | undefined;
   /** The side that wrote words, if the other only deleted. */
   readonly writer: Side | undefined;
 }
 
-export interface MergeRules {
-  /** Returns the units that take the contested range's place. */
-  readonly decide: (contest: Contest) => readonly Unit[];
-  /** Sorts two additions at one place. */
-  readonly order: (a: Unit, b: Unit) => number;
-}
-
 interface SideChange extends Change {
-  /** Undefined for the outcome of a contest. */
-  readonly side: Side | undefined;
+  readonly side: Side;
 }
 
+type Range = Pick<Change, "from" | "to">;
+
+/** @param decide returns the letters that take a contested range's place. */
 export function mergeWords(
-  baseUnits: readonly Unit[],
-  ours: readonly Unit[],
-  theirs: readonly Unit[],
-  { decide, order }: MergeRules,
-): readonly Unit[] {
-  const base = new LineText(baseUnits);
-  const ourChanges = changesOf(base, ours);
-  if (ourChanges.length === 0) return theirs;
-  const changes = [
-    ...ourChanges.map((change): SideChange => ({ ...change, side: "ours" })),
-    ...changesOf(base, theirs).map((change): SideChange => ({ ...change, side: "theirs" })),
+  versions: Readonly<Record<Side | "base", readonly Letter[]>>,
+  decide: (contest: Contest) => readonly Letter[],
+): readonly Letter[] {
+  const [base, ours, theirs] = [
+    new Wording(versions.base),
+    new Wording(versions.ours),
+    new Wording(versions.theirs),
   ];
-  const byPlace = (a: Change, b: Change): number =>
-    a.from - b.from ||
-    a.to - b.to ||
-    (a.added[0] && b.added[0] ? order(a.added[0], b.added[0]) : 0);
-  const standing = collisionsIn(base, changes.toSorted(byPlace)).map((group): SideChange => {
-    if (group.length === 1) return group[0] as SideChange;
-    return { ...extentOf(group), added: decide(contestOf(base, group)), side: undefined };
+  if (ours.text === theirs.text || ours.text === base.text) return theirs.letters;
+  if (theirs.text === base.text) return ours.letters;
+  const revisions = { ours: new Revision(base, ours), theirs: new Revision(base, theirs) };
+  const changes = (["ours", "theirs"] as const).flatMap((side) =>
+    revisions[side].changes.map((change): SideChange => ({ ...change, side })),
+  );
+  const standing = collisionsIn(base, changes.toSorted(inOrder)).map((group): Change => {
+    const first = group[0] as Change;
+    if (group.length === 1) return first;
+    const { anchor } = group.find(({ from, to }) => base.hasWords(from, to)) ?? first;
+    return { ...extentOf(group), added: decide(contestOf(base, group)), anchor };
   });
-  return joined(baseUnits, standing.toSorted(byPlace));
+  const wereNeighbours = (left: Letter, right: Letter): boolean =>
+    [base, ours, theirs].some(
+      (each) => each.indexOf(left) >= 0 && each.indexOf(left) + 1 === each.indexOf(right),
+    );
+  return arrange(
+    base,
+    [revisions.theirs, revisions.ours],
+    standing.toSorted(inOrder),
+    wereNeighbours,
+  );
 }
 
-const hasWords = (text: string): boolean => text.trim() !== "";
-const adds = ({ added }: Change): boolean => hasWords(textOf(added));
+/** Two additions at one place keep the order that Yjs gave them. */
+const inOrder = (a: Change, b: Change): number =>
+  a.from - b.from ||
+  a.to - b.to ||
+  a.anchor - b.anchor ||
+  (a.added[0]?.place ?? 0) - (b.added[0]?.place ?? 0);
 
-const extentOf = (changes: readonly Change[]): Pick<Change, "from" | "to"> => ({
+const adds = ({ added }: Change): boolean => textOf(added).trim() !== "";
+
+const extentOf = (changes: readonly Change[]): Range => ({
   from: changes.reduce((least, { from }) => Math.min(least, from), Infinity),
   to: changes.reduce((most, { to }) => Math.max(most, to), 0),
 });
 
-/** A range of the base with some of one side's changes. */
+/** A range of the base with some of one side's changes. That side may have them in separate places. */
 function applied(
-  base: LineText,
-  { from, to }: Pick<Change, "from" | "to">,
+  base: Wording,
+  { from, to }: Range,
   changes: readonly Change[],
-): readonly Unit[] {
-  return [
-    ...changes.flatMap((change, at) => [
-      ...base.units.slice(changes[at - 1]?.to ?? from, change.from),
-      ...change.added,
-    ]),
-    ...base.units.slice(changes.at(-1)?.to ?? from, to),
-  ];
+): readonly Letter[] {
+  const letters: Letter[] = [];
+  const append = (part: readonly Letter[]): void => {
+    const [left, right] = [letters.at(-1), part[0]];
+    if (left && right && needsSpace(left.text, right.text)) letters.push(spaceAfter(left));
+    for (const letter of part) letters.push(letter);
+  };
+  for (const [at, change] of changes.entries()) {
+    const start = changes[at - 1]?.to ?? from;
+    append(base.letters.slice(start, change.from));
+    append(change.added);
+  }
+  append(base.letters.slice(changes.at(-1)?.to ?? from, to));
+  return letters;
 }
 
 /** Groups the changes that collide, directly or through others. They are sorted by their start. */
-function collisionsIn(base: LineText, changes: readonly SideChange[]): readonly SideChange[][] {
+function collisionsIn(base: Wording, changes: readonly SideChange[]): readonly SideChange[][] {
   const groups = new Map<SideChange, SideChange[]>();
   let near: readonly SideChange[] = [];
   for (const change of changes) {
-    near = near.filter(({ to }) => !hasWords(base.text.slice(to, change.from)));
+    near = near.filter(({ to }) => /^ *$/u.test(base.text.slice(to, change.from)));
     const rivals = near.filter((each) => each.side !== change.side && collide(base, each, change));
     const group = [...new Set(rivals.flatMap((rival) => groups.get(rival) ?? [])), change];
     for (const each of group) groups.set(each, group);
     near = [...near, change];
   }
-  return [...new Set(groups.values())].map((group) => group.toSorted((a, b) => a.from - b.from));
+  return [...new Set(groups.values())].map((group) => group.toSorted(inOrder));
 }
 
-/** @param first does not start after `second`, and at most whitespace lies between them. */
-function collide(base: LineText, first: Change, second: Change): boolean {
+/** @param first does not start after `second`, and at most spaces lie between them. */
+function collide(base: Wording, first: Change, second: Change): boolean {
   const extent = extentOf([first, second]);
   const [one, other] = [first, second].map((each) => textOf(applied(base, extent, [each])));
   if (one === other) return true;
-  const between = (from: number, to: number): boolean => hasWords(base.text.slice(from, to));
   if (second.from < second.to)
-    return between(second.from, Math.min(first.to, second.to)) && (adds(first) || adds(second));
+    return (
+      base.hasWords(second.from, Math.min(first.to, second.to)) && (adds(first) || adds(second))
+    );
   if (first.from === first.to)
     return adds(first) && adds(second) && (contains(first, second) || contains(second, first));
   // A whole sentence still makes sense when the text around it is deleted.
   if (!adds(first) && /[.!?。！？]\s*$/u.test(textOf(second.added))) return false;
-  return between(first.from, second.from) && between(second.to, first.to);
+  return base.hasWords(first.from, second.from) && base.hasWords(second.to, first.to);
 }
 
 /** Whether `outer` adds all the words that `inner` adds. */
@@ -113,65 +132,30 @@ function contains(outer: Change, inner: Change): boolean {
   return false;
 }
 
-function contestOf(base: LineText, group: readonly SideChange[]): Contest {
+function contestOf(base: Wording, group: readonly SideChange[]): Contest {
   const extent = extentOf(group);
   const changes = (wanted: Side): readonly Change[] => group.filter(({ side }) => side === wanted);
   const [ours, theirs] = [changes("ours"), changes("theirs")];
-  const [ourUnits, theirUnits] = [applied(base, extent, ours), applied(base, extent, theirs)];
-  const removes = ({ from, to }: Change): boolean => hasWords(base.text.slice(from, to));
-  const isPartOf = (inner: Change, outer: Change): boolean =>
-    removes(inner)
-      ? adds(inner) && outer.from <= inner.from && inner.to <= outer.to && contains(outer, inner)
-      : contains(outer, inner);
+  const [ourLetters, theirLetters] = [applied(base, extent, ours), applied(base, extent, theirs)];
+  const isPartOf = (inner: Change, outer: Change): boolean => {
+    if (!base.hasWords(inner.from, inner.to)) return contains(outer, inner);
+    const isCovered = !base.hasWords(inner.from, outer.from) && !base.hasWords(outer.to, inner.to);
+    // Deleting exactly what the other side replaced is a different opinion on it.
+    const isLess = base.hasWords(outer.from, inner.from) || base.hasWords(inner.to, outer.to);
+    return isCovered && (adds(inner) ? contains(outer, inner) : isLess);
+  };
   const includes = (outer: readonly Change[], inner: readonly Change[]): boolean =>
     inner.every((change) => outer.some((each) => isPartOf(change, each)));
   const sideIf = (isTheirs: boolean, isOurs: boolean): Side | undefined => {
     if (isTheirs) return "theirs";
     return isOurs ? "ours" : undefined;
   };
-  const isSame = textOf(ourUnits) === textOf(theirUnits);
+  const isSame = textOf(ourLetters) === textOf(theirLetters);
   return {
-    base: base.units.slice(extent.from, extent.to),
-    ours: ourUnits,
-    theirs: theirUnits,
+    base: base.letters.slice(extent.from, extent.to),
+    ours: ourLetters,
+    theirs: theirLetters,
     container: sideIf(isSame || includes(theirs, ours), includes(ours, theirs)),
     writer: sideIf(!ours.some(adds), !theirs.some(adds)),
   };
 }
-
-/** Applies changes that do not collide. Where two meet, exactly one space separates their words. */
-function joined(base: readonly Unit[], changes: readonly SideChange[]): readonly Unit[] {
-  const units: Unit[] = [];
-  let at = 0;
-  /** Whether the end of `units` and what comes next were neighbours in no version. */
-  let isNewJoint = false;
-  const append = (piece: readonly Unit[]): void => {
-    const [left, right] = [units.at(-1), piece[0]];
-    if (right === undefined) return;
-    if (isNewJoint && left?.text === " " && right.text === " ") units.pop();
-    else if (isNewJoint && left && needsSpace(left.text, right.text)) units.push(spaceAfter(left));
-    isNewJoint = false;
-    for (const unit of piece) units.push(unit);
-  };
-  for (const [index, { from, to, added }] of changes.entries()) {
-    append(base.slice(at, from));
-    isNewJoint ||= index > 0 && from <= at;
-    append(added);
-    isNewJoint ||= to < at;
-    at = Math.max(at, to);
-  }
-  append(base.slice(at));
-  return units;
-}
-
-/** A character that no edit has written. */
-const spaceAfter = ({ line }: Unit): Unit => ({
-  client: -1,
-  clock: -1,
-  line,
-  text: " ",
-  marker: undefined,
-  isVisible: false,
-  inserter: undefined,
-  deleters: [],
-});

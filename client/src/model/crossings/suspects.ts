@@ -9,6 +9,8 @@ import type { Replay } from "./replay.ts";
 
 /** Untouched text this long separates two changes, unless it is part of one address. */
 const separatorLengthMin = 24;
+/** Devices that have compacted different edits can disagree, and must not take turns for ever. */
+const roundsMax = 16;
 const separator = /[^!-~]/u;
 
 export class Suspects {
@@ -44,32 +46,54 @@ export class Suspects {
       .filter((line) => this.#hasCloseEdits(line, runs));
   }
 
-  /**
-   * The pairs among these edits of some lines that still have to be merged. A settlement stands for
-   * all the edits that it follows.
-   */
-  openPairs(lines: Iterable<Y.XmlText>, edits: Iterable<Edit>): readonly Pair[] {
-    const settlements = [...lines].flatMap((line) => this.#settlements.get(lineName(line)) ?? []);
+  /** The edits that changed or merged some lines, in the order of application. */
+  editsIn(lines: readonly Y.XmlText[]): readonly Edit[] {
+    const edits = new Set(this.#settlementsOf(lines));
+    for (const line of lines)
+      for (let item = line._start; item !== null; item = item.right)
+        for (const edit of this.#replay.editsOf(item)) edits.add(edit);
+    return [...edits].toSorted((a, b) => a.number - b.number);
+  }
+
+  /** The pairs that still have to be merged. A settlement stands for all the edits that it follows. */
+  openPairs(edits: readonly Edit[], lines: readonly Y.XmlText[]): readonly Pair[] {
+    const settlements = this.#settlementsOf(lines).filter((each) => edits.includes(each));
     const isSettled = (edit: Edit): boolean =>
       settlements.some((each) => each !== edit && follows(each, edit));
-    return pairsIn(headsOf([...edits, ...settlements]).filter((head) => !isSettled(head)));
+    return pairsIn(headsOf(edits).filter((head) => !isSettled(head)));
+  }
+
+  /** Whether a device has merged these lines again and again, although nobody has edited them. */
+  isEndless(edits: readonly Edit[], lines: readonly Y.XmlText[]): boolean {
+    const settlements = new Set(this.#settlementsOf(lines));
+    const last = edits.slice(edits.findLastIndex((edit) => !settlements.has(edit)) + 1);
+    return [...Map.groupBy(last, ({ run }) => run.prefix).values()].some(
+      ({ length }) => length >= roundsMax,
+    );
+  }
+
+  #settlementsOf(lines: readonly Y.XmlText[]): readonly Edit[] {
+    return lines.flatMap((line) => this.#settlements.get(lineName(line)) ?? []);
   }
 
   #hasCloseEdits(line: Y.XmlText, runs: ReadonlySet<Run>): boolean {
     let close: Edit[] = [];
+    const isOpen = (): boolean =>
+      close.length > 0 &&
+      this.openPairs([...close, ...this.#settlementsOf([line])], [line]).length > 0;
     for (let item = line._start; item !== null; item = item.right) {
       const edits = this.#replay.editsOf(item).filter(({ run }) => runs.has(run));
       for (const edit of edits) close.push(edit);
       const text = item.content instanceof Y.ContentString && !item.deleted ? item.content.str : "";
       if (edits.length > 0 || text.length < separatorLengthMin || !separator.test(text)) continue;
-      if (close.length > 1 && this.openPairs([line], close).length > 0) return true;
+      if (isOpen()) return true;
       close = [];
     }
-    return this.openPairs([line], close).length > 0;
+    return isOpen();
   }
 }
 
-export const lineName = ({ _item: item }: Y.XmlText): string => (item ? nameOf(item.id) : "");
+const lineName = ({ _item: item }: Y.XmlText): string => (item ? nameOf(item.id) : "");
 
 function settlementsIn(replay: Replay): ReadonlyMap<string, readonly Edit[]> {
   const settlements = new Map<string, Edit[]>();

@@ -2,14 +2,16 @@
 import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import { settledKey } from "@skein/shared/note/edit-context.ts";
 import { lineRepairOrigin } from "@skein/shared/note/lines.ts";
-import { noteCopies } from "@skein/shared/note/note-schema.ts";
 import {
   recordSuggestion,
   type Suggestion,
+  suggestedText,
   suggestionsIn,
 } from "@skein/shared/note/suggestions.ts";
 import * as Y from "yjs";
-import { entriesOf, nameOf } from "../history/cuts.ts";
+import { nameOf } from "../history/cuts.ts";
+import { recordMoves } from "../history/moved-text.ts";
+import { openSuggestions } from "../suggestions/open-suggestions.ts";
 import type { Findings } from "./find-crossings.ts";
 import { applyLineEdit, canApply, textAt } from "./line-edit.ts";
 
@@ -29,28 +31,34 @@ export function writeMerge(
   const known = new Set(suggestionsIn(doc).map(({ name }) => name));
   const suggestions: Suggestion[] = [];
   doc.transact(() => {
-    const copies = lines.flatMap((line) => applyLineEdit(doc, line));
-    for (const [key, value] of entriesOf(copies)) noteCopies(doc).set(key, value);
+    recordMoves(
+      doc,
+      lines.flatMap((line) => applyLineEdit(doc, line)),
+    );
+    // A change can lose a second time, under the name of a copy of its text.
+    const open = new Set(
+      lost.length > 0
+        ? openSuggestions(doc).map((each) => keyOf(each, each.now.text, each.ends[0]))
+        : [],
+    );
     for (const { name, line, from, to, replaced, runs, by, against } of lost) {
-      if (known.has(name)) continue;
       const crossing = { against: against && memberOf(against) };
       const suggestion = { name, replaced, runs, by: by && memberOf(by), crossing, atMs: nowMs };
       const text = textAt(doc, line) as Y.XmlText;
-      const positionAt = (index: number, side: number): Uint8Array =>
-        Y.encodeRelativePosition(Y.createRelativePositionFromTypeIndex(text, index, side));
-      const place = {
-        from: positionAt(from, 0),
-        to: positionAt(to, -1),
-        quote: replaced,
-        exact: true,
-      } as const;
-      recordSuggestion(doc, suggestion, place);
+      const start = Y.createRelativePositionFromTypeIndex(text, from, 0);
+      const end = Y.createRelativePositionFromTypeIndex(text, to, -1);
+      const key = keyOf(suggestion, replaced, start);
+      if (known.has(name) || open.has(key)) continue;
+      open.add(key);
+      const [first, last] = [Y.encodeRelativePosition(start), Y.encodeRelativePosition(end)];
+      recordSuggestion(doc, suggestion, { from: first, to: last, quote: replaced, exact: true });
       suggestions.push(suggestion);
     }
-    doc.getMap("meta").set(
-      settledKey,
-      lines.map(({ line }) => nameOf(line)),
-    );
+    const names = lines.map(({ line }) => nameOf(line));
+    doc.getMap("meta").set(settledKey, names);
   }, lineRepairOrigin);
   return suggestions;
 }
+
+const keyOf = (suggestion: Suggestion, replaced: string, { item }: Y.RelativePosition): string =>
+  JSON.stringify([item && nameOf(item), replaced, suggestedText(suggestion)]);

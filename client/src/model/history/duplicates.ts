@@ -88,7 +88,7 @@ const charOf = ({ clock, item }: LocatedChar): unknown =>
  * inserted after the same character, Yjs puts the smaller client id first. Here that one counts as
  * later, because text typed after either copy ends up after it.
  */
-function documentOrder(): Order {
+export function documentOrder(): Order {
   // Cache the positions, because peers control how many blocks and characters are compared.
   const places = new Map<Y.Item, number>();
   const paths = new Map<unknown, readonly number[]>();

@@ -5,9 +5,13 @@ import { Copies, isThere, piecesIn } from "./cuts.ts";
 
 const copiesByDoc = new WeakMap<Y.Doc, Copies>();
 
-export function followCopies(doc: Y.Doc, position: Y.RelativePosition): Y.RelativePosition {
+export function followCopies(
+  doc: Y.Doc,
+  position: Y.RelativePosition,
+  among?: Copies,
+): Y.RelativePosition {
   if (position.item === null || isThere(doc, position.item)) return position;
-  const copies = copiesByDoc.get(doc) ?? readCopies(doc);
+  const copies = among ?? copiesByDoc.get(doc) ?? readCopies(doc);
   copies.begin();
   const all = copies.of(position.item);
   const { client, clock } = all.find((each) => isThere(doc, each)) ?? all.at(-1) ?? position.item;

@@ -2,8 +2,9 @@
 import * as Y from "yjs";
 import type { CommentPlace } from "@skein/shared/note/comment-places.ts";
 import { isTextBlock } from "@skein/shared/note/elements.ts";
-import { itemOf } from "../history/cuts.ts";
+import { Copies, itemOf } from "../history/cuts.ts";
 import { followCopies } from "../history/follow-copies.ts";
+import { copiesIn } from "../history/moved-text.ts";
 import type { FlatNote, Span } from "./flat-note.ts";
 
 export interface Located extends Span {
@@ -26,6 +27,10 @@ export function locateSuggestion(
   const to = end ? flat.offsetOf(end) : all.length;
   const from = start && end ? Math.min(flat.offsetOf(start), to) : to;
   const text = all.slice(from, to);
+  const intact =
+    place && text !== replaced && replaced !== "" ? movedRange(flat, place) : undefined;
+  if (intact && all.slice(intact.from, intact.to) === replaced)
+    return { ...intact, text: replaced, isLineGone: false };
   if (text !== "") return { from, to, text, isLineGone: false };
   // Programs move text without updating anchors.
   const moved = replaced === "" || place?.exact ? -1 : all.indexOf(replaced);
@@ -37,9 +42,25 @@ export function locateSuggestion(
   return { from, to, text, isLineGone, ...(isLineGone && { goneLine: line }) };
 }
 
-function resolve(doc: Y.Doc, encoded: Uint8Array, isStart: boolean): Y.AbsolutePosition | null {
+/** Where a range's ends are after a paste or a merge has moved them. They may have parted. */
+function movedRange(flat: FlatNote, place: CommentPlace): Span | undefined {
+  const copies = new Copies();
+  copies.learn(copiesIn(flat.doc));
+  const [start, end] = [
+    resolve(flat.doc, place.from, true, copies),
+    resolve(flat.doc, place.to, false, copies),
+  ];
+  return start && end ? { from: flat.offsetOf(start), to: flat.offsetOf(end) } : undefined;
+}
+
+function resolve(
+  doc: Y.Doc,
+  encoded: Uint8Array,
+  isStart: boolean,
+  copies?: Copies,
+): Y.AbsolutePosition | null {
   try {
-    const position = followCopies(doc, Y.decodeRelativePosition(encoded));
+    const position = followCopies(doc, Y.decodeRelativePosition(encoded), copies);
     // Resolving a root type's name would create that type.
     if (position.item === null && position.type === null) return null;
     const wider = isStart ? beforeReplacement(doc, position) : position;

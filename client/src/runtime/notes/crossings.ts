@@ -6,6 +6,7 @@ import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import { updateKind } from "@skein/shared/device/placement.ts";
 import { notesWithRetainedEdits } from "@skein/shared/device/retained-edit-rows.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
+import { mayHaveContext } from "@skein/shared/note/context-tag.ts";
 import type { CoalescedTask, RetryingTask } from "../../platform/scheduler.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { addUpkeep } from "../../engine/core/upkeep.ts";
@@ -32,6 +33,8 @@ export class Crossings {
   readonly #isNote: (document: DocumentId) => boolean;
   readonly #isOnline: (replica: ReplicaId) => boolean;
   readonly #examined = new Map<DocumentId, Examined>();
+  /** As in `Examined`, while it holds. Typing together then costs no reads. */
+  readonly #inStep = new Map<DocumentId, ReadonlySet<ReplicaId>>();
   readonly #due = new Set<DocumentId>();
   readonly #failed = new Map<DocumentId, Occasion>();
   readonly #retry: RetryingTask;
@@ -92,8 +95,16 @@ export class Crossings {
 
   #onApplied(entries: readonly ReadyEntry[]): void {
     for (const { replica, document, operations } of entries) {
-      if (document === undefined || replica === this.#core.log) continue;
-      if (!operations.some(({ kind }) => kind === updateKind) || !this.#isNote(document)) continue;
+      const updates = operations.filter(({ kind }) => kind === updateKind);
+      if (document === undefined || updates.length === 0) continue;
+      const isOwn = replica === this.#core.log;
+      const isInStep =
+        this.#inStep.get(document)?.has(isOwn ? this.#core.replica : replica) === true &&
+        !updates.some(({ payload }) => mayHaveContext(payload));
+      if (!isInStep) this.#inStep.delete(document);
+      // A deletion can cross a line split even then. An update that deletes nothing ends with a zero.
+      const mayCross = !isInStep || updates.some(({ payload }) => payload.at(-1) !== 0);
+      if (isOwn || !mayCross || !this.#isNote(document)) continue;
       this.#due.add(document);
       this.#soon.request();
     }
@@ -115,9 +126,10 @@ export class Crossings {
     void device.scheduler.track("settling crossed edits", finding);
   }
 
-  /** A device that is behind may be about to receive the settlement. */
+  /** A device that is catching up may be about to receive the settlement. */
   async #whenInSync(occasion: Occasion): Promise<void> {
-    if (this.#core.catchUp.isInSync.get()) await this.#settleDue(occasion);
+    const { isInSync, isOnline } = this.#core.catchUp;
+    if (isInSync.get() || !isOnline) await this.#settleDue(occasion);
   }
 
   async #settleDue(occasion: Occasion): Promise<void> {
@@ -164,20 +176,40 @@ export class Crossings {
   async #examine(note: DocumentId, occasion: Occasion): Promise<boolean> {
     const [core, notes] = [this.#core, this.#notes];
     if (this.#isClosed || !core.mayWrite || !core.isIntroduced || !this.#isNote(note)) return false;
+    const unknown = new Set<ReplicaId>();
+    this.#inStep.set(note, unknown);
+    const keepInStep = (replicas: ReadonlySet<ReplicaId> = unknown): void => {
+      // Otherwise an edit has arrived that the examination may have missed.
+      if (this.#inStep.get(note) === unknown) this.#inStep.set(note, replicas);
+    };
+    // A note that nobody reads here is left to its writers.
+    const writers =
+      occasion === "reading" || notes.isOpen(note) ? undefined : await writersOf(core, note);
+    if (writers?.has(core.replica) === false) {
+      keepInStep(writers);
+      return false;
+    }
     const { settleCrossings } = await loadNoteJobs();
-    const isRead = occasion === "reading" || notes.isOpen(note);
     const goesFirst = (writer: ReplicaId): boolean =>
       writer < core.replica && this.#isOnline(writer);
-    const yieldsTo = (writers: readonly ReplicaId[]): boolean =>
-      occasion === "arrival" && (!writers.includes(core.replica) || writers.some(goesFirst));
-    const result = await settleCrossings(
-      { core, notes, note, isRead, yieldsTo },
-      this.#examined.get(note),
-    );
+    const yieldsTo = (crossed: readonly ReplicaId[]): boolean =>
+      occasion === "arrival" && (!crossed.includes(core.replica) || crossed.some(goesFirst));
+    const result = await settleCrossings({ core, notes, note, yieldsTo }, this.#examined.get(note));
     if (result === "later") {
       this.#due.add(note);
       this.#later.request();
-    } else if (result !== undefined) this.#examined.set(note, result);
+    } else if (result !== undefined) {
+      this.#examined.set(note, { ...result, inStep: unknown });
+      keepInStep(result.inStep);
+    }
     return typeof result === "object";
   }
+}
+
+async function writersOf(
+  { device, tag }: SpaceCore,
+  note: DocumentId,
+): Promise<ReadonlySet<ReplicaId>> {
+  const { snapshot, updates } = await device.models.document(tag, note);
+  return new Set([...(snapshot?.vector.keys() ?? []), ...updates.map(({ id }) => id.replica)]);
 }

@@ -1,12 +1,14 @@
 /** Remembers how far a note's updates were searched for crossings. Losing it only repeats the search. */
 import { stores } from "@skein/shared/device/stores.ts";
-import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { EditContext } from "@skein/shared/note/edit-context.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 
 export interface Examined {
   /** The number of the last update that was examined. */
   readonly upTo: number;
+  /** The devices whose further edits cross nothing until they record a context. Not stored. */
+  readonly inStep?: ReadonlySet<ReplicaId>;
   /** The contexts in the snapshot with these log positions, which are slow to read. Not stored. */
   readonly inSnapshot?:
     | { readonly positions: string; readonly contexts: ReadonlyMap<number, EditContext> }

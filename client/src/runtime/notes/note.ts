@@ -29,6 +29,7 @@ import type { NotePeer } from "../../engine/core/note-peers.ts";
 import { EditPace } from "../../engine/core/edit-pace.ts";
 import { isCutOff } from "../../engine/core/cut-off.ts";
 import { plainTextOf } from "../../model/content/plain-text.ts";
+import { trackMoves } from "../../model/history/moved-text.ts";
 import { recordLostWrite, warnIfInterrupted } from "../../engine/core/interrupted-write.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import type { Timer } from "../../platform/scheduler.ts";
@@ -157,6 +158,7 @@ export class LiveNote {
       options.isConnected?.() ? this.#cursors.watchers : [],
     );
     this.#context.saw(this.#vector);
+    trackMoves(doc);
     this.level = this.#levels();
     this.#unsubscribers.push(
       core.onTrouble.on((error) => {
@@ -388,8 +390,13 @@ export class LiveNote {
   }
 
   #receive(updates: readonly TailUpdate[]): void {
-    this.#context.saw(updates.map(({ id }) => [id.replica, id.seq]));
-    this.#session.receive(this.#authors.authored(updates));
+    const authored = this.#authors.authored(updates);
+    const clients = new Set(authored.map(({ client }) => client));
+    this.#context.saw(
+      updates.map(({ id }) => [id.replica, id.seq]),
+      [...clients],
+    );
+    this.#session.receive(authored);
     if (schemaOf(this.#session.doc) > noteSchemaVersion) this.readOnly.set(true);
   }
 

@@ -122,7 +122,7 @@ function within({ base, steps }: NoteEdits, vector: VersionVector): NoteEdits | 
   return base === undefined || isWithin(base) ? { base, steps: steps.filter(isWithin) } : undefined;
 }
 
-function vectorOf({ base, steps }: NoteEdits): VersionVector {
+export function vectorOf({ base, steps }: NoteEdits): VersionVector {
   const vector = new Map(base?.vector);
   for (const step of steps) {
     const positions = isUpdate(step) ? [[step.id.replica, step.id.seq] as const] : step.vector;

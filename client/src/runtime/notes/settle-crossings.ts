@@ -19,7 +19,7 @@ import {
 import type * as Y from "yjs";
 import { deletedCopies, deleteTwice } from "../../model/crossings/crossed-splits.ts";
 import { type Crossing, writeLink } from "../../model/crossings/crossing.ts";
-import { type Edit, editsOf, headsOf, pairsIn } from "../../model/crossings/edits.ts";
+import { type Edit, editsOf, headsOf, inStep, pairsIn } from "../../model/crossings/edits.ts";
 import { findCrossings, type Findings } from "../../model/crossings/find-crossings.ts";
 import { Replay } from "../../model/crossings/replay.ts";
 import { writeMerge } from "../../model/crossings/write-merge.ts";
@@ -36,8 +36,6 @@ interface Target {
   readonly core: SpaceCore;
   readonly notes: OpenNotes;
   readonly note: DocumentId;
-  /** A note that nobody reads here is settled only if this device has written in it. */
-  readonly isRead: boolean;
   /** Whether this device lets another one settle first. It is given the writers whose edits crossed. */
   readonly yieldsTo: (writers: readonly ReplicaId[]) => boolean;
 }
@@ -62,8 +60,8 @@ export async function settleCrossings(
   if (input === undefined) return undefined;
   const { upTo, steps } = input;
   const writers = new Set(steps.map((step) => ("id" in step ? step.id.replica : step)));
-  if (writers.size < 2) return { upTo };
-  if (!target.isRead && !writers.has(core.replica)) return undefined;
+  if (writers.size < 2)
+    return { upTo, inStep: new Set([...writers].filter((each) => typeof each === "string")) };
 
   const positions = [...input.vector].join();
   let inSnapshot = before.inSnapshot?.positions === positions ? before.inSnapshot : undefined;
@@ -77,7 +75,8 @@ export async function settleCrossings(
   const isOwn = ({ run }: Edit): boolean => run.replica === core.replica;
   const isApart = pairsIn(headsOf(edits)).some((pair) => pair.some(isNew));
   const isSplit = edits.some(isOwn) && deleteTwice(edits.filter(isNew), edits);
-  if (!isApart && !isSplit) return { upTo, inSnapshot };
+  const examined = { upTo, inSnapshot, inStep: inStep(edits) };
+  if (!isApart && !isSplit) return examined;
 
   const replay = new Replay(input);
   // The merge could choose the other of two equal texts, and both would be deleted.
@@ -95,7 +94,7 @@ export async function settleCrossings(
     if (written !== "written") return written;
   }
   await storeExamined(core, note, { upTo });
-  return { upTo, inSnapshot };
+  return examined;
 }
 
 async function write(

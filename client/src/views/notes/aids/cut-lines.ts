@@ -12,10 +12,14 @@
  *    concurrent moves.
  * 3. Undoing text also deletes its copies, whoever made them. This includes copies that arrive
  *    later while the note stays open (undo-copies.ts).
+ *
+ * The first two work on characters, and could mix two words. They leave edits that were made apart
+ * to the merge by words (model/crossings).
  */
 import type { Editor } from "@tiptap/core";
 import type { Awareness } from "y-protocols/awareness";
 import * as Y from "yjs";
+import { wroteApart } from "@skein/shared/note/edit-context.ts";
 import { lineRepairOrigin } from "@skein/shared/note/lines.ts";
 import { noteCopies } from "@skein/shared/note/note-schema.ts";
 import type { Observable } from "../../../platform/observable.ts";
@@ -160,7 +164,9 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
       doc.transact((transaction) => deleteChars(transaction, late), lineRepairOrigin);
       lateDeleted = Y.mergeDeleteSets([lateDeleted, charIdSetOf(late)]);
     }
-    const twice = findDuplicates(doc, pieces, copies);
+    const twice = findDuplicates(doc, pieces, copies).filter(
+      ({ client, copy }) => !wroteApart(doc, client, copy.client),
+    );
     if (twice.length > 0) {
       const putCaret = keepCaret(editor, doc);
       doc.transact((transaction) => deleteChars(transaction, twice), lineRepairOrigin);

@@ -5,6 +5,7 @@
  * not seen the split, and the text should follow the character.
  */
 import * as Y from "yjs";
+import { wroteApart } from "@skein/shared/note/edit-context.ts";
 import {
   type Copies,
   isAmong,
@@ -111,6 +112,7 @@ function targetCharOf(
     if (stands !== undefined) {
       const there = textWith(doc, stands);
       const isConcurrent = !isBehindMark || isAmong(gone, at);
+      if (wroteApart(doc, item.id.client, stands.client)) return undefined;
       if (there === item.parent || !isConcurrent || isTwice(doc, item, copies)) return undefined;
       return timesIn(there, doc, item, copies) < timesMax ? stands : undefined;
     }
