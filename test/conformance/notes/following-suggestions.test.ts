@@ -263,6 +263,36 @@ it("gives no credit to a device that only settles a crossing", async () => {
   ]);
 });
 
+it.for([
+  ["addition", 0, 1],
+  ["addition", 1, 0],
+  ["replacement", 0, 1],
+  ["replacement", 1, 0],
+] as const)(
+  "keeps the text of an accepted %s once if one of two who accept it goes on editing (%i, %i)",
+  async ([kind, first, second]) => {
+    const people = await together(world, "Ana", "Ben");
+    const [one, other] = [people[first], people[second]];
+    const plan = await written(one, one.space, "Plan", "Sow beans");
+    const [old, text] = kind === "addition" ? ["beans", "beans today"] : ["beans", "today"];
+    await suggest(one, plan, old, text);
+    await suggest(one, plan, "beans", "beans here");
+    await idle(...people);
+    other.browser.online.set(false);
+    for (const person of people) await accept(person, plan, "today");
+    await accept(other, plan, "here");
+    await idle(one);
+    other.browser.online.set(true);
+    await idle(...people);
+    for (const { space } of people) await space.notes.crossings.settle(plan.note);
+    await idle(...people);
+    const [line = ""] = await linesOf(one, plan);
+    expect(line.split(" ").toSorted()).toEqual(`Sow ${text} here`.split(" ").toSorted());
+    expect(await linesOf(other, plan)).toEqual([line]);
+    expect(await threadsOf(one, plan)).toEqual(["here accepted", "today accepted"]);
+  },
+);
+
 /** Its last line repeats the first, so only the context tells where a suggestion belongs. */
 async function suggested() {
   const [ana, ben] = await together(world, "Ana", "Ben");

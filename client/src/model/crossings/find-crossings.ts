@@ -10,6 +10,7 @@ import { familiesOf, type Family, type Letter } from "./families.ts";
 import { Formatting, type LineEdit, type Splice, splicesOf } from "./line-edit.ts";
 import type { MergeInput } from "./merge-input.ts";
 import { type Loss, type Merged, VersionMerger } from "./merge-versions.ts";
+import { standingAcceptances } from "./repeated-text.ts";
 import { type Replay, textOf, type Unit } from "./replay.ts";
 import { isLine, Suspects } from "./suspects.ts";
 
@@ -42,6 +43,7 @@ export function findCrossings(replay: Replay, { vector }: Pick<MergeInput, "vect
     .filter(canJudge)
     .flatMap((pair) => suspects.attributes.flatMap((item) => crossedAttribute(item, replay, pair)));
   const [lines, lost, crossed]: [LineEdit[], LostChange[], Pair[]] = [[], [], []];
+  const standingFor = standingAcceptances(replay);
   for (const family of familiesOf(replay, suspects.lines)) {
     const stored = family.lines;
     const edits = suspects.editsIn(stored);
@@ -54,7 +56,12 @@ export function findCrossings(replay: Replay, { vector }: Pick<MergeInput, "vect
       continue;
     if (suspects.isEndless(edits, stored)) continue;
     const links = stored.flatMap((line) => crossedLinks(replay.unitsOf(line), pairs));
-    const merger = new VersionMerger(family, edits, (some) => suspects.openPairs(some, stored));
+    const merger = new VersionMerger(
+      family,
+      edits,
+      (some) => suspects.openPairs(some, stored),
+      standingFor,
+    );
     const merged = findingsOf(
       replay,
       family,

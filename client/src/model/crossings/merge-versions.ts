@@ -38,14 +38,20 @@ export class VersionMerger {
   readonly #family: Family;
   readonly #edits: readonly Edit[];
   readonly #openPairs: (edits: readonly Edit[]) => readonly Pair[];
+  readonly #standingFor: (unit: Unit) => Edit | undefined;
   readonly #known = new Map<string, Merged>();
 
-  /** @param openPairs returns the pairs among some edits that are not merged yet. */
+  /**
+   * @param openPairs returns the pairs among some edits that are not merged yet.
+   * @param standingFor returns the acceptance that a character was deleted for repeating.
+   */
   constructor(
     family: Family,
     edits: readonly Edit[],
     openPairs: (edits: readonly Edit[]) => readonly Pair[],
+    standingFor: (unit: Unit) => Edit | undefined,
   ) {
+    this.#standingFor = standingFor;
     this.#family = family;
     this.#edits = edits;
     this.#openPairs = openPairs;
@@ -114,10 +120,14 @@ export class VersionMerger {
     }
     if (later === undefined) return ours;
     // Later writers saw the text as Yjs combined it.
-    const [base, theirs] = [
-      this.#family.inVersion(upTo(sides.length)),
-      this.#family.inVersion(version),
-    ];
+    const combined = upTo(sides.length);
+    const theirs = this.#family.inVersion(version);
+    const shown = new Set(theirs.map(({ unit }) => unit));
+    // Deleting a repeated acceptance is no change. The merge may have kept that copy, and no other.
+    const base = this.#family.inVersion(combined).filter(({ unit }) => {
+      const standing = shown.has(unit) ? undefined : this.#standingFor(unit);
+      return standing === undefined || !combined(standing);
+    });
     const letters = mergeWords({ base, ours: ours.letters, theirs }, continued);
     return { letters, losses: movedLosses(ours, letters) };
   }
