@@ -3,9 +3,11 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { markInitialText } from "@skein/shared/note/initial-text.ts";
 import type { Doc } from "yjs";
 import { tagsMax } from "@skein/shared/catalog/note-view.ts";
-import type { Conflict, OnConflict } from "../model/content/conflicts.ts";
+import type { OnConflict } from "../model/content/conflicts.ts";
 import { type Attributes, type Content, isEmptyLine } from "../model/content/content.ts";
 import { LiveContent } from "../model/content/live-content.ts";
+import { withLosses } from "../model/content/lost-changes.ts";
+import { suggestionsFor, writeWithSuggestions } from "../model/content/record-losses.ts";
 import type { Found } from "../model/export/surroundings.ts";
 import { parseFrontMatter } from "../model/import/front-matter.ts";
 import { withPlainTasks } from "../model/import/markdown-spaces.ts";
@@ -14,7 +16,7 @@ import { checkUnlocked } from "../runtime/api/note-locked.ts";
 import { rosterOf } from "../runtime/api/roster.ts";
 import type { Space } from "../engine/space.ts";
 import { announceEdit } from "../runtime/events/announce-edits.ts";
-import { postConflicts } from "../runtime/notes/conflict-comments.ts";
+import { announceLosses } from "../runtime/notes/announce-losses.ts";
 import { checkWritable } from "./channels.ts";
 import { SkeinError } from "./errors.ts";
 import type { Lifetime } from "./lifetime.ts";
@@ -111,7 +113,7 @@ export function notesFacade(space: Space, life: Lifetime): Notes {
           throw new SkeinError("invalid-input", "`overwrite` cannot be combined with `base`.");
         const id = await find(note);
         const known = await readBase(core, id);
-        const written = await withNote(id, async (live, isReadOnly) => {
+        const written = await withNote(id, async (live, isReadOnly, doc) => {
           checkUnlocked(space.catalog.tree.get(), id);
           if (isReadOnly) throw new SkeinError("read-only", "Update Skein to edit this note.");
           const isText = typeof markdown === "string";
@@ -124,17 +126,20 @@ export function notesFacade(space: Space, life: Lifetime): Notes {
           const given = parse(isText ? markdown : markdown(current), content);
           const isImplied = isRelative && !isOwn && !isRead;
           const from = isImplied ? impliedBase(known, given, content, current) : base;
-          const conflicts: Conflict[] = [];
-          const next = merged(space, content, given, from ?? current, (conflict) => {
-            if (isImplied) throw changedByBoth();
-            conflicts.push(conflict);
-          });
-          // The comments are queued first, and nothing may arrive before the edit is made.
-          const posting = postConflicts(core, id, conflicts);
-          live.put(next, undefined, textEdit);
+          const { content: next, losses } = withLosses((onConflict) => ({
+            content: merged(space, content, given, from ?? current, (dispute) => {
+              if (isImplied && dispute.kind === "words") throw changedByBoth();
+              onConflict(dispute);
+            }),
+          }));
+          const atMs = core.device.env.clock.now();
+          const lost = suggestionsFor(doc, losses, { side: "mine", member: core.me, atMs });
+          const suggestions = writeWithSuggestions(doc, [lost], undefined, () =>
+            live.put(next, undefined, textEdit),
+          );
           const edited = live.content;
           const result = (from ?? current) === current ? edited : given;
-          await posting;
+          await announceLosses(core, { id, doc }, suggestions);
           await announceEdit(space, id, [content, edited]);
           // A text that the program read earlier still lacks what others have written since.
           if (!isText && !isRead) return undefined;

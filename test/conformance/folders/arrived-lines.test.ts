@@ -22,7 +22,7 @@ function savedAfter(old: string, arrivals: readonly string[], saved: string, pau
   const base = note.save(saved, baseOfSave(saved, history), history.base, earlier);
   // A file keeps the numbers that were typed, although they do not count.
   const text = note.written(base).text.replaceAll(/^\d\. /gmu, "1. ");
-  return { text, lost: note.conflicts.map(({ lost }) => lost) };
+  return { text, lost: [...note.suggestions, ...note.conflicts] };
 }
 
 const long = "the plumber comes on Thursday to look at the old shed";
@@ -64,24 +64,32 @@ describe.each(Object.entries(styles))("%s", (_, style) => {
   });
 
   it.each([
-    ["milk, six eggs, rice", "milk, ten eggs, rice", "six eggs"],
-    ["milk, six eggs, rice", "milk, butter, rice", "six eggs"],
-    ["milk, eggs, rice, green lentils", "milk, rice, red lentils", "green lentils"],
-    ["oat milk, six eggs", "oat milk", "six eggs"],
-    ["milk, eggs", "eggs", "milk"],
-  ])("that arrived as %j can be saved as %j, which reports %j", (arrived, saved, lost) => {
-    expect(after([arrived], saved)).toEqual({
-      text: resultOf(saved),
-      lost: [expect.stringContaining(lost)],
-    });
+    [["milk, six eggs, rice"], "milk, ten eggs, rice", [["ten", "six"]]],
+    [["milk, six eggs, rice"], "milk, butter, rice", [["", "\nsix eggs"]]],
+    [["milk, eggs, rice, green lentils"], "milk, rice, red lentils", [["red", "green"]]],
+    [["oat milk, six eggs"], "oat milk", [["", "\nsix eggs"]]],
+    [["milk, eggs"], "eggs", [["", "\nmilk"]]],
+    [
+      ["milk, eggs, rice"],
+      "eggs",
+      [
+        ["", "\nmilk"],
+        ["", "\nrice"],
+      ],
+    ],
+    [["milk", "milk, eggs", "milk, eggs, rice"], "milk, eggs", [["", "\nrice"]]],
+    [["milk", "milk, eggs", "milk, eggs, rice"], "milk", [["", "\neggs\nrice"]]],
+    [["oat milk", "oat milk and tea"], "oat milk", [["", " and tea"]]],
+    [["six eggs", "ten eggs"], "six eggs", [["six", "ten"]]],
+  ])("that arrived as %j can be saved as %j, which suggests %j", (arrivals, saved, lost) => {
+    expect(after(arrivals, saved)).toEqual({ text: resultOf(saved), lost });
   });
 
   it.each([
-    [["milk, eggs, rice"], "eggs", "milk, eggs, rice"],
     [["milk, eggs, rice"], "eggs, jam", "milk, eggs, jam, rice"],
     [["milk, eggs, butter"], "milk, eggs, jam", "milk, eggs, jam, butter"],
     [["milk, eggs, rice", "milk, eggs, rice, salt"], "milk, rice", "milk, rice, salt"],
-    [["milk", "milk, eggs", "milk, eggs, rice"], "milk, eggs", "milk, eggs, rice"],
+    [["a", "a, b, c, d, e, f, g, h, i, j, k, l"], "a", "a, b, c, d, e, f, g, h, i, j, k, l"],
     [["milk, eggs", "figs, milk, salt, eggs"], "milk, eggs", "figs, milk, salt, eggs"],
   ])("that arrived as %j stay, once each, after the doubtful save %j", (arrivals, saved, text) => {
     expect(after(arrivals, saved)).toEqual({ text: resultOf(text), lost: [] });
@@ -89,7 +97,9 @@ describe.each(Object.entries(styles))("%s", (_, style) => {
 
   it("that arrived minutes after the editor opened stay if one of them is typed there too", () => {
     const arrivals = ["milk", "milk, butter", "milk, butter, eggs"];
-    expect(after(arrivals, "milk, eggs", 300_000).text).toBe(resultOf("milk, butter, eggs"));
+    expect(after(arrivals, "milk, eggs, jam", 300_000).text).toBe(
+      resultOf("milk, butter, eggs, jam"),
+    );
   });
 
   it("that arrived after the version that was edited all stay, and none is doubled", async () => {
@@ -100,6 +110,8 @@ describe.each(Object.entries(styles))("%s", (_, style) => {
         const kept = order.filter((word) => words.indexOf(word) < count);
         const arrivals = words.map((__, at) => textOf(words.slice(0, at + 1).join(", ")));
         const saved = style(["bread", ...kept, ...(addsLine ? ["jam"] : [])]);
+        // A save that only lacks the last lines counts as their deletion.
+        fc.pre(addsLine || kept.join() !== words.slice(0, kept.length).join());
         const found = savedAfter(style(["bread"]), arrivals, saved).text.match(/\b[a-z]+/gu) ?? [];
         const needed = ["bread", ...kept, ...words.slice(count), ...(addsLine ? ["jam"] : [])];
         expect(found).toEqual(expect.arrayContaining(needed));
@@ -121,6 +133,23 @@ it.each([
   ["", "- milk\n- eggs\n- rice\n", "- milk\n- rice\n"],
 ])("after %j became %j, the save %j applies", (old, arrived, saved) => {
   expect(savedAfter(old, [arrived], saved)).toEqual({ text: saved, lost: [] });
+});
+
+it("keeps a tick that a save only takes back, because no suggestion could restore it", () => {
+  expect(savedAfter("- [ ] a\n", ["- [x] a\n"], "- [ ] a\n")).toEqual({
+    text: "- [x] a\n",
+    lost: [],
+  });
+});
+
+it.each([
+  ["- bread\n", "- bread\n- milk\n", "\nmilk"],
+  ["- bread\n", "- milk\n- bread\n", "milk\n"],
+  ["# Buy\n\n- bread\n", "# Buy\n\n- milk\n- bread\n", "milk\n"],
+  ["- bread\n\n# Sell\n", "- bread\n- milk\n\n# Sell\n", "\nmilk"],
+  ["\n", "milk\n", "milk"],
+])("after %j became %j, deleting the new line suggests %j", (old, arrived, text) => {
+  expect(savedAfter(old, [arrived], old)).toEqual({ text: old, lost: [["", text]] });
 });
 
 it("keeps a tick that arrived after the editor had loaded the task", () => {

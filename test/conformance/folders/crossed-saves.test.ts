@@ -2,10 +2,12 @@
  * The app, the SDK and two folders replace words of the same notes at once. `SKEIN_SEED` chooses the
  * edits, and `SKEIN_CROSSED_NOTES` the number of notes.
  */
+import type { Space } from "@skein/client/engine/space.ts";
 import { Disk } from "@skein/client/headless/sync/disk.ts";
 import { FolderSync } from "@skein/client/headless/sync/folder-sync.ts";
 import type { FullSpace } from "@skein/client/sdk/index.ts";
 import { runtimeOf } from "@skein/client/sdk/space.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
 import * as fc from "fast-check";
 import { expect, inject, it } from "vitest";
 import {
@@ -19,7 +21,7 @@ import {
   type Writer,
 } from "../../support/crossed-stories.ts";
 import { deliver, withFiles } from "../../support/synced-folder.ts";
-import { commentsIn, typeIn } from "../../support/typist.ts";
+import { commentsIn, suggestedLines, typeIn } from "../../support/typist.ts";
 
 async function setOffline(device: FullSpace, isOffline: boolean): Promise<void> {
   const { app, space } = runtimeOf(device);
@@ -29,7 +31,13 @@ async function setOffline(device: FullSpace, isOffline: boolean): Promise<void> 
     .toBe(!isOffline);
 }
 
-it("keeps each replacement in the note or a comment, and invents no value", async () => {
+/** Text that lost is a suggestion, and an address is a comment. */
+const lostIn = async (space: Space, note: DocumentId): Promise<string[]> => [
+  ...(await suggestedLines(space, note)),
+  ...(await commentsIn(space, note)).filter(Boolean),
+];
+
+it("keeps each replacement in the note, a suggestion or a comment, and invents no value", async () => {
   const numRuns = Number(process.env["SKEIN_CROSSED_NOTES"] ?? 8);
   const stories = await fc.sample(fc.noBias(anyStory), {
     numRuns,
@@ -83,9 +91,9 @@ it("keeps each replacement in the note or a comment, and invents no value", asyn
 
   for (const { story, title, path } of notes) {
     const text = await app.readNote(title);
-    const comments = await commentsIn(two.live, two.id(title));
+    const comments = await lostIn(two.live, two.id(title));
     expectSettled(story, text, comments);
-    expect.soft(await commentsIn(runtimeOf(sdk).space, two.id(title)), title).toEqual(comments);
+    expect.soft(await lostIn(runtimeOf(sdk).space, two.id(title)), title).toEqual(comments);
     expect.soft(await sdk.readNote(title), title).toBe(text);
     for (const file of [one.read(path), two.read(path)])
       expect.soft(squeezed(file), title).toBe(squeezed(text));

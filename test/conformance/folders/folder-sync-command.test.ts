@@ -16,7 +16,7 @@ it("the sync command sends an edit once the user may write, explains why it put 
   await space.setRole(member, "editor");
   await poll(() => space.readNote("A")).toBe("a mine\n");
 
-  await space.updateNote("A", "a mine\n\ntheirs\n", { overwrite: true });
+  await space.updateNote("A", "above\n\na mine\n\nbelow\n", { overwrite: true });
   for (const count of [1, 2]) {
     await poll(() => watcher.stdout.match(/update file/g)).toHaveLength(count);
     write("A.md", "a mine\n");

@@ -1,11 +1,11 @@
 import { renameSync, statSync } from "node:fs";
 import { draftEdit, draftRest } from "@skein/client/headless/sync/note-store.ts";
-import type { NoteComments } from "@skein/client/runtime/comments/api.ts";
 import { parseNote } from "@skein/client/sdk/note-text.ts";
 import { type Kv, KvFailure } from "@skein/shared/device/kv.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import * as fc from "fast-check";
 import { expect, inject, it, vi } from "vitest";
+import { suggestedIn } from "../../support/suggested.ts";
 import { syncedFolder } from "../../support/synced-folder.ts";
 
 /** Both sides add unique words and delete some. Each note starts with a word that names it. */
@@ -86,17 +86,16 @@ async function story() {
       }
     };
   };
-  const opened = new Map<string, NoteComments>();
   const wordsThatLost = async () => {
-    for (const { id } of await space.notes())
-      if (!opened.has(id)) opened.set(id, await live.comments.open(id as DocumentId));
-    const texts = [...opened.values()].flatMap(({ channel }) => channel.messages.get());
-    return new Set(texts.flatMap(({ text }) => wordsIn(text.split("was not:")[1] ?? "")));
+    const found = await Promise.all(
+      (await space.notes()).map(({ id }) => suggestedIn(live, id as DocumentId)),
+    );
+    return new Set(found.flat().flatMap(([, text]) => wordsIn(text)));
   };
   const check = async (run: () => Promise<{ length: number }>) => {
     await run();
     const inFiles = paths().map(read).flatMap(wordsIn);
-    // Where both sides replaced one word, the loser is in a comment.
+    // Where both sides replaced one word, the loser is a suggestion.
     await expect
       .poll(async () => {
         const replaced = [...(await wordsThatLost())].filter(
@@ -199,7 +198,9 @@ it("completes a long edit that a crash left partly stored, and keeps a change ma
   const { space, live } = await syncedFolder();
   const id = (await space.createNote("Long", "start\n")).id as DocumentId;
   const text = `start\n${Array.from({ length: 100 }, (_, at) => `\nline${at}${" word".repeat(300)}\n`).join("")}`;
-  const draft = await draftEdit(live, id, () => parseNote(text, { find: () => undefined }));
+  const draft = await draftEdit(live, id, () => ({
+    content: parseNote(text, { find: () => undefined }),
+  }));
   const append = live.core.append.bind(live.core);
   const spy = vi
     .spyOn(live.core, "append")
@@ -214,3 +215,23 @@ it("completes a long edit that a crash left partly stored, and keeps a change ma
   await (draft && (await draftRest(live, id, draft.outgoing)))?.append();
   expect(await space.readNote(id)).toBe(edit(text));
 });
+
+it("records the suggestion of a save once when sync crashes before or after any step", async () => {
+  const { sync, write, space, live } = await syncedFolder();
+  const fee = (euros: number): string => `The fee is ${euros} euros for each of the beds.\n`;
+  const { id } = await space.createNote("Fee", fee(0));
+  const wanted: string[][] = [];
+  for (let [point, hasEnded] = [1, false]; !hasEnded; point++) {
+    await sync();
+    await space.updateNote(id, () => fee(100 + point));
+    write("Fee.md", fee(200 + point));
+    await sync({ wrap: crashingAt(point), isConfirmed: false }).then(
+      () => (hasEnded = true),
+      (error: unknown) => expect(error).toBe(crash),
+    );
+    await sync();
+    wanted.push([`${200 + point}`, `${100 + point}`]);
+    expect(await space.readNote(id)).toBe(fee(200 + point));
+    expect((await suggestedIn(live, id as DocumentId)).sort()).toEqual(wanted);
+  }
+}, 300_000);

@@ -230,8 +230,12 @@ it("uploads no local file that another member referenced, even when merging an o
   const { space, sync, write } = await withFiles({ "A.md": "a\n", "own.txt": "own" });
   await space.updateNote("A", "a\n\n![[own.txt]]\n\ntheirs\n\nmore\n", { overwrite: true });
   await sync();
-  write("A.md", "a\n\n![[own.txt]]\n");
-  expect(await sync()).toEqual(["keep changes that the save lacked: A.md", "update file: A.md"]);
+  write("A.md", "a mine\n\n![[own.txt]]\n");
+  expect(await sync()).toEqual([
+    "keep changes that the save lacked: A.md",
+    "update file: A.md",
+    "update note: A.md",
+  ]);
 });
 
 it("deletes a permanently deleted note's downloaded files, unless they are edited or still used", async () => {

@@ -34,7 +34,7 @@ it("merges two folders' saves of one file that were both synced while offline", 
   }
   for (const { joined } of [a, b]) await setOffline(joined, false);
   await a.sync();
-  expect(await b.sync()).toContain("keep conflicting text in a comment: Fee.md");
+  expect(await b.sync()).toContain("keep conflicting text as a suggestion: Fee.md");
   await a.sync();
   const merged = {
     "Fee.md": "The fee is 35 euros.\n",

@@ -3,8 +3,11 @@ import fs from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 import { setTimeout as sleep } from "node:timers/promises";
 import { savingMs } from "@skein/client/headless/sync/disk.ts";
+import { runtimeOf } from "@skein/client/sdk/space.ts";
 import { KvFailure } from "@skein/shared/device/kv.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
 import { afterEach, expect, it, vi } from "vitest";
+import { acceptAll, suggestionsOf } from "../../support/suggested.ts";
 import { syncedFolder } from "../../support/synced-folder.ts";
 
 const { renameSync, linkSync, unlinkSync } = fs;
@@ -229,9 +232,6 @@ it("a save from a text editor with a stale copy keeps others' newer text, unless
     await expectBoth(buffer.replace("two", "two a b"));
     expect(report).toContain("keep changes that the save lacked: A.md");
   }
-  write("A.md", buffer);
-  expect(await sync()).toEqual(["keep changes that the save lacked: A.md", "update file: A.md"]);
-  await expectBoth(buffer.replace("two", "two a b"));
   write("A.md", read("A.md"));
   expect(await sync()).toEqual([]);
   write("A.md", buffer);
@@ -284,9 +284,40 @@ it("when another member adds two lines and the user saves an older file with one
     await space.updateNote("A", (text) => text + line);
     await sync();
   }
-  write("A.md", list + milk);
+  write("A.md", `${list}${milk}- Jam\n`);
   await sync();
-  await expectBoth(`${list}- Pick up the prescription\n${milk}`);
+  await expectBoth(`${list}- Pick up the prescription\n${milk}- Jam\n`);
+});
+
+it("deletes a line that has just arrived, and keeps it as a suggestion that adds the item again", async () => {
+  const { sync, write, space, joined, live, expectBoth } = await withNote("- bread\n\nDone.\n");
+  await space.updateNote("A", (text) => text.replace("bread", "bread\n- milk"));
+  await sync();
+  write("A.md", "- bread\n\nDone.\n");
+  expect(await sync()).toEqual([
+    "keep conflicting text as a suggestion: A.md",
+    "keep overwritten text: .trash/overwritten/A.md",
+    "update note: A.md",
+  ]);
+  await expectBoth("- bread\n\nDone.\n");
+  const note = (await space.notes())[0]?.id as DocumentId;
+  const against = runtimeOf(joined).space.core.me;
+  expect(await suggestionsOf(live, note)).toMatchObject([
+    { replaced: "", runs: [{ text: "\nmilk" }], by: live.core.me, crossing: { against } },
+  ]);
+  await acceptAll(live, note);
+  await sync();
+  await expectBoth("- bread\n- milk\n\nDone.\n");
+});
+
+it("keeps what arrived at two places when an outdated editor saves without a change", async () => {
+  const { sync, write, read, space, expectBoth } = await withNote();
+  const buffer = read("A.md");
+  await space.updateNote("A", (text) => text.replace("two", "two a").replace("four", "four b"));
+  await sync();
+  write("A.md", buffer);
+  expect(await sync()).toEqual(["keep changes that the save lacked: A.md", "update file: A.md"]);
+  await expectBoth("_one_ two a\n\nthree four b\n");
 });
 
 it("with editorReloads, saving a file can overwrite others' new text, unless the file is empty or saved right after a sync", async () => {
@@ -323,7 +354,10 @@ it("applies a correction to a short note that arrived empty, and reports the rep
   await space.updateNote("A", "The fee is 20 euros.\n\nSecond line.\n", { overwrite: true });
   await sync();
   write("A.md", "The fee is 30 euros.\n\nSecond line.\n");
-  expect(await sync()).toEqual(["keep conflicting text in a comment: A.md", "update note: A.md"]);
+  expect(await sync()).toEqual([
+    "keep conflicting text as a suggestion: A.md",
+    "update note: A.md",
+  ]);
   await expectBoth("The fee is 30 euros.\n\nSecond line.\n");
 });
 

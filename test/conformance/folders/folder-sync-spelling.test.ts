@@ -8,6 +8,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { examples } from "../../support/commonmark.ts";
+import { suggestedIn } from "../../support/suggested.ts";
 import { syncedFolder } from "../../support/synced-folder.ts";
 
 type Files = Record<string, string>;
@@ -154,7 +155,7 @@ it("ignores stored Markdown source that does not match the note", async () => {
     const draft = await draftEdit(
       live,
       id as DocumentId,
-      (content) => content,
+      (content) => ({ content }),
       () => entries,
     );
     await draft?.append();
@@ -268,7 +269,7 @@ it("writes a file with its original byte order mark and line endings, even if th
     await draftEdit(
       live,
       id,
-      () => content,
+      () => ({ content }),
       () => form,
     )
   )?.append();
@@ -297,25 +298,17 @@ it("merges two folders' edits to one wiki link, and keeps the links and bullets 
   expect([a.read("A.md"), b.read("A.md")]).toEqual([wanted, wanted]);
 });
 
-it("takes the saved value of a word that has just arrived, and keeps the other in a comment", async () => {
+it("takes the saved value of a word that has just arrived, and keeps the other as a suggestion", async () => {
   const fee = (euros: number) => `The fee is ${euros} euros.\n`;
   const { a, b, both, live, id } = await twoFolders({ "A.md": fee(20) });
   b.write("A.md", fee(30));
   await both();
   a.write("A.md", fee(35));
-  const report = ["keep conflicting text in a comment: A.md", "update note: A.md"];
+  const report = ["keep conflicting text as a suggestion: A.md", "update note: A.md"];
   expect(await a.sync({ isDryRun: true })).toEqual(report);
   expect(await both()).toEqual([...report, "update file: A.md"]);
   expect([a.read("A.md"), b.read("A.md")]).toEqual([fee(35), fee(35)]);
-  const comments = await live.comments.open(id("A"));
-  await expect
-    .poll(() => comments.threads.get().map(({ messages }) => messages.map(({ text }) => text)))
-    .toEqual([
-      [
-        `Two edits changed the same text. This one was applied:\n\`\`\`\n${fee(35)}\`\`\`\nThis one was not:\n\`\`\`\n${fee(30)}\`\`\``,
-      ],
-    ]);
-  comments.close();
+  expect(await suggestedIn(live, id("A"))).toEqual([["35", "30"]]);
 });
 
 it("merges front matter by key, also of files that were never synced", async () => {
@@ -354,7 +347,7 @@ it("changes nothing in a folder last synced by version 0.3, and syncs later edit
   const draft = await draftEdit(
     live,
     id,
-    (content) => [...parseNote(text, { find }).slice(0, 1), ...content.slice(1)],
+    (content) => ({ content: [...parseNote(text, { find }).slice(0, 1), ...content.slice(1)] }),
     (shared) => new Map([...shared.keys()].map((key) => [key, undefined])),
   );
   await draft?.append();

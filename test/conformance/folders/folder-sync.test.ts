@@ -157,7 +157,9 @@ it("syncs deletions both ways, and keeps a note that was edited concurrently", a
   expect(read(".trash/B.md")).toBe("B");
 
   // An edit that was made offline reaches the trashed note.
-  await (await draftEdit(live, id("E"), (content) => [...content, ...content]))?.append();
+  await (
+    await draftEdit(live, id("E"), (content) => ({ content: [...content, ...content] }))
+  )?.append();
   move(".trash/B.md", "B.md");
   await live.catalog.trashNote(id("C"), true);
   await live.deletion.request([id("C")]);

@@ -2,7 +2,7 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { examples } from "../../support/commonmark.ts";
-import { editedApart, SharedNote } from "../../support/merged-files.ts";
+import { editedApart, SharedNote, type Suggested } from "../../support/merged-files.ts";
 
 type Change = readonly [from: string, to: string];
 
@@ -74,34 +74,47 @@ it("keeps a new child as a list item when the other side deletes its parent", ()
 });
 
 describe("edits to the same words", () => {
-  it.each<readonly [string, Change, Change, string]>([
-    ["The fee is 20 euros.", ["20", "30"], ["20", "35"], "The fee is 30 euros."],
-    ["```js\nconst fee = 20;\n```\n", ["20", "30"], ["20", "35"], "const fee = 30;"],
-    ["```\nreturn a;\n```\n", ["return a", "throw new Error"], ["a;", "b;"], "throw new Error;"],
-    ["|a|b|\n|-|-|\n|x|20|\n", ["20", "30"], ["20", "35"], "|x|30|"],
-    ["Ask Jo.", ["Jo", "Joe"], ["Jo", "Jon"], "Ask Joe."],
-    ["今天是三十度。", ["三十", "四十"], ["三十", "三百"], "今天是四十度。"],
-    ["费用是二十元。", ["二十", "三十"], ["二十", "二十五"], "费用是三十元。"],
-    ["费用是二十元。", ["二十", "二十五"], ["二十", "三十"], "费用是二十五元。"],
-    ["会費は二千円です。", ["二千", "二千五百"], ["二千", "三千"], "会費は二千五百円です。"],
-    ["负责人是王小明。", ["王", "李"], ["明", "红"], "负责人是李小明。"],
-    ["Pay twenty now.", ["twenty", "thirty"], ["twenty", "twenty-five"], "Pay thirty now."],
-    ["Pay twenty now.", ["twenty", "twenty-five"], ["twenty", "thirty"], "Pay twenty-five now."],
-    ["Pay 20 000 now.", ["20", "30"], ["000", "500"], "Pay 30 000 now."],
-    ["Pay 1 200 000 now.", ["000", "500"], ["1", "2"], "Pay 1 200 500 now."],
-    [image, ["left", "center"], ["left", "right"], image.replace("left", "center")],
-    ["Go. Buy the milk.", ["Buy the milk", "Call the vet"], ["milk", "tea"], "Call the vet."],
-    ["Go. Sow in May. Rest.", ["May", "June"], ["Sow in May. ", ""], "Sow in June."],
+  it.each<readonly [string, Change, Change, Suggested]>([
+    ["The fee is 20 euros.", ["20", "30"], ["20", "35"], ["35", "30"]],
+    ["```js\nconst fee = 20;\n```\n", ["20", "30"], ["20", "35"], ["35", "30"]],
+    [
+      "```\nreturn a;\n```\n",
+      ["return a", "throw new Error"],
+      ["a;", "b;"],
+      ["return b", "throw new Error"],
+    ],
+    ["|a|b|\n|-|-|\n|x|20|\n", ["20", "30"], ["20", "35"], ["35", "30"]],
+    ["Ask Jo.", ["Jo", "Joe"], ["Jo", "Jon"], ["Jon", "Joe"]],
+    ["今天是三十度。", ["三十", "四十"], ["三十", "三百"], ["三百度", "四十度"]],
+    ["费用是二十元。", ["二十", "三十"], ["二十", "二十五"], ["二十五", "三十"]],
+    ["费用是二十元。", ["二十", "二十五"], ["二十", "三十"], ["三十", "二十五"]],
+    ["会費は二千円です。", ["二千", "二千五百"], ["二千", "三千"], ["三千円", "二千五百円"]],
+    ["负责人是王小明。", ["王", "李"], ["明", "红"], ["王小红", "李小明"]],
+    ["Pay twenty now.", ["twenty", "thirty"], ["twenty", "twenty-five"], ["twenty-five", "thirty"]],
+    ["Pay twenty now.", ["twenty", "twenty-five"], ["twenty", "thirty"], ["thirty", "twenty-five"]],
+    ["Pay 20 000 now.", ["20", "30"], ["000", "500"], ["20 500", "30 000"]],
+    ["Pay 1 200 000 now.", ["000", "500"], ["1", "2"], ["2 200 000", "1 200 500"]],
+    ["Write to ana@old.org.", ["ana", "bea"], ["old", "new"], ["ana@new.org", "bea@old.org"]],
+    ["We sow on 3 May here.", ["3", "4"], ["May", "June"], ["3 June", "4 May"]],
+    ["We sow on 3 May here.", ["3", "4"], ["3 May", "4 June"], ["4 June", "4 May"]],
+    ["It is **20** euros.", ["20", "30"], ["20", "35"], ["35", "30"]],
+    [
+      "Go. Buy the milk.",
+      ["Buy the milk", "Call the vet"],
+      ["milk", "tea"],
+      ["Buy the tea", "Call the vet"],
+    ],
+    ["Go. Sow in May. Rest.", ["May", "June"], ["Sow in May. ", ""], ["", "Sow in June. "]],
     [
       "The fee is 20 a year.\n\nb\n\nc\n",
       ["20", "30"],
       ["The fee is 20 a year.\n\nb\n\nc", "b\n\nc\n\nThe fee is 35 a year."],
-      "The fee is 30 a year.",
+      ["35", "30"],
     ],
-  ])("give the saved text and report the other in %j", (text, inA, inB, lost) => {
+  ])("give the saved text and suggest the other in %j", (text, inA, inB, lost) => {
     const { texts, conflicts } = apart(text, inA, inB);
     expect(texts).toEqual(everywhere(text.replace(...inB)));
-    expect(conflicts.map((each) => each.lost)).toEqual([lost]);
+    expect(conflicts).toEqual([lost]);
   });
 
   it.each<readonly [string, Change, Change, string]>([
@@ -121,12 +134,27 @@ describe("edits to the same words", () => {
     expect(apart(text, inA, inB).texts).toEqual(everywhere(merged));
   });
 
-  it("quote the whole row of each table cell", () => {
-    const table = (count: number): string => `|a|b|\n|-|-|\n|kale|${count}|\n|leek|${count}|\n`;
+  it("give a suggestion for each table cell", () => {
+    const table = (count: number): string => `|a|b|c|\n|-|-|-|\n|kale|${count}|${count + 1}|\n`;
     expect(editedApart(table(1), table(3), table(5)).conflicts).toEqual([
-      { kept: "|kale|5|", lost: "|kale|3|" },
-      { kept: "|leek|5|", lost: "|leek|3|" },
+      ["5", "3"],
+      ["6", "4"],
     ]);
+  });
+
+  it("suggest the deletion of a block that the other side edited", () => {
+    const [text, edited] = ["Dig.\n\nSow in May.\n", "Dig.\n\nSow in June.\n"];
+    const wanted = { texts: everywhere(edited), conflicts: [["\nSow in June.", ""]] };
+    expect(editedApart(text, edited, "Dig.\n")).toEqual(wanted);
+    expect(editedApart(text, "Dig.\n", edited)).toEqual(wanted);
+  });
+
+  it("report a tag's attribute that loses, which is not text", () => {
+    const [lost, kept] = [image.replace("left", "center"), image.replace("left", "right")];
+    expect(editedApart(image, lost, kept)).toEqual({
+      texts: everywhere(kept),
+      conflicts: [{ kept, lost }],
+    });
   });
 
   it("are no conflict if the save has the other side's change too", () => {
@@ -157,13 +185,13 @@ describe("a save whose base is guessed to be older than the file", () => {
     const base = note.written();
     note.save(`${arrived}\n`, first);
     const { text } = note.written(note.save(`${saved}\n`, base, note.written(base)));
-    return { text: text.trimEnd(), lost: note.conflicts.map(({ lost }) => lost) };
+    return { text: text.trimEnd(), lost: [...note.suggestions, ...note.conflicts] };
   }
 
   it.each(["", "Th", "The fee is", "The fee is 2"])("corrects a line that began as %j", (old) => {
     for (const rest of ["", "\n\nSecond line."]) {
       const text = corrected + rest;
-      expect(savedOver(old, fee + rest, text)).toEqual({ text, lost: [fee] });
+      expect(savedOver(old, fee + rest, text)).toEqual({ text, lost: [["30", "20"]] });
     }
   });
 
@@ -249,7 +277,7 @@ describe("two random edits to arbitrary Markdown", () => {
     .map((parts) => `Sow in May.\n\n${parts.flat().join("")}`);
   /** An address with an unknown scheme could run a script, and is not written as typed elsewhere. */
   const wordsIn = (text: string): RegExpExecArray[] =>
-    [...text.matchAll(/\p{sc=Han}+|\w+(?:(?<=\d)[.,:/'-]\d\w*)*/gu)].filter(
+    [...text.matchAll(/\p{sc=Han}+|\w+(?:[.@'-]\w+|(?<=\d)[,:/]\d\w*)*/gu)].filter(
       ([word]) => !/^https?$/u.test(word),
     );
   /** Replaces a word, or inserts one before it. */
@@ -286,7 +314,9 @@ describe("two random edits to arbitrary Markdown", () => {
         const saved = edit(text, word, "beet", false);
         const { texts, conflicts } = editedApart(text, edit(text, word, "kale", false), saved);
         expect(texts).toEqual(everywhere(saved));
-        expect(conflicts.map(({ lost }) => lost).join()).toContain("kale");
+        expect(conflicts.map((each) => ("lost" in each ? each.lost : each[1])).join()).toContain(
+          "kale",
+        );
       }),
       { seed: 87, numRuns: 60 },
     );

@@ -14,6 +14,8 @@ export interface LinePair {
   readonly isOld: boolean;
   /** The saved line that is the same item, or the most similar one in its place. */
   readonly saved: string | undefined;
+  /** Its index in the save, or -1. */
+  readonly place: number;
   /** Whether that line is the same but for its list marker and tick. It may have been moved. */
   readonly isKept: boolean;
   /** Whether the save lacks it, and has a new line in its place. */
@@ -75,6 +77,7 @@ export function linePairs(
     text,
     isOld: text === old[theirs.inBase[at] ?? -1],
     saved: own[kept.get(at) ?? places[at] ?? -1],
+    place: kept.get(at) ?? places[at] ?? -1,
     isKept: kept.has(at),
     isWrittenOver: writtenOver.has(at),
     list: isItem(text) ? `${parents[at]?.old} ${parents[at]?.added}` : undefined,

@@ -12,16 +12,16 @@ type Counts = ReadonlyMap<string, number>;
 
 /**
  * Returns each line of a side that has a new word which `merged` lacks.
- * @param known conflicts that account for their words.
+ * @param suggested the texts that are kept as suggestions.
  */
 export function lostLines(
   base: string,
   sides: readonly [string, string],
   merged: string,
-  known: readonly Conflict[],
+  suggested: readonly string[],
 ): Conflict[] {
   const before = countsIn(base);
-  const after = countsIn([merged, ...known.map(({ lost }) => lost)].join("\n"));
+  const after = countsIn([merged, ...suggested].join("\n"));
   const counts = sides.map(countsIn);
   const inMerged = new Set(merged.split("\n"));
   return sides.flatMap((side, index) => {

@@ -3,7 +3,7 @@
  * line. The text has what a note lacks or holds as one value, such as a tag's attributes or the parts
  * of an address. Changes of structure are left to the merge of blocks (merge.ts). Pure.
  */
-import type { Conflict } from "../../model/content/conflicts.ts";
+import type { OnConflict } from "../../model/content/conflicts.ts";
 import { type Content, plainText, Text } from "../../model/content/content.ts";
 import { type Hunk, hunksOf } from "../../model/content/hunks.ts";
 import { mergeLine, together } from "../../model/content/merge-line.ts";
@@ -20,7 +20,6 @@ export interface TextMerge {
   readonly mine: string;
   /** The text with all changes. Where the structure changed, only its spelling can be trusted. */
   readonly whole: string;
-  readonly conflicts: readonly Conflict[];
 }
 
 /** Each ends with a line break. */
@@ -38,19 +37,23 @@ interface Region {
   readonly theirs: Lines;
 }
 
-export function mergeText(base: string, mine: string, theirs: string): TextMerge {
+export function mergeText(
+  base: string,
+  mine: string,
+  theirs: string,
+  onConflict: OnConflict,
+): TextMerge {
   const [lines, own, others] = [linesOf(base), linesOf(mine), linesOf(theirs)];
   const regions = regionsOf(lines, own, others, kindsOf(base, lines));
   const settled = settledRegions(regions);
   const merged = { base: "", mine: "", whole: "" };
-  const conflicts: Conflict[] = [];
   let next = 0;
   for (const [at, region] of regions.entries()) {
     const unchanged = lines.slice(next, region.from).join("");
-    const found: Conflict[] = [];
-    const text = withoutLostIndent(mergeWords(region, found), region, regions[at - 1]);
     const isDone = settled.has(region);
-    if (isDone) conflicts.push(...found);
+    // The merge of blocks meets the other regions' conflicts again.
+    const words = mergeWords(region, isDone ? onConflict : () => {});
+    const text = withoutLostIndent(words, region, regions[at - 1]);
     merged.base += unchanged + (isDone ? region.theirs : region.base).join("");
     merged.mine += unchanged + (isDone ? text : region.mine.join(""));
     // Properties are merged by key, and the note has them as typed.
@@ -64,7 +67,6 @@ export function mergeText(base: string, mine: string, theirs: string): TextMerge
     base: finished(merged.base),
     mine: finished(merged.mine),
     whole: finished(merged.whole),
-    conflicts,
   };
 }
 
@@ -108,7 +110,7 @@ function regionsOf(base: Lines, mine: Lines, theirs: Lines, kinds: readonly Line
   });
 }
 
-function mergeWords(region: Region, conflicts: Conflict[]): string {
+function mergeWords(region: Region, onConflict: OnConflict): string {
   const { base, mine, theirs } = region;
   if (isSame(base, mine) || isSame(mine, theirs)) return theirs.join("");
   if (isSame(base, theirs)) return mine.join("");
@@ -121,9 +123,7 @@ function mergeWords(region: Region, conflicts: Conflict[]): string {
     return [...mine, isParagraph ? "\n" : "", ...theirs].join("");
   }
   const asLine = (lines: Lines): Content => [new Text([{ text: lines.join(""), marks: {} }])];
-  return plainText(
-    mergeLine(asLine(base), asLine(mine), asLine(theirs), (each) => conflicts.push(each)),
-  );
+  return plainText(mergeLine(asLine(base), asLine(mine), asLine(theirs), onConflict));
 }
 
 /**

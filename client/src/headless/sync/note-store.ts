@@ -11,14 +11,24 @@ import { ContextRecorder } from "@skein/shared/note/edit-context.ts";
 import { markInitialText } from "@skein/shared/note/initial-text.ts";
 import { noteContent, noteSchemaVersion, schemaOf } from "@skein/shared/note/note-schema.ts";
 import { type NoteOperation, NoteSession } from "@skein/shared/note/note-session.ts";
+import { suggestionsIn } from "@skein/shared/note/suggestions.ts";
 import * as Y from "yjs";
 import { type Content, keyOf } from "../../model/content/content.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
+import { type Losses, noLosses, withLosses } from "../../model/content/lost-changes.ts";
 import { mergeWithMoves } from "../../model/content/merge-moves.ts";
 import { trackMoves } from "../../model/history/moved-text.ts";
+import {
+  type Located,
+  locatedIn,
+  type Recorded,
+  suggestionsFor,
+  writeWithSuggestions,
+} from "../../model/content/record-losses.ts";
 import { bindNewAssignees } from "../../model/tasks/bind-assignees.ts";
 import { rosterOf } from "../../runtime/api/roster.ts";
 import type { Space } from "../../engine/space.ts";
+import { announceLosses } from "../../runtime/notes/announce-losses.ts";
 import { announceEdit } from "../../runtime/events/announce-edits.ts";
 import { noteEntries } from "../../engine/core/note-entries.ts";
 import type { NotePeer } from "../../engine/core/note-peers.ts";
@@ -31,6 +41,13 @@ import type { Spelling } from "./spelling.ts";
 export interface Draft {
   readonly outgoing: Outgoing;
   append(): Promise<void>;
+}
+
+interface Edit {
+  readonly content: Content;
+  readonly losses?: Losses;
+  /** The suggestions of an interrupted edit. */
+  readonly pending?: Located;
 }
 
 export interface StoredNote {
@@ -58,7 +75,7 @@ export const readNote = (space: Space, id: DocumentId): Promise<StoredNote> =>
 export function draftEdit(
   space: Space,
   id: DocumentId,
-  change: (content: Content, doc: Y.Doc) => Content,
+  change: (content: Content, doc: Y.Doc) => Edit,
   respell?: (shared: Spelling) => SpellingChanges,
 ): Promise<Draft | undefined> {
   const operations: NoteOperation<NotePeer>[] = [];
@@ -70,8 +87,15 @@ export function draftEdit(
     const snapshot = session.snapshot();
     const live = new LiveContent(noteContent(session.doc));
     const before = live.content;
-    const edited = change(before, session.doc);
-    live.put(bindNewAssignees(before, edited, rosterOf(space)), undefined, textEdit);
+    const { content: edited, losses = noLosses, pending } = change(before, session.doc);
+    const atMs = core.device.env.clock.now();
+    const lost = suggestionsFor(session.doc, losses, { side: "mine", member: core.me, atMs });
+    const suggestions = writeWithSuggestions(
+      session.doc,
+      [lost, pending ?? []].flat(),
+      undefined,
+      () => live.put(bindNewAssignees(before, edited, rosterOf(space)), undefined, textEdit),
+    );
     live.close();
     session.doc.transact(() => {
       const isFirstText = isNew && session.doc.store.clients.size > 0;
@@ -96,9 +120,24 @@ export function draftEdit(
         );
         notePeers.giveBack(id, end.peer, end.clock, core.head.get());
         await announceEdit(space, id, [before, edited]);
+        if (suggestions.length > 0) await announce(space, id, suggestions);
       },
     };
   });
+}
+
+async function announce(
+  { core, notes }: Space,
+  id: DocumentId,
+  suggestions: readonly Recorded[],
+): Promise<void> {
+  await core.untilApplied(core.head.get());
+  const open = await notes.open(id);
+  try {
+    await announceLosses(core, { id, doc: open.doc }, suggestions);
+  } finally {
+    await open.close();
+  }
 }
 
 /** Drafts the part of an interrupted edit that did not reach the log. */
@@ -108,7 +147,7 @@ export function draftRest(
   { snapshot, client, updates }: Outgoing,
 ): Promise<Draft | undefined> {
   let changes: SpellingChanges = new Map();
-  const change = (content: Content, doc: Y.Doc): Content => {
+  const change = (content: Content, doc: Y.Doc): Edit => {
     const replay = new NoteSession({
       clock: space.core.device.env.clock,
       emit: () => {},
@@ -118,11 +157,16 @@ export function draftRest(
     while (rest.length > 0 && Y.getState(replay.doc.store, client) < Y.getState(doc.store, client))
       replay.receive(rest.splice(0, 1));
     const [reached, spelling] = [contentIn(replay.doc), spellingIn(replay.doc)];
+    const known = new Set(suggestionsIn(replay.doc).map(({ name }) => name));
     replay.receive(rest);
+    const pending = locatedIn(replay.doc, ({ name }) => !known.has(name));
     const wanted = contentIn(replay.doc);
     changes = differences(spelling, spellingIn(replay.doc));
     replay.close();
-    return mergeWithMoves(reached, wanted, content);
+    const merged = withLosses((onConflict) => ({
+      content: mergeWithMoves(reached, wanted, content, onConflict),
+    }));
+    return { ...merged, pending };
   };
   return draftEdit(space, id, change, () => changes);
 }

@@ -2,7 +2,7 @@
  * Turns a save of a synced Markdown file into an edit of its note, by diffing it against its base,
  * the text that it was edited from. "Spelling" is the file's formatting (spelling.ts).
  */
-import type { Conflict } from "../../model/content/conflicts.ts";
+import type { OnConflict } from "../../model/content/conflicts.ts";
 import { type Content, isEmptyLine, isSame } from "../../model/content/content.ts";
 import { asRead, editedNote, type Markdown, withoutEmptyEnd } from "../../sdk/note-text.ts";
 import { union } from "./bases.ts";
@@ -19,11 +19,6 @@ export interface SavedEdit {
   respell(shared: Spelling, form?: string): { changes: SpellingChanges; base: Base };
 }
 
-export interface EditWithConflicts extends SavedEdit {
-  /** Where the save and the note changed the same words. `content` has only one of the two. */
-  readonly conflicts: readonly Conflict[];
-}
-
 /** @param record has the version that `saved` was edited from as its base, if the file has been synced. */
 export function savedEdit(
   links: FolderLinks,
@@ -31,7 +26,8 @@ export function savedEdit(
   saved: Base,
   note: Content,
   memberNames: readonly string[],
-): EditWithConflicts {
+  onConflict: OnConflict,
+): SavedEdit {
   const { base } = record;
   const from = base ?? saved;
   const old = links.read(from.text, (key) => foundIn(from.links, key), note);
@@ -46,9 +42,7 @@ export function savedEdit(
   const isFirstText = !base && note.every(isEmptyLine);
   const isEmpty = given.every(isEmptyLine);
   let content = isEmpty ? note : [...given, ...note];
-  const conflicts: Conflict[] = [];
   if (base) {
-    const onConflict = (conflict: Conflict): void => void conflicts.push(conflict);
     content = editedNote(note, { ...markdown, memberNames, base: old.content, given, onConflict });
   } else if (!isFirstText && !isEmpty) {
     const current = asRead(withoutEmptyEnd(note), given, markdown);
@@ -78,7 +72,7 @@ export function savedEdit(
     const text = links.printByName(each, record);
     return spellingOf(text, text);
   };
-  return { content, isFirstText, conflicts, respell };
+  return { content, isFirstText, respell };
 }
 
 const restricted = (spelling: Spelling, keys: Spelling): Spelling =>

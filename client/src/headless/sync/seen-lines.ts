@@ -3,7 +3,7 @@
  * (docs/design/folder-sync.md#outdated-saves). A merge would add such lines a second time. Pure.
  */
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
-import type { Conflict } from "../../model/content/conflicts.ts";
+import { decide, type OnConflict } from "../../model/content/conflicts.ts";
 import type { Alignment } from "./align.ts";
 import { counterparts, replacesWords, seenPart } from "./corrected-lines.ts";
 import { keyOf, type LinePair, linePairs } from "./line-pairs.ts";
@@ -13,8 +13,8 @@ import { isWord, sentencesOf, wording } from "./sentences.ts";
 export interface SeenLines {
   /** The base, with the arrived text that the editor had. The merge brings back the rest. */
   readonly base: string;
-  /** The lines in which the save replaces arrived words. */
-  readonly conflicts: readonly Conflict[];
+  /** The save. It has the arrived text in each line whose dispute was overruled. */
+  readonly saved: string;
   /** Whether `base` has arrived text that the save removes. */
   readonly removesArrived: boolean;
 }
@@ -33,12 +33,14 @@ const typingPauseMs = 60_000;
  * Undefined if the save has no arrived text.
  * @param latest the text that the save replaced in the file.
  * @param earlier the versions before that, newest first.
+ * @param onConflict hears of arrived words that the save replaces, or deletes in doubt.
  */
 export function seenLines(
   base: Base,
   saved: string,
   latest: string,
   earlier: readonly Earlier[],
+  onConflict: OnConflict,
 ): SeenLines | undefined {
   const [old, lines] = [linesOf(base.text), linesOf(latest)];
   const versions = earlier.toReversed();
@@ -50,15 +52,23 @@ export function seenLines(
   const { ofNewLine, ofFirstText, besideKeptLine } = keptShareMin;
   const keepsLine = pairs.some(({ isKept }) => isKept);
   const shareMin = old.length > 0 ? ofNewLine : keepsLine ? besideKeptLine : ofFirstText;
-  const conflicts: Conflict[] = [];
+  const own = saved.split("\n");
+  const saveWins = (): boolean => decide({ kind: "words", winner: "mine" }, onConflict) === "mine";
+  let top = "";
+  const putBack = (at: number): void => {
+    const gap = (beside: number): string => (lines[beside]?.trim() === "" ? "\n\n" : "\n");
+    const above = pairs.slice(0, at).findLast((pair) => pair.saved?.trim());
+    if (above) own[above.place] += gap(at - 1) + lines[at];
+    else top += lines[at] + gap(at + 1);
+  };
   let removesArrived = false;
-  const texts = pairs.map(({ text, saved: mine, isKept, isWrittenOver }, at) => {
+  const texts = pairs.map(({ text, saved: mine, place, isKept, isWrittenOver }, at) => {
     const before = old[inBase[at] ?? -1];
     if (mine === text || before === text) return text;
     if (isKept && keyOf(before ?? "") !== keyOf(text)) return text;
     if (at === doubtful && !loaded.has(at)) {
       removesArrived = true;
-      conflicts.push({ kept: "", lost: text.trim() });
+      if (!saveWins()) putBack(at);
       return text;
     }
     if (loaded.has(at)) {
@@ -69,20 +79,22 @@ export function seenLines(
         isBetweenKept(pairs, at);
       if ((mine === undefined && !isWrittenOver) || isRewritten()) {
         removesArrived = true;
-        if (mine === undefined ? isWrittenOver : replacesWords(keyOf(text), keyOf(mine)))
-          conflicts.push({ kept: mine?.trim() ?? "", lost: text.trim() });
+        if (mine === undefined) {
+          if (isWrittenOver && !saveWins()) putBack(at);
+        } else if (replacesWords(keyOf(text), keyOf(mine)) && !saveWins()) own[place] = text;
         return text;
       }
     }
     if (mine === undefined) return before;
     const seen = seenPart(before ?? "", mine, text, shareMin);
-    if (seen?.isReplaced) conflicts.push({ kept: mine.trim(), lost: text.trim() });
+    if (seen?.isReplaced && !saveWins()) own[place] = seen.text;
     return seen?.text ?? before;
   });
   const isNew = (at: number): boolean => texts[at] !== old[inBase[at] ?? -1];
   if (!texts.some((text, at) => isNew(at) && isWord(text ?? ""))) return undefined;
   const end = latest.endsWith("\n") ? "\n" : "";
-  return { base: withLines(old, lines, inBase, texts).join("\n") + end, conflicts, removesArrived };
+  const seen = withLines(old, lines, inBase, texts).join("\n") + end;
+  return { base: seen, saved: top + own.join("\n"), removesArrived };
 }
 
 /**
@@ -157,7 +169,7 @@ function loadedLines(
 
 /**
  * The one line that a save deletes, if it adds none and keeps one that arrived in the same version.
- * One shared line may be chance, so the caller keeps the deleted one in a comment.
+ * One shared line may be chance, so the caller keeps the deleted one as a suggestion.
  */
 function onlyDeleted(
   pairs: readonly LinePair[],

@@ -5,6 +5,7 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { tagsMax } from "@skein/shared/catalog/note-view.ts";
 import { type Content, isEqual } from "../../model/content/content.ts";
+import { withLosses } from "../../model/content/lost-changes.ts";
 import { nodesOf } from "../../model/export/space-file.ts";
 import type { Found } from "../../model/export/surroundings.ts";
 import { tagsInText } from "../../model/import/foreign-text.ts";
@@ -210,10 +211,12 @@ export class TextSync {
   /** Runs before the edit is recorded, so that a crash can repeat a comment but not lose one. */
   async #keepConflicts({ id, path }: NoteRecord, edit: MergedSave): Promise<void> {
     const { records, space, write, isDryRun, onChange } = this.#context;
-    if (edit.conflicts.length === 0 && !edit.hasPropertyConflict) return;
+    const { losses, conflicts = [], hasPropertyConflict } = edit;
+    if (losses.changes.length > 0) onChange("keep conflicting text as a suggestion", path);
+    if (conflicts.length === 0 && !hasPropertyConflict) return;
     checkEditable(space, id);
     if (!isDryRun) {
-      await write(() => postConflicts(space.core, id, edit.conflicts));
+      await write(() => postConflicts(space.core, id, conflicts));
       records.update(id, { unsent: space.core.head.get() });
     }
     onChange("keep conflicting text in a comment", path);
@@ -317,6 +320,8 @@ export class TextSync {
     let next = this.#links.baseOf(text, links, path, base);
     // A text that git wrote is no correction of the one that it replaced.
     const latest = writer === "editor" ? record.base : undefined;
+    // Such an editor lacks arrived text only if it saved at the same moment (`baseOfSave`).
+    const isOutdated = context.editorReloads === true;
     let edit: MergedSave | undefined;
     const draft = await draftEdit(
       space,
@@ -328,9 +333,11 @@ export class TextSync {
           { content, spelling: spellingIn(doc) },
         ];
         edit = isBehind
-          ? mergedSave(this.#links, from, next, note, names, latest)
-          : savedEdit(this.#links, from, next, content, names);
-        return edit.content;
+          ? mergedSave(this.#links, from, next, note, names, { latest, isOutdated })
+          : withLosses((onConflict) =>
+              savedEdit(this.#links, from, next, content, names, onConflict),
+            );
+        return edit;
       },
       (shared) => {
         const respelled = mayEdit(space, id) ? edit?.respell(shared, form) : undefined;

@@ -4,19 +4,38 @@
  */
 import type { Hunk } from "./hunks.ts";
 import { changeOneValue } from "./values.ts";
-import { isInsideWord, type Word, wordHunks, wordsOf } from "./words.ts";
+import { textOfTokens, type Token, tokenBoundaries, widened } from "./whole-words.ts";
+import type { IsBoundary } from "./word-boundaries.ts";
+import { isInsideWord, wordHunks } from "./words.ts";
 
-/** The sentence as each side wrote it. */
+/** Two values that cannot be a suggestion, such as a link's addresses. */
 export interface Conflict {
   readonly kept: string;
   readonly lost: string;
 }
 
-export type OnConflict = (conflict: Conflict) => void;
+export type Side = "mine" | "theirs";
 
-/** A word, or an inline element with the text that it shows. */
-interface Token extends Word {
-  readonly label?: string;
+/** A place that both sides changed, and where only one side's version can stand. */
+export interface Dispute {
+  /** For a "block", one side deleted the block that the other edited. */
+  readonly kind: "words" | "block";
+  readonly winner: Side;
+  /** The winner's text at that place, if it differs from the other's in several separate words. */
+  readonly phrase?: string;
+  /** Lets the other side's version stand instead. It must be called before the listener returns. */
+  overrule(): void;
+}
+
+export type OnConflict = (dispute: Dispute) => void;
+
+export const opposite = (side: Side): Side => (side === "mine" ? "theirs" : "mine");
+
+/** Reports a dispute, and returns the side whose version stands. */
+export function decide(dispute: Omit<Dispute, "overrule">, onConflict?: OnConflict): Side {
+  let { winner } = dispute;
+  onConflict?.({ ...dispute, overrule: () => void (winner = opposite(dispute.winner)) });
+  return winner;
 }
 
 /** One hunk of one side, with its tokens. */
@@ -24,9 +43,15 @@ interface Change<T extends Token> extends Hunk {
   readonly side: readonly T[];
   readonly removed: readonly T[];
   readonly added: readonly T[];
+  /** The hunk with the rest of each word that it changes in part. */
+  readonly whole: Hunk;
+  readonly isBoundary: IsBoundary;
 }
 
-/** How far a quoted sentence reaches on each side of a change. */
+/** Changes that stand or lose together, in the order of the text. */
+type Group<T extends Token> = Readonly<Record<Side, readonly Change<T>[]>>;
+
+/** How far a sentence reaches on each side of a change. */
 const contextTokensMax = 60;
 
 /** Returns both sides without the changes that lose a conflict. */
@@ -36,32 +61,21 @@ export function withoutConflicts<T extends Token>(
   theirs: readonly T[],
   onConflict: OnConflict,
 ): readonly [mine: readonly T[], theirs: readonly T[]] {
-  const [own, others] = [changesOf(base, mine), changesOf(base, theirs)];
-  const losers = new Set<Change<T>>();
-  const decide = (winner: Change<T>, loser: Change<T>): void => {
-    losers.add(loser);
-    if (includes(winner, loser)) return;
-    onConflict({ kept: quoted(winner), lost: quoted(loser) });
-    if (others.includes(loser))
-      for (const change of partsOfRewrite(base, loser, own, others)) losers.add(change);
-  };
-  // A side that has made the other's change too has written the whole value.
-  const shareValue = (change: Change<T>, other: Change<T>): boolean =>
-    changeOneValue(base, change, other) &&
-    !others.some((each) => includes(each, change)) &&
-    !own.some((each) => includes(each, other));
-  for (const change of own) {
-    const rivals = others.filter(
-      (other) => collide(base, change, other) || shareValue(change, other),
-    );
-    const onlyAdds = (other: Change<T>): boolean =>
-      !hasWords(other.removed) && !shareValue(change, other);
-    const winner = rivals.find(
-      (other) => !includes(change, other) && (includes(other, change) || onlyAdds(other)),
-    );
-    if (winner) decide(winner, change);
-    else for (const rival of rivals) decide(change, rival);
-  }
+  const inBase = tokenBoundaries(base);
+  const all = { mine: changesOf(base, mine, inBase), theirs: changesOf(base, theirs, inBase) };
+  const pairs = all.mine.flatMap((change) =>
+    all.theirs
+      .filter((other) => collide(base, change, other) || shareValue(base, change, other))
+      .map((other) => [change, other]),
+  );
+  const rewrites = groupsOf(all, pairs)
+    .filter((group) => includedSide(group) === undefined)
+    .map((group) => partsOfRewrite(base, group, all));
+  const losers = new Set(
+    groupsOf(all, [...pairs, ...rewrites]).flatMap(
+      (group) => group[includedSide(group) ?? opposite(winnerOf(base, group, onConflict))],
+    ),
+  );
   const without = (side: readonly T[], changes: readonly Change<T>[]): readonly T[] =>
     changes
       .filter((change) => losers.has(change))
@@ -73,16 +87,79 @@ export function withoutConflicts<T extends Token>(
         ],
         side,
       );
-  return [without(mine, own), without(theirs, others)];
+  return [without(mine, all.mine), without(theirs, all.theirs)];
 }
 
-const changesOf = <T extends Token>(base: readonly T[], side: readonly T[]): Change<T>[] =>
-  wordHunks(base, side).map((hunk) => ({
+function changesOf<T extends Token>(
+  base: readonly T[],
+  side: readonly T[],
+  inBase: IsBoundary,
+): Change<T>[] {
+  const isBoundary = tokenBoundaries(side);
+  return wordHunks(base, side).map((hunk) => ({
     ...hunk,
     side,
     removed: base.slice(hunk.from, hunk.to),
     added: side.slice(hunk.at, hunk.until),
+    whole: widened(hunk, inBase, isBoundary),
+    isBoundary,
   }));
+}
+
+/** Joins the lists that have a change in common. */
+function groupsOf<T extends Token>(
+  all: Group<T>,
+  lists: readonly (readonly Change<T>[])[],
+): Group<T>[] {
+  const sets = new Map<Change<T>, ReadonlySet<Change<T>>>();
+  for (const list of lists) {
+    const joined = new Set(list.flatMap((change) => [...(sets.get(change) ?? [change])]));
+    for (const change of joined) sets.set(change, joined);
+  }
+  return [...new Set(sets.values())].map((set) => ({
+    mine: all.mine.filter((change) => set.has(change)),
+    theirs: all.theirs.filter((change) => set.has(change)),
+  }));
+}
+
+/** The side whose changes the other side has all made too. */
+const includedSide = (group: Group<Token>): Side | undefined =>
+  (["theirs", "mine"] as const).find((side) =>
+    group[side].every((inner) => group[opposite(side)].some((outer) => includes(outer, inner))),
+  );
+
+function winnerOf(base: readonly Token[], group: Group<Token>, onConflict: OnConflict): Side {
+  const onlyAdds = (other: Change<Token>): boolean =>
+    !hasWords(other.removed) &&
+    !group.mine.some((change) => includes(change, other) || shareValue(base, change, other));
+  const winner = group.theirs.some(onlyAdds) ? "theirs" : "mine";
+  return decide({ kind: "words", winner, phrase: phraseOf(group, winner) }, onConflict);
+}
+
+/** One side's text in the range that either side changed. */
+function phraseOf(group: Group<Token>, side: Side): string {
+  const [first, last] = [group[side][0], group[side].at(-1)];
+  if (first === undefined || last === undefined) return "";
+  const { from, to } = rangeOf(group);
+  const start = Math.max(0, first.at - (first.from - from));
+  return textOfTokens(first.side.slice(start, last.until + (to - last.to)));
+}
+
+function rangeOf({ mine, theirs }: Group<Token>): Pick<Hunk, "from" | "to"> {
+  const hunks = [...mine, ...theirs].map(({ whole }) => whole);
+  return {
+    from: Math.min(...hunks.map(({ from }) => from)),
+    to: Math.max(...hunks.map(({ to }) => to)),
+  };
+}
+
+/** Whether two changes affect one word, number, date or name, and at least one only a part of it. */
+function shareValue(base: readonly Token[], a: Change<Token>, b: Change<Token>): boolean {
+  const isPart = ({ from, to, whole }: Change<Token>): boolean =>
+    whole.from < from || to < whole.to;
+  const overlap = Math.min(a.whole.to, b.whole.to) - Math.max(a.whole.from, b.whole.from);
+  return (overlap > 0 && (isPart(a) || isPart(b))) || changeOneValue(base, a, b);
+}
 
 const hasWords = (tokens: readonly Token[]): boolean => tokens.some(({ isBlank }) => !isBlank);
 
@@ -105,30 +182,42 @@ const dependsOn = (base: readonly Token[], insertion: Change<Token>, removal: Hu
 
 /** Whether one change makes the other too, as when an editor had the other side's text. */
 function includes(outer: Change<Token>, inner: Change<Token>): boolean {
-  const keysOf = ({ added }: Change<Token>): string =>
-    added.flatMap(({ key, isBlank }) => (isBlank ? [] : `\0${key}\0`)).join("");
-  const isCovered = outer.from <= inner.from && inner.to <= outer.to;
-  return isCovered && hasWords(inner.added) && keysOf(outer).includes(keysOf(inner));
+  if (inner.from < outer.from || outer.to < inner.to) return false;
+  if (hasWords(inner.added)) return wordingOf(outer).includes(wordingOf(inner));
+  return (
+    outer.from === inner.from && outer.to === inner.to && wordingOf(outer) === wordingOf(inner)
+  );
+}
+
+/** The whole words that a change writes, each between two separators. */
+function wordingOf({ side, whole: { at, until }, isBoundary }: Change<Token>): string {
+  const separator = (index: number): string => (isBoundary(at + index) ? "\0" : "");
+  return side
+    .slice(at, until)
+    .map(({ key, isBlank }, index) =>
+      isBlank ? "" : separator(index) + key + separator(index + 1),
+    )
+    .join("");
 }
 
 /**
- * Their changes to the sentence in which `loser` lost, if either side rewrote most of it. The few
+ * Both sides' replacements in the sentence of a conflict, if either side rewrote most of it. The few
  * words that the versions share would otherwise join the halves of two sentences.
  */
 function partsOfRewrite<T extends Token>(
   base: readonly T[],
-  loser: Hunk,
-  ...sides: readonly [own: readonly Change<T>[], others: readonly Change<T>[]]
+  group: Group<T>,
+  all: Group<T>,
 ): readonly Change<T>[] {
-  const [start, end] = [sentenceStart(base, loser.from), sentenceEnd(base, loser.from, loser.to)];
-  const [own = [], others = []] = sides.map((changes) =>
-    changes.filter(({ from, to }) => start <= from && to <= end),
+  const range = rangeOf(group);
+  const [start, end] = [sentenceStart(base, range.from), sentenceEnd(base, range.from, range.to)];
+  const sides = [all.mine, all.theirs].map((changes) =>
+    changes.filter(({ from, to, removed }) => start <= from && to <= end && hasWords(removed)),
   );
   const countOf = (tokens: readonly T[]): number => tokens.filter(({ isBlank }) => !isBlank).length;
   const isRewrite = (changes: readonly Change<T>[]): boolean =>
     2 * countOf(changes.flatMap(({ removed }) => removed)) > countOf(base.slice(start, end));
-  if (!isRewrite(own) && !isRewrite(others)) return [];
-  return others.filter(({ removed }) => hasWords(removed));
+  return sides.some(isRewrite) ? [...group.mine, ...sides.flat()] : [];
 }
 
 /** The old words, with any whole sentences or lines that the change added beside their replacement. */
@@ -162,27 +251,4 @@ function sentenceEnd(tokens: readonly Token[], from: number, to: number): number
   let end = Math.max(from, to - 1);
   while (end < Math.min(tokens.length, to + contextTokensMax) && !endsSentence(tokens, end)) end++;
   return end;
-}
-
-/** The sentence around a range of a text, in UTF-16 units. */
-export function sentenceAround(text: string, from: number, to: number): string {
-  const side = wordsOf(text);
-  const start = from + Math.max(0, text.slice(from, to).search(/\S/u));
-  const [at, until] = [wordsOf(text.slice(0, start)).length, wordsOf(text.slice(0, to)).length];
-  return side
-    .slice(sentenceStart(side, at), sentenceEnd(side, at, until) + 1)
-    .map(({ key }) => key)
-    .join("")
-    .trim();
-}
-
-/** The sentence around a change, as its side wrote it. Empty if the side deleted it. */
-function quoted({ side, at, until, removed, added }: Change<Token>): string {
-  const start = sentenceStart(side, at);
-  if (start === at && !hasWords(added) && sentenceEnds(removed).length > 0) return "";
-  return side
-    .slice(start, sentenceEnd(side, at, until) + 1)
-    .map(({ key, label = key }) => label)
-    .join("")
-    .trim();
 }

@@ -51,8 +51,12 @@ export class LiveContent {
 
   /** Updates the fragment to `content`. Not for a transaction that has already changed it. */
   put(content: Content, origin: unknown, options?: WriteOptions): void {
-    if (options?.movesLines)
+    if (options?.movesLines) {
       this.put(rewordedInPlace(this.content, content), origin, { ...options, movesLines: false });
+      // The caller's transaction has not ended, so no observer has cleared the cache.
+      if (this.#fragment.doc?._transaction)
+        [this.#pieces, this.#content] = [new WeakMap(), undefined];
+    }
     if (isSame(this.content, content)) return;
     const { doc } = this.#fragment;
     // Untranslated: an error for programs.

@@ -1,7 +1,6 @@
 /**
  * Three-way merge of one line, by words and inline elements such as line breaks. A changed word
- * counts as replaced. If both sides changed the same word, their characters are compared, or one
- * side wins (conflicts.ts).
+ * counts as replaced. If both sides changed the same word, one side wins (conflicts.ts).
  */
 import { type OnConflict, withoutConflicts } from "./conflicts.ts";
 import {
@@ -9,14 +8,14 @@ import {
   type Content,
   Element,
   isEqual,
-  textOfRuns,
   normalized,
   type Run,
   sliced,
   Text,
 } from "./content.ts";
 import type { Hunk } from "./hunks.ts";
-import { inCommon, isUnspaced, markedWordsOf, wordHunks } from "./words.ts";
+import { needsSpace } from "./word-boundaries.ts";
+import { isUnspaced, markedWordsOf, wordHunks } from "./words.ts";
 
 /**
  * Marks the start of a line when several lines are merged as one. All compare equal, because the
@@ -32,40 +31,38 @@ export class LineStart extends Element {
   }
 }
 
-interface Word {
+export interface MarkedWord {
   /** The text only. Marks are merged separately. */
   readonly key: string;
   readonly isBlank: boolean;
   readonly runs: readonly Run[];
   /** The inline element, if this token is not text. */
   readonly element?: Element;
-  /** How the element is quoted in a conflict. */
+  /** The element as the text of a suggestion. */
   readonly label?: string;
 }
 
-/** @param onConflict Without it, nobody would see a side that loses, so both sides' words are kept. */
+/** @param onConflict Without it, both sides' words are kept. That suits only a merge of one writer's own versions. */
 export function mergeLine(
   base: Content,
   mine: Content,
   theirs: Content,
   onConflict?: OnConflict,
 ): Content {
-  const words = wordsIn(base);
-  const sides = [wordsIn(mine), wordsIn(theirs)] as const;
+  const words = wordsOfLine(base);
+  const sides = [wordsOfLine(mine), wordsOfLine(theirs)] as const;
   const [own, others] = onConflict ? withoutConflicts(words, ...sides, onConflict) : sides;
   const [here, there] = [new Changes(words, own), new Changes(words, others)];
-  const merged: Word[] = [];
+  const merged: MarkedWord[] = [];
   for (let at = 0; at <= words.length; at++) {
     const [ours, other] = [here.at(at), there.at(at)];
     const [written, read] = [
       own.slice(ours?.at, ours?.until ?? 0),
       others.slice(other?.at, other?.until ?? 0),
     ];
-    const isSame = ours !== undefined && ours.to > at && ours.to === other?.to;
-    const letters = isSame ? mergeChars(words.slice(at, ours.to), written, read) : undefined;
     // What is inserted before a word also comes before its replacement.
     const isBefore = other?.to === at && ours !== undefined && ours.to > at;
-    const both = letters ?? (isBefore ? together(read, written) : together(written, read));
+    const both = isBefore ? sideBySide(read, written) : sideBySide(written, read);
     for (const word of both) merged.push(word);
     const word = words[at];
     if (word === undefined || here.isGone(at) || there.isGone(at)) continue;
@@ -78,8 +75,12 @@ export function mergeLine(
 }
 
 /** Inserts a space between words that were not adjacent in any version, in scripts with spaces. */
-function apart(merged: readonly Word[], written: readonly (readonly Word[])[]): readonly Word[] {
-  const pair = (words: readonly Word[], at: number) => `${words[at - 1]?.key}\0${words[at]?.key}`;
+function apart(
+  merged: readonly MarkedWord[],
+  written: readonly (readonly MarkedWord[])[],
+): readonly MarkedWord[] {
+  const pair = (words: readonly MarkedWord[], at: number) =>
+    `${words[at - 1]?.key}\0${words[at]?.key}`;
   const pairs = new Set(written.flatMap((words) => words.map((_, at) => pair(words, at))));
   return merged.flatMap((word, at) => {
     const isJoined = isWord(word) && isWord(merged[at - 1]) && !pairs.has(pair(merged, at));
@@ -87,13 +88,25 @@ function apart(merged: readonly Word[], written: readonly (readonly Word[])[]): 
   });
 }
 
-const space: Word = { key: " ", isBlank: true, runs: [{ text: " ", marks: {} }] };
+const space: MarkedWord = { key: " ", isBlank: true, runs: [{ text: " ", marks: {} }] };
 
-const isWord = (word: Word | undefined): boolean =>
+const isWord = (word: MarkedWord | undefined): boolean =>
   word !== undefined &&
   word.element === undefined &&
   !isUnspaced(word) &&
   /^[\p{L}\p{N}]/u.test(word.key);
+
+/** Like `together`, with a space between two additions that would otherwise touch. */
+function sideBySide(
+  first: readonly MarkedWord[],
+  second: readonly MarkedWord[],
+): readonly MarkedWord[] {
+  const both = together(first, second);
+  const [end, start] = [both[first.length - 1], both[first.length]];
+  const isJoined = both.length > second.length && end !== undefined && start !== undefined;
+  const touches = isJoined && needsSpace(end.key.slice(-1), start.key.charAt(0));
+  return touches ? [...first, space, ...second] : both;
+}
 
 /** Combines two insertions at one place. If one contains the other, only the longer is kept. */
 export function together<T extends { readonly key: string }>(
@@ -127,7 +140,7 @@ class Changes {
   #next = 0;
   #last: Hunk | undefined;
 
-  constructor(base: readonly Word[], side: readonly Word[]) {
+  constructor(base: readonly MarkedWord[], side: readonly MarkedWord[]) {
     this.#hunks = wordHunks(base, side);
   }
 
@@ -152,8 +165,8 @@ class Changes {
 
 // ── words ──────────────────────────────────────────────────────────────────────────────────────
 
-function wordsIn(content: Content): readonly Word[] {
-  return content.flatMap((piece): readonly Word[] => {
+export function wordsOfLine(content: Content): readonly MarkedWord[] {
+  return content.flatMap((piece): readonly MarkedWord[] => {
     if (piece instanceof Text) return markedWordsOf(piece.runs);
     const isBlank = piece instanceof LineStart;
     return [{ key: piece.key, isBlank, runs: [], element: piece, label: labelOf(piece) }];
@@ -167,7 +180,7 @@ function labelOf(element: Element): string {
 }
 
 /** Merges the marks of a word whose text is the same in all three versions. */
-function mergeMarks(base: Word, mine = base, theirs = base): Word {
+function mergeMarks(base: MarkedWord, mine = base, theirs = base): MarkedWord {
   if (base.element instanceof LineStart) {
     const isMine = isChanged(base.element, mine.element);
     return isMine ? mine : theirs;
@@ -196,42 +209,3 @@ function mergeMarks(base: Word, mine = base, theirs = base): Word {
 
 const isChanged = (start: LineStart, now: Element | undefined): boolean =>
   now instanceof LineStart && now.frame.key !== start.frame.key;
-
-// ── characters ─────────────────────────────────────────────────────────────────────────────────
-
-/** Merges words into which both sides inserted characters. Undefined if either removed any. */
-function mergeChars(
-  base: readonly Word[],
-  mine: readonly Word[],
-  theirs: readonly Word[],
-): readonly Word[] | undefined {
-  if ([...base, ...mine, ...theirs].some(({ element }) => element)) return undefined;
-  const [before = [], own = [], others = []] = [base, mine, theirs].map((words) =>
-    words.flatMap(({ runs }) => runs),
-  );
-  // Digits from both would make a number that nobody wrote.
-  if ([mine, theirs].every((words) => words.some(({ key }) => /^\p{N}/u.test(key))))
-    return undefined;
-  const here = typedInto(textOfRuns(before), textOfRuns(own));
-  const there = typedInto(textOfRuns(before), textOfRuns(others));
-  if (here === undefined || there === undefined) return undefined;
-  // Apply their insertion to my version. At the same position, mine comes first.
-  const at = there.at + (here.at <= there.at ? here.length : 0);
-  const runs = [
-    ...sliced(own, 0, at),
-    ...sliced(others, there.at, there.at + there.length),
-    ...sliced(own, at, Infinity),
-  ];
-  return [{ key: textOfRuns(runs), isBlank: false, runs }];
-}
-
-/** Returns the single insertion that turns `before` into `after`, if there is one. */
-function typedInto(
-  before: string,
-  after: string,
-): { readonly at: number; readonly length: number } | undefined {
-  const { start, end } = inCommon(before, after);
-  return start + end === before.length
-    ? { at: start, length: after.length - before.length }
-    : undefined;
-}

@@ -28,9 +28,9 @@ describe("a three-way merge of one line", () => {
     expect(line("one two three", "two three", "one two")).toBe("two");
   });
 
-  it("keeps the letters that both sides insert in the same word, and both new words when both replace it", () => {
-    expect(line("he", "hel", "hey")).toBe("hely");
-    expect(line("a cat", "a cart", "a scat")).toBe("a scart");
+  it("keeps both whole words when both sides change one word, and nobody hears of conflicts", () => {
+    expect(line("he", "hel", "hey")).toBe("hel hey");
+    expect(line("a cat", "a cart", "a scat")).toBe("a cart scat");
     expect(line("brown", "green", "red")).toBe("green red");
   });
 

@@ -5,7 +5,7 @@
  * This file compares blocks. Lines that both sides changed are merged by `merge-line.ts`.
  */
 import { mergeBroken } from "./broken-lines.ts";
-import type { OnConflict } from "./conflicts.ts";
+import { decide, type OnConflict } from "./conflicts.ts";
 import { type Content, Element, isLine, isSame, type Piece, Text } from "./content.ts";
 import { type Hunk, hunksOf } from "./hunks.ts";
 import { mergeAttributes, mergeLine, together } from "./merge-line.ts";
@@ -108,9 +108,13 @@ function mergePieces(
     const [here, there] = [own.of(index), others.of(index)];
     if (here !== undefined && there !== undefined)
       merged.push([mergePiece(piece, here, there, onConflict)]);
-    // One side deleted it and the other edited it, so the edit is kept.
-    else if (here !== undefined && here.key !== piece.key) merged.push([here]);
-    else if (there !== undefined && there.key !== piece.key) merged.push([there]);
+    else {
+      const left = here ?? there;
+      if (left === undefined || left.key === piece.key) continue;
+      // One side deleted it and the other edited it, so the edit is kept.
+      const winner = left === here ? "mine" : "theirs";
+      if (decide({ kind: "block", winner }, onConflict) === winner) merged.push([left]);
+    }
   }
   merged.push(together(own.addedBefore(base.length), others.addedBefore(base.length)));
   return merged.flat();

@@ -8,6 +8,7 @@ import { commentMarks, placeComment, resolveComment } from "@skein/shared/note/c
 import { commentsOn } from "@skein/shared/note/comments-channel.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import { isImported, movedHeader } from "../../model/chat/imported.ts";
+import { isSuggestionMessage } from "../../model/chat/suggestion-message.ts";
 import type { SavedMessage } from "../../model/export/space-file.ts";
 import {
   addSuggestions,
@@ -42,7 +43,15 @@ export async function copyComments(from: NoteRef, to: NoteRef, header: Header): 
     const [marks, kept] = [commentMarks(copy.doc), commentMarks(note.doc)];
     const marked = [];
     const copies = new Map<string, string>();
+    const all = portableSuggestions(copy.doc);
+    // The note has the words that lost a merge with its guests already (guest-suggestions.ts).
+    const inBoth = all.filter(
+      ({ name, crossing }) => header !== movedHeader && crossing && kept.has(name),
+    );
+    const announcements = new Set(inBoth.flatMap(({ messages }) => messages));
     for (const [name, messages] of threads) {
+      if (announcements.has(name) && messages.every(({ text }) => isSuggestionMessage(text)))
+        continue;
       const [said] = await importSavedComments(core, to.note, {
         comments: [{ messages: messages.flatMap((message) => attributed(message, header)) }],
         notes: new Map(),
@@ -57,10 +66,12 @@ export async function copyComments(from: NoteRef, to: NoteRef, header: Header): 
       if (place) placeComment(note.doc, name, mapAnchor(place));
       if (isResolved) resolveComment(note.doc, name, true);
     }
-    const suggestions = portableSuggestions(copy.doc).map((suggestion) => ({
-      ...(header === movedHeader ? suggestion : fromGuest(suggestion)),
-      messages: suggestion.messages.flatMap((name) => copies.get(name) ?? []),
-    }));
+    const suggestions = all
+      .filter((suggestion) => !inBoth.includes(suggestion))
+      .map((suggestion) => ({
+        ...(header === movedHeader ? suggestion : fromGuest(suggestion)),
+        messages: suggestion.messages.flatMap((name) => copies.get(name) ?? []),
+      }));
     addSuggestions(note.doc, suggestions);
     await note.commit();
   });

@@ -6,8 +6,14 @@
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { t, withoutIsolates } from "../../language/t.ts";
 import { type Content, Element, isSame, type Piece, sizeOf } from "../../model/content/content.ts";
+import { withLosses } from "../../model/content/lost-changes.ts";
 import { merge } from "../../model/content/merge.ts";
 import { NoteSchemaFilter } from "../../model/content/note-schema-filter.ts";
+import {
+  type Located,
+  suggestionsFor,
+  writeWithSuggestions,
+} from "../../model/content/record-losses.ts";
 import { GuestRedaction } from "../../model/content/redact.ts";
 import { hideCells, restoreCells } from "../../model/lists/hidden-cells.ts";
 import { guestNoteId } from "../../model/note/derived-ids.ts";
@@ -15,6 +21,8 @@ import type { GuestRole } from "./sharing-api.ts";
 import { NoteFiles } from "../files/note-files.ts";
 import { removedColumnsOf } from "../api/removed-columns.ts";
 import { copyFiles, fileNamesIn } from "./copy-files.ts";
+import { announceLosses } from "../notes/announce-losses.ts";
+import { crossedInCopy, withMappedText, withoutAuthors } from "./guest-suggestions.ts";
 import { awaitsOtherHalf, countMerge } from "./merge-counts.ts";
 import { copyOrigin, withNote, withPair } from "./note-pair.ts";
 import { type NoteRef, parentOf } from "./note-ref.ts";
@@ -50,6 +58,10 @@ export async function syncGuestCopy(
   const target = { space, note: guestNoteId(space.tag) };
   const redaction = new GuestRedaction(space.core.device.suite, source.note + space.tag);
   const form = new NoteSchemaFilter();
+  // Edits that crossed within either document must not be passed on with their characters mixed.
+  await source.space.notes.crossings.settle(source.note);
+  if (role !== "reader") await space.notes.crossings.settle(target.note);
+  const guests = { side: "theirs", atMs: space.core.device.env.clock.now() } as const;
   const content = await withPair(source, target, async (note, copy) => {
     const removed = await removedColumnsOf(source.space, source.note);
     const shared = (): Content => redaction.hide(hideCells(note.text.content, removed));
@@ -60,6 +72,12 @@ export async function syncGuestCopy(
     const mustWait = (): boolean =>
       !isForced && awaitsOtherHalf(space.core, target.note, note, copy);
     if (mustWait()) return undefined;
+    const writeToNote = async (lost: Located, write: () => void): Promise<void> => {
+      const restored = withMappedText(lost, (text) => redaction.restore(text));
+      const recorded = writeWithSuggestions(note.doc, [restored], copyOrigin, write);
+      await announceLosses(source.space.core, { id: source.note, doc: note.doc }, recorded);
+    };
+    const forGuests: Located[] = [];
     const base = copy.base(target.note) ?? copy.createBase(target.note);
     const [before, theirs] = [base.content, copy.text.content];
     if (!isSame(before, theirs) && sizeOf(theirs) <= Math.max(sizeMax, sizeOf(note.text.content))) {
@@ -68,13 +86,22 @@ export async function syncGuestCopy(
       // Skip the merge if another device has done it meanwhile.
       if (isSame(before, base.content)) {
         const mine = shared();
-        const merged = form.hold(form.allow(merge(before, mine, allowed), mine, allowed), mine);
-        note.text.put(
-          restoreCells(redaction.restore(merged), note.text.content, removed),
-          copyOrigin,
-          { wholeProperties: true },
-        );
-        countMerge(space.core, target.note, note);
+        const { content: merged, losses } = withLosses((onConflict) => ({
+          content: form.hold(
+            form.allow(merge(before, mine, allowed, onConflict), mine, allowed),
+            mine,
+          ),
+        }));
+        const lost = suggestionsFor(note.doc, losses, guests);
+        forGuests.push(withoutAuthors(lost));
+        await writeToNote(lost, () => {
+          note.text.put(
+            restoreCells(redaction.restore(merged), note.text.content, removed),
+            copyOrigin,
+            { wholeProperties: true },
+          );
+          countMerge(space.core, target.note, note);
+        });
         // Commit the note first. After a crash, a merge base that is ahead of the note would undo
         // the guests' edits.
         await note.commit();
@@ -82,19 +109,23 @@ export async function syncGuestCopy(
         countMerge(space.core, target.note, copy);
       }
     }
-    if (isLast) return note.text.content;
     const mine = shared();
-    const merged = form.allow(
-      merge(base.content, mine, copy.text.content),
-      mine,
-      copy.text.content,
-    );
-    if (!isSame(base.content, mine)) {
-      copy.doc.transact(() => {
-        copy.text.put(merged, copyOrigin);
-        base.put(mine, copyOrigin);
-      }, copyOrigin);
+    if (!isLast && (!isSame(base.content, mine) || forGuests.length > 0)) {
+      // A guest may have typed on while the note was committed.
+      const { content: merged, losses } = withLosses((onConflict) => {
+        const both = merge(base.content, mine, copy.text.content, onConflict);
+        return { content: form.allow(both, mine, copy.text.content) };
+      });
+      forGuests.push(withoutAuthors(suggestionsFor(copy.doc, losses, guests)));
+      const recorded = writeWithSuggestions(copy.doc, forGuests, copyOrigin, () =>
+        copy.doc.transact(() => {
+          copy.text.put(merged, copyOrigin);
+          base.put(mine, copyOrigin);
+        }, copyOrigin),
+      );
+      await announceLosses(space.core, { id: target.note, doc: copy.doc }, recorded);
     }
+    await writeToNote(crossedInCopy(note.doc, copy.doc), () => {});
     return note.text.content;
   });
   if (content === undefined) return false;

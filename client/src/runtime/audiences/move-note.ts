@@ -8,7 +8,10 @@ import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { movedHeader } from "../../model/chat/imported.ts";
 import { isSame } from "../../model/content/content.ts";
+import { withLosses } from "../../model/content/lost-changes.ts";
 import { merge } from "../../model/content/merge.ts";
+import { suggestionsFor, writeWithSuggestions } from "../../model/content/record-losses.ts";
+import { announceLosses } from "../notes/announce-losses.ts";
 import { NoteSchemaFilter } from "../../model/content/note-schema-filter.ts";
 import type { RedactedNote } from "../../model/lists/removed-values.ts";
 import { lineageOf } from "../../model/note/derived-ids.ts";
@@ -214,10 +217,20 @@ export const mergeLateText = (
         t("Another of your devices is adding these changes. Try again in a minute."),
       );
     const mine = copy.text.content;
-    const merged = merge(redacted(before), mine, theirs);
-    const allowed = new NoteSchemaFilter().allow(merged, mine, theirs);
-    copy.text.put(allowed, copyOrigin, { wholeProperties: true });
+    const { content, losses } = withLosses((onConflict) => {
+      const merged = merge(redacted(before), mine, theirs, onConflict);
+      return { content: new NoteSchemaFilter().allow(merged, mine, theirs) };
+    });
+    const { core } = to.space;
+    const lost = suggestionsFor(copy.doc, losses, {
+      side: "theirs",
+      atMs: core.device.env.clock.now(),
+    });
+    const recorded = writeWithSuggestions(copy.doc, [lost], copyOrigin, () =>
+      copy.text.put(content, copyOrigin, { wholeProperties: true }),
+    );
     countMerge(from.space.core, to.note, copy);
+    await announceLosses(core, { id: to.note, doc: copy.doc }, recorded);
     await copy.commit();
     base.put(after, copyOrigin);
     countMerge(from.space.core, to.note, original);

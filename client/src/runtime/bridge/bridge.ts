@@ -22,6 +22,7 @@ import type * as Y from "yjs";
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { newDocument } from "@skein/shared/crdt/engine/yjs-document.ts";
 import type { Env } from "@skein/shared/env.ts";
+import type { Recorded } from "../../model/content/record-losses.ts";
 import type { RemovedColumns } from "../../model/lists/hidden-cells.ts";
 import type { BridgeState, Loss, RoomAddress } from "../notes/api.ts";
 import { Cell, type Observable } from "../../platform/observable.ts";
@@ -50,6 +51,8 @@ export interface BridgeOptions {
   readonly address: RoomAddress;
   readonly env: Env;
   readonly newSocket: (address: string) => WebSocket;
+  /** Called with the suggestions that a merge has recorded in the note. */
+  readonly onSuggested?: (suggestions: readonly Recorded[]) => void;
   readonly onBug: (error: unknown) => void;
   readonly scheduler?: Scheduler;
 }
@@ -90,12 +93,12 @@ export class Bridge {
     this.#timer = scheduler.timer();
     this.#mark = toHex(env.random.bytes(8));
     this.#bridges = bridgesOf(this.#room);
-    this.#merger = new RoomMerger(
-      note.doc.getXmlFragment(note.fragment),
-      this.#room,
-      () => isLocked?.get() === true,
-      () => removed?.get() ?? [],
-    );
+    this.#merger = new RoomMerger(note.doc, this.#room, {
+      isLocked: () => isLocked?.get() === true,
+      removed: () => removed?.get() ?? [],
+      nowMs: () => env.clock.now(),
+      onSuggested: (suggestions) => options.onSuggested?.(suggestions),
+    });
     this.#unsubscribers = [isLocked, removed].map((each) =>
       each?.subscribe(() => this.#mergeSoon()),
     );

@@ -7,6 +7,8 @@ import { ySyncPluginKey, yXmlFragmentToProseMirrorRootNode } from "@tiptap/y-tip
 import * as Y from "yjs";
 import { newDocument } from "@skein/shared/crdt/engine/yjs-document.ts";
 import { defineNote, noteContent } from "@skein/shared/note/note-schema.ts";
+import { suggestedText, suggestionsIn } from "@skein/shared/note/suggestions.ts";
+import { accept } from "../../model/suggestions/accept.ts";
 import { Author, type Edit, edit, sorted, wordsIn } from "../../model/content/author.contract.ts";
 import { RoomMerger } from "./room-merger.ts";
 import {
@@ -80,7 +82,7 @@ class World {
     const [note, room, freds] = [newDocument(), newDocument(), new Y.Doc()];
     defineNote(note);
     const fragment = note.getXmlFragment("content");
-    this.bridge = new RoomMerger(fragment, room);
+    this.bridge = new RoomMerger(note, room);
     this.#line = new Line(freds, room, (update) => this.bridge.hear(update));
     this.editors = [new Editor("a", fragment), new Editor("f", contentOf(freds))];
   }
@@ -200,11 +202,88 @@ function pair(...content: Piece[]) {
   defineNote(note);
   const [here, there] = [note.getXmlFragment("content"), contentOf(room)];
   const [inNote, inRoom] = [new LiveContent(here), new LiveContent(there)];
-  const bridge = new RoomMerger(here, room);
+  const bridge = new RoomMerger(note, room);
   inNote.put(content, "typed");
   bridge.join();
   return { note, room, inNote, inRoom, bridge };
 }
+
+describe("the same words, changed in a note and in its published copy,", () => {
+  function crossed(base: Piece[], mine: Piece[], theirs: Piece[]) {
+    const both = pair(...base);
+    both.inNote.put(mine, "typed");
+    both.inRoom.put(theirs, "typed");
+    return both;
+  }
+  const suggested = (note: Y.Doc) =>
+    suggestionsIn(note).map((each) => [each.replaced, suggestedText(each)]);
+
+  it.each([
+    ["a cat", "a cart", "a scat", "a cart", [["cart", "scat"]]],
+    ["It is teh end", "It is the end", "It is the end", "It is the end", []],
+    ["Dig.", "Dig. Sow.", "Dig. Rake.", "Dig. Sow. Rake.", []],
+    ["", "Sow.", "Rake.", "Sow. Rake.", []],
+    [
+      "Do buy some milk.",
+      "Do rest.",
+      "Do buy some oat milk.",
+      "Do buy some oat milk.",
+      [["buy some oat milk", "rest"]],
+    ],
+    [
+      "Go. Sow in May. Rest.",
+      "Go. Rest.",
+      "Go. Sow in June. Rest.",
+      "Go. Rest.",
+      [["", "Sow in June. "]],
+    ],
+  ])("turn %j, %j and %j into %j and the suggestions %j", (base, mine, theirs, merged, lost) => {
+    const { note, inNote, inRoom, bridge } = crossed(
+      [base ? p(base) : p()],
+      [p(mine)],
+      [p(theirs)],
+    );
+    bridge.join();
+    expect([inNote.content, inRoom.content]).toEqual([[p(merged)], [p(merged)]]);
+    expect(suggested(note)).toEqual(lost);
+  });
+
+  it("give a suggestion in the edit's update, which restores the text and its format", () => {
+    const link = block("noteLink", { note: "0123456789abcdef", title: "Beds" });
+    const bold = (word: string, last: string) =>
+      joined(p("See ", link, " by ", text(word, { bold: {} }), ` and then ${last}`));
+    const { note, inNote, bridge } = crossed(
+      [p("Top"), bold("May", "dig")],
+      [p("Top"), bold("June", "dig")],
+      [p("Top"), bold("July", "sow")],
+    );
+    let updates = 0;
+    note.on("update", () => updates++);
+    bridge.join();
+    expect([updates, suggested(note)]).toEqual([1, [["June", "July"]]]);
+    accept(note, suggestionsIn(note)[0]?.name ?? "", { by: undefined, atMs: 0 });
+    expect(inNote.content).toEqual([p("Top"), bold("July", "sow")]);
+  });
+
+  it("give one suggestion when a second bridge repeats the merge, and another in a later conflict", () => {
+    const fee = (euros: number) => [p(`The fee is ${euros} euros.`)];
+    const { note, room, inNote, inRoom, bridge } = crossed(fee(20), fee(30), fee(45));
+    const [otherNote, otherRoom] = [newDocument(), newDocument()];
+    defineNote(otherNote);
+    Y.applyUpdate(otherNote, Y.encodeStateAsUpdate(note));
+    Y.applyUpdate(otherRoom, Y.encodeStateAsUpdate(room));
+    bridge.join();
+    new RoomMerger(otherNote, otherRoom).join();
+    Y.applyUpdate(note, Y.encodeStateAsUpdate(otherNote));
+    expect(suggested(note)).toEqual([["30", "45"]]);
+    inNote.put(fee(20), "typed");
+    bridge.join();
+    inNote.put(fee(30), "typed");
+    inRoom.put(fee(45), "typed");
+    bridge.join();
+    expect(suggested(note)).toHaveLength(2);
+  });
+});
 
 describe("unsupported content in a note's published copy for external editors", () => {
   it("stays in the copy through nearby edits, and never enters the note", () => {
@@ -377,7 +456,7 @@ describe("a large deletion by an external editor in a published note", () => {
     inRoom.put([p("today")], "typed");
     bridge.join();
     bridge.close();
-    const next = new RoomMerger(note.getXmlFragment("content"), room);
+    const next = new RoomMerger(note, room);
     inRoom.put([p("today"), tasks, p("another")], "typed");
     expect(next.join()).toBe("great loss");
     expect(inNote.content).toEqual([p("today"), tasks]);
@@ -479,7 +558,7 @@ it("keeps a property's value from the room whole if a member changes it concurre
   const hours = (value: string) => rowContent({ "note.Hours": value });
   text.put(hours("10"), "typed");
   Y.applyUpdate(members, Y.encodeStateAsUpdate(note));
-  const bridge = new RoomMerger(noteContent(note), room);
+  const bridge = new RoomMerger(note, room);
   bridge.join();
 
   new LiveContent(contentOf(room)).put(hours("15"), "typed");

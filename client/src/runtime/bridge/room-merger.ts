@@ -17,14 +17,22 @@
  * 1. A change is never undone by a side that has not received it yet.
  * 2. A member's text remains until someone who has seen it deletes it.
  * 3. Nothing is deleted from the note because a note or an external editor does not support it.
+ * 4. Where both sides changed the same words, the version that loses is a suggestion in the note.
  */
 import type * as Y from "yjs";
+import { noteContent } from "@skein/shared/note/note-schema.ts";
 import type { Loss } from "../notes/api.ts";
 import { type Content, sizeOf } from "../../model/content/content.ts";
 import { isMassDeletion } from "../../model/content/mass-deletion.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
+import { withLosses } from "../../model/content/lost-changes.ts";
 import { merge } from "../../model/content/merge.ts";
 import { NoteSchemaFilter } from "../../model/content/note-schema-filter.ts";
+import {
+  type Recorded,
+  suggestionsFor,
+  writeWithSuggestions,
+} from "../../model/content/record-losses.ts";
 import { hideCells, type RemovedColumns, restoreCells } from "../../model/lists/hidden-cells.ts";
 import { bridgesOf, commonOf, contentOf, lossKey } from "./room.ts";
 import { UnseenTextRescue } from "../../model/content/unseen-text-rescue.ts";
@@ -38,30 +46,31 @@ const sizeMax = 4_000_000;
 /** The origin of the bridge's transactions, which no editor's undo history tracks. */
 export const bridgeOrigin = "skein/bridge";
 
+export interface MergerOptions {
+  /** While true, the room's edits stay in the room. */
+  readonly isLocked?: () => boolean;
+  /** The columns whose values stay in the note. */
+  readonly removed?: () => RemovedColumns;
+  readonly nowMs?: () => number;
+  /** Called with the suggestions that a merge has recorded in the note. */
+  readonly onSuggested?: (suggestions: readonly Recorded[]) => void;
+}
+
 export class RoomMerger {
   readonly #doc: Y.Doc;
+  readonly #noteDoc: Y.Doc;
   readonly #note: LiveContent;
   readonly #room: LiveContent;
   readonly #common: LiveContent;
   readonly #form = new NoteSchemaFilter();
   readonly #unread: UnseenTextRescue;
-  readonly #isLocked: () => boolean;
-  readonly #removed: () => RemovedColumns;
+  readonly #options: MergerOptions;
 
-  /**
-   * @param isLocked while true, the room's edits stay in the room.
-   * @param removed the columns whose values stay in the note.
-   */
-  constructor(
-    note: Y.XmlFragment,
-    room: Y.Doc,
-    isLocked: () => boolean = () => false,
-    removed: () => RemovedColumns = () => [],
-  ) {
-    this.#removed = removed;
-    this.#isLocked = isLocked;
+  constructor(note: Y.Doc, room: Y.Doc, options: MergerOptions = {}) {
+    this.#options = options;
+    this.#noteDoc = note;
     this.#doc = room;
-    this.#note = new LiveContent(note);
+    this.#note = new LiveContent(noteContent(note));
     this.#room = new LiveContent(contentOf(room));
     this.#common = new LiveContent(commonOf(room));
     this.#unread = new UnseenTextRescue(room);
@@ -110,15 +119,23 @@ export class RoomMerger {
   }
 
   #merge(common: Content, theirs: Content): void {
-    const [whole, removed] = [this.#note.content, this.#removed()];
-    const [note, room] = [hideCells(whole, removed), this.#room.content];
-    const allowed = this.#form.allow(merge(common, note, theirs), note, room);
-    const held = this.#isLocked() ? note : this.#form.hold(allowed, note);
-    this.#note.put(restoreCells(held, whole, removed), bridgeOrigin, { wholeProperties: true });
+    const { isLocked: lock, nowMs, onSuggested } = this.#options;
+    const [whole, removed] = [this.#note.content, this.#options.removed?.() ?? []];
+    const [note, room, isLocked] = [hideCells(whole, removed), this.#room.content, lock?.()];
+    const { allowed, content, losses } = withLosses((onConflict) => {
+      const both = this.#form.allow(merge(common, note, theirs, onConflict), note, room);
+      return { allowed: both, content: this.#form.hold(both, note) };
+    });
+    const held = isLocked ? note : content;
+    const lost = suggestionsFor(this.#noteDoc, losses, { side: "theirs", atMs: nowMs?.() ?? 0 });
+    const suggestions = writeWithSuggestions(this.#noteDoc, [lost], bridgeOrigin, () =>
+      this.#note.put(restoreCells(held, whole, removed), bridgeOrigin, { wholeProperties: true }),
+    );
     this.#doc.transact(() => {
-      this.#room.put(this.#isLocked() ? allowed : hideCells(allowed, removed), bridgeOrigin);
+      this.#room.put(isLocked ? allowed : hideCells(allowed, removed), bridgeOrigin);
       this.#common.put(hideCells(held, removed), bridgeOrigin);
     }, bridgeOrigin);
+    if (suggestions.length > 0) onSuggested?.(suggestions);
   }
 }
 

@@ -69,7 +69,8 @@ export class NoteMentions implements NoteMentionsApi {
     return {
       kind: "linked",
       takeBack: async () => {
-        await changeNote(place, linkingOrigin, (now) => merge(after, now, before));
+        // Where someone has changed the link since, their edit stands.
+        await changeNote(place, linkingOrigin, (now) => merge(after, now, before, () => {}));
       },
     };
   }

@@ -1,8 +1,10 @@
 /** Runs the bridges of the published notes that this device syncs, while its tab is the leader. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { BridgeState, Loss, PublishedNote, RoomAddress } from "./api.ts";
+import { announceLosses } from "./announce-losses.ts";
 import { Bridge } from "../bridge/bridge.ts";
 import { isRoomEnded } from "../catalog/room-names.ts";
+import type { Recorded } from "../../model/content/record-losses.ts";
 import { EndedRooms } from "./ended-rooms.ts";
 import { derived } from "../../platform/observable.ts";
 import { watchRemovedColumns } from "../api/removed-columns.ts";
@@ -131,6 +133,11 @@ export class NoteBridges {
       const { removed, stop } = await watchRemovedColumns(this.#space, id);
       end.push(stop);
       if (isClosed) return carried.close();
+      const announce = async (suggestions: readonly Recorded[]): Promise<void> => {
+        // This device's own typing must be in the log, to be attributed.
+        await note.commit?.();
+        if (!isClosed) await announceLosses(core, { id, doc: note.doc }, suggestions);
+      };
       const bridge = new Bridge({
         note,
         isLocked: derived([catalog.tree], (tree) => tree.is("locked", id)),
@@ -138,6 +145,8 @@ export class NoteBridges {
         address,
         env,
         onBug,
+        onSuggested: (suggestions) =>
+          void core.device.troubles.attempt(`suggesting ${id}`, announce(suggestions)),
         scheduler: core.device.scheduler,
         newSocket: (to) => platform.newSocket(to),
       });
