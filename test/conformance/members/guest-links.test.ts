@@ -344,7 +344,10 @@ it("a host's export has the guests' comments once, while the link is open and af
 });
 
 async function threadsAt({ tab }: Person, { space, note }: NotePlace): Promise<string[][]> {
-  const threads = await readComments(spaceOf(tab, space).core, note, new Map());
+  const threads = await readComments(spaceOf(tab, space).core, note, {
+    marks: new Map(),
+    suggestions: [],
+  });
   return threads.map(({ messages }) => messages.map(({ text }) => text));
 }
 
