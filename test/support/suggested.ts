@@ -21,7 +21,7 @@ export const suggestedIn = async (space: Space, note: DocumentId): Promise<strin
 
 export async function acceptAll(space: Space, note: DocumentId): Promise<void> {
   const open = await space.notes.open(note);
-  for (const { name, replaced } of suggestionsIn(open.doc))
-    expect(accept(open.doc, name, { by: space.core.me, atMs: 0 }), replaced).toBe("accepted");
+  for (const { name } of suggestionsIn(open.doc))
+    expect(accept(open.doc, name, { by: space.core.me, atMs: 0 })).toBe("accepted");
   await open.close();
 }

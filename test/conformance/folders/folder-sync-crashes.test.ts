@@ -232,6 +232,7 @@ it("records the suggestion of a save once when sync crashes before or after any 
     await sync();
     wanted.push([`${200 + point}`, `${100 + point}`]);
     expect(await space.readNote(id)).toBe(fee(200 + point));
-    expect((await suggestedIn(live, id as DocumentId)).sort()).toEqual(wanted);
+    const found = await suggestedIn(live, id as DocumentId);
+    expect(found.toSorted(([a], [b]) => a.localeCompare(b))).toEqual(wanted);
   }
 }, 300_000);

@@ -27,7 +27,7 @@ import { commentsIn } from "../../support/typist.ts";
 import { YjsEditor } from "../../support/yjs-editor.ts";
 
 /** Each list holds a sentence's original value, and two others that mixing would garble. */
-const sentences = [
+const sentences: readonly (readonly [line: string, values: readonly string[][]])[] = [
   [
     "The whole group meets at _ in the old hall and pays _ euros for the evening.",
     [
@@ -77,7 +77,7 @@ const sentences = [
       ["テーブル", "ケーブル", "テープ"],
     ],
   ],
-] as const;
+];
 
 interface Story {
   readonly base: string[];
@@ -231,7 +231,7 @@ it("the members get the suggestion when an offline guest's edit crosses theirs",
   ] as const) {
     await expect.poll(() => suggestedIn(space, note), eventually).toHaveLength(1);
     const [[standing, other]] = await suggestedIn(space, note);
-    expect([standing, other].sort()).toEqual(["10:30", "11:00"]);
+    expect(new Set([standing, other])).toEqual(new Set(["10:30", "11:00"]));
     await expect
       .poll(() => linesIn(space, note), eventually)
       .toEqual([`We meet at ${standing} in the hall.`]);

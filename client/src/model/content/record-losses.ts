@@ -28,7 +28,7 @@ export interface Writer {
 
 export interface Recorded extends Suggestion {
   /** The note's side of the conflict. Only the log can tell who wrote its characters. */
-  readonly inNote?: { readonly characters: readonly Y.ID[]; readonly hasLost: boolean };
+  readonly inNote?: { readonly characters: readonly Y.ID[]; readonly hasLost: boolean } | undefined;
 }
 
 /** Suggestions with their ranges in a text, so that they can be recorded in any note that has it. */

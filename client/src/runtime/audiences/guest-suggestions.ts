@@ -29,8 +29,9 @@ export function crossedInCopy(note: Y.Doc, copy: Y.Doc): Located {
 /** The two spaces have different members, and a guest must not choose or learn an author. */
 export const withoutAuthors = ({ text, suggestions }: Located): Located => ({
   text,
-  suggestions: suggestions.map(({ inNote: _, ...each }) => ({
+  suggestions: suggestions.map((each) => ({
     ...each,
+    inNote: undefined,
     by: undefined,
     crossing: { against: undefined },
   })),
