@@ -7,7 +7,7 @@ import type { OnConflict } from "../model/content/conflicts.ts";
 import { type Attributes, type Content, isEmptyLine } from "../model/content/content.ts";
 import { LiveContent } from "../model/content/live-content.ts";
 import { withLosses } from "../model/content/lost-changes.ts";
-import { suggestionsFor, writeWithSuggestions } from "../model/content/record-losses.ts";
+import { suggestionsFor, writeWithSuggestions } from "../model/suggestions/record-losses.ts";
 import type { Found } from "../model/export/surroundings.ts";
 import { parseFrontMatter } from "../model/import/front-matter.ts";
 import { withPlainTasks } from "../model/import/markdown-spaces.ts";

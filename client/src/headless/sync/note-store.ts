@@ -24,7 +24,7 @@ import {
   type Recorded,
   suggestionsFor,
   writeWithSuggestions,
-} from "../../model/content/record-losses.ts";
+} from "../../model/suggestions/record-losses.ts";
 import { bindNewAssignees } from "../../model/tasks/bind-assignees.ts";
 import { rosterOf } from "../../runtime/api/roster.ts";
 import type { Space } from "../../engine/space.ts";

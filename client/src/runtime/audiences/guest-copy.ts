@@ -13,7 +13,7 @@ import {
   type Located,
   suggestionsFor,
   writeWithSuggestions,
-} from "../../model/content/record-losses.ts";
+} from "../../model/suggestions/record-losses.ts";
 import { GuestRedaction } from "../../model/content/redact.ts";
 import { hideCells, restoreCells } from "../../model/lists/hidden-cells.ts";
 import { guestNoteId } from "../../model/note/derived-ids.ts";

@@ -5,7 +5,7 @@
 import type * as Y from "yjs";
 import { suggestedText, suggestionsIn } from "@skein/shared/note/suggestions.ts";
 import { type Content, Text } from "../../model/content/content.ts";
-import { type Located, locatedIn } from "../../model/content/record-losses.ts";
+import { type Located, locatedIn } from "../../model/suggestions/record-losses.ts";
 
 /** Guests can write any record, so they cannot bring a note above this many suggestions. */
 const suggestionsMax = 500;

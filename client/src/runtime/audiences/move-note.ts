@@ -10,7 +10,7 @@ import { movedHeader } from "../../model/chat/imported.ts";
 import { isSame } from "../../model/content/content.ts";
 import { withLosses } from "../../model/content/lost-changes.ts";
 import { merge } from "../../model/content/merge.ts";
-import { suggestionsFor, writeWithSuggestions } from "../../model/content/record-losses.ts";
+import { suggestionsFor, writeWithSuggestions } from "../../model/suggestions/record-losses.ts";
 import { announceLosses } from "../notes/announce-losses.ts";
 import { NoteSchemaFilter } from "../../model/content/note-schema-filter.ts";
 import type { RedactedNote } from "../../model/lists/removed-values.ts";

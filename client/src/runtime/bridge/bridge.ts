@@ -22,7 +22,7 @@ import type * as Y from "yjs";
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { newDocument } from "@skein/shared/crdt/engine/yjs-document.ts";
 import type { Env } from "@skein/shared/env.ts";
-import type { Recorded } from "../../model/content/record-losses.ts";
+import type { Recorded } from "../../model/suggestions/record-losses.ts";
 import type { RemovedColumns } from "../../model/lists/hidden-cells.ts";
 import type { BridgeState, Loss, RoomAddress } from "../notes/api.ts";
 import { Cell, type Observable } from "../../platform/observable.ts";

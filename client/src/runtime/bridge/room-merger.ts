@@ -32,7 +32,7 @@ import {
   type Recorded,
   suggestionsFor,
   writeWithSuggestions,
-} from "../../model/content/record-losses.ts";
+} from "../../model/suggestions/record-losses.ts";
 import { hideCells, type RemovedColumns, restoreCells } from "../../model/lists/hidden-cells.ts";
 import { bridgesOf, commonOf, contentOf, lossKey } from "./room.ts";
 import { UnseenTextRescue } from "../../model/content/unseen-text-rescue.ts";

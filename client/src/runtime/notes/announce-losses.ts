@@ -9,7 +9,7 @@ import { commentMarks } from "@skein/shared/note/comment-places.ts";
 import { recordSuggestion } from "@skein/shared/note/suggestions.ts";
 import { NoteAuthors } from "@skein/shared/read-models/authored-updates.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
-import type { Recorded } from "../../model/content/record-losses.ts";
+import type { Recorded } from "../../model/suggestions/record-losses.ts";
 import { announceSuggestions } from "../comments/announce-suggestions.ts";
 import { readEdits } from "./retained-edits.ts";
 

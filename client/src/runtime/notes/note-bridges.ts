@@ -4,7 +4,7 @@ import type { BridgeState, Loss, PublishedNote, RoomAddress } from "./api.ts";
 import { announceLosses } from "./announce-losses.ts";
 import { Bridge } from "../bridge/bridge.ts";
 import { isRoomEnded } from "../catalog/room-names.ts";
-import type { Recorded } from "../../model/content/record-losses.ts";
+import type { Recorded } from "../../model/suggestions/record-losses.ts";
 import { EndedRooms } from "./ended-rooms.ts";
 import { derived } from "../../platform/observable.ts";
 import { watchRemovedColumns } from "../api/removed-columns.ts";

@@ -9,14 +9,14 @@ import {
   type Suggestion,
   suggestionStates,
 } from "@skein/shared/note/suggestions.ts";
-import { FlatNote, type Span } from "../suggestions/flat-note.ts";
-import { locateSuggestion } from "../suggestions/locate-suggestion.ts";
-import type { Side } from "./conflicts.ts";
-import { textOfRuns } from "./content.ts";
-import { type Hunk, hunksOf } from "./hunks.ts";
-import type { Losses } from "./lost-changes.ts";
-import { startsOf } from "./word-edits.ts";
-import { wordsOf } from "./words.ts";
+import { FlatNote, type Span } from "./flat-note.ts";
+import { locateSuggestion } from "./locate-suggestion.ts";
+import type { Side } from "../content/conflicts.ts";
+import { textOfRuns } from "../content/content.ts";
+import { type Hunk, hunksOf } from "../content/hunks.ts";
+import type { Losses } from "../content/lost-changes.ts";
+import { startsOf } from "../content/word-edits.ts";
+import { wordsOf } from "../content/words.ts";
 
 /** Whoever brings an edit to the note. The other side of the merge is the note itself. */
 export interface Writer {
