@@ -2,12 +2,10 @@
  * The app, the SDK and two folders replace words of the same notes at once. `SKEIN_SEED` chooses the
  * edits, and `SKEIN_CROSSED_NOTES` the number of notes.
  */
-import type { Space } from "@skein/client/engine/space.ts";
 import { Disk } from "@skein/client/headless/sync/disk.ts";
 import { FolderSync } from "@skein/client/headless/sync/folder-sync.ts";
 import type { FullSpace } from "@skein/client/sdk/index.ts";
 import { runtimeOf } from "@skein/client/sdk/space.ts";
-import type { DocumentId } from "@skein/shared/id/id.ts";
 import * as fc from "fast-check";
 import { expect, inject, it } from "vitest";
 import {
@@ -21,7 +19,7 @@ import {
   type Writer,
 } from "../../support/crossed-stories.ts";
 import { deliver, withFiles } from "../../support/synced-folder.ts";
-import { commentsIn, suggestedLines, typeIn } from "../../support/typist.ts";
+import { commentsIn, typeIn } from "../../support/typist.ts";
 
 async function setOffline(device: FullSpace, isOffline: boolean): Promise<void> {
   const { app, space } = runtimeOf(device);
@@ -30,12 +28,6 @@ async function setOffline(device: FullSpace, isOffline: boolean): Promise<void> 
     .poll(() => space.core.catchUp.isInSync.get(), { timeout: 30_000, interval: 10 })
     .toBe(!isOffline);
 }
-
-/** Text that lost is a suggestion, and an address is a comment. */
-const lostIn = async (space: Space, note: DocumentId): Promise<string[]> => [
-  ...(await suggestedLines(space, note)),
-  ...(await commentsIn(space, note)).filter(Boolean),
-];
 
 it("keeps each replacement in the note, a suggestion or a comment, and invents no value", async () => {
   const numRuns = Number(process.env["SKEIN_CROSSED_NOTES"] ?? 8);
@@ -91,9 +83,9 @@ it("keeps each replacement in the note, a suggestion or a comment, and invents n
 
   for (const { story, title, path } of notes) {
     const text = await app.readNote(title);
-    const comments = await lostIn(two.live, two.id(title));
+    const comments = await commentsIn(two.live, two.id(title));
     expectSettled(story, text, comments);
-    expect.soft(await lostIn(runtimeOf(sdk).space, two.id(title)), title).toEqual(comments);
+    expect.soft(await commentsIn(runtimeOf(sdk).space, two.id(title)), title).toEqual(comments);
     expect.soft(await sdk.readNote(title), title).toBe(text);
     for (const file of [one.read(path), two.read(path)])
       expect.soft(squeezed(file), title).toBe(squeezed(text));

@@ -215,7 +215,7 @@ it("a member's words stand, and a guest's become suggestions that the guest sees
   const guests = { space: spaceOf(ana.tab, copy.space), note: copy.note };
   await copyComments(guests, { space: ana.space, note: place.note }, guestHeader);
   expect(await suggestionsOf(ana.space, place.note)).toHaveLength(told.conflicts);
-  expect((await commentsIn(ana.space, place.note)).filter(Boolean)).toEqual([]);
+  expect(await commentsIn(ana.space, place.note)).toHaveLength(told.conflicts);
 });
 
 it("the members get the suggestion when an offline guest's edit crosses theirs", async () => {
