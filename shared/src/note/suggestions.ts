@@ -161,7 +161,7 @@ const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
 
 /** Formatting any other number as a date throws. */
 const isTime = (value: unknown): value is number =>
-  typeof value === "number" && !Number.isNaN(new Date(value).getTime());
+  typeof value === "number" && Math.abs(value) <= 8.64e15;
 
 const memberIn = (value: unknown): MemberId | undefined =>
   typeof value === "string" ? (value as MemberId) : undefined;
