@@ -188,12 +188,26 @@ const areEqual = (a: ReadonlySet<string>, b: ReadonlySet<string>): boolean =>
 const areAlike = (a: Change, b: Change): boolean =>
   a.moved.size + b.moved.size === 0 && areEqual(a.added, b.added) && areEqual(a.removed, b.removed);
 
-/** Deleting a word and adding one beside it is a replacement, although it takes two gestures. */
-const isReplaced = ({ added, removed }: Change, changes: readonly Change[]): boolean =>
-  added.size === 0 &&
-  changes.some(({ edit: { place } }) =>
-    [place?.left.at(-1), place?.right[0]].some((word) => word && removed.has(word)),
-  );
+/** Whether its writer also changed the text beside it, so that the two read as one phrase. */
+function isInPhrase(change: Change, changes: readonly Change[]): boolean {
+  const own = change.added.union(change.removed);
+  const beside = new Set(
+    [change.edit.before, change.edit.after]
+      .map(wordsIn)
+      .flatMap((words) =>
+        words.filter((_, at) => own.has(words[at - 1]) || own.has(words[at + 1])),
+      ),
+  ).difference(own);
+  return changes.some((other) => {
+    const { left = [], right = [] } = other.edit.place ?? {};
+    const isAtEdge = [left.at(-1) ?? "", right[0] ?? ""].some((word) => own.has(word));
+    return (
+      other !== change &&
+      other.edit.writer === change.edit.writer &&
+      (isAtEdge || !touchedBy(other).isDisjointFrom(beside))
+    );
+  });
+}
 
 /** The words around an insertion, if others meanwhile removed or moved the text that it lies in. */
 function lostSurroundings(change: Change, changes: readonly Change[]): readonly string[] {
@@ -215,7 +229,7 @@ function lostSurroundings(change: Change, changes: readonly Change[]): readonly 
 function contestedWords(changes: readonly Change[]): ReadonlySet<string> {
   const words = new Set(changes.flatMap((change) => lostSurroundings(change, changes)));
   for (const [a, b] of pairsApart(changes)) {
-    const isAlike = areAlike(a, b) && !isReplaced(a, changes) && !isReplaced(b, changes);
+    const isAlike = areAlike(a, b) && !isInPhrase(a, changes) && !isInPhrase(b, changes);
     if (isAlike || touchedBy(a).isDisjointFrom(touchedBy(b))) continue;
     for (const word of touchedBy(a).union(touchedBy(b))) words.add(word);
   }

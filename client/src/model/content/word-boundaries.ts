@@ -8,8 +8,11 @@ export type IsBoundary = (at: number) => boolean;
 
 /** The mark for a long vowel belongs to no script. */
 const unspaced = new RegExp(`${unspacedLetter}|ー`, "u");
+const spaced = new RegExp(String.raw`^(?!${unspacedLetter}|ー)[\p{L}\p{N}\p{M}]$`, "u");
 /** Segmenting a whole text takes quadratic time, so only this much on each side is read. */
-const segmentReach = 16;
+const reach = 16;
+const dateLengthMax = 32;
+const addressLengthMax = 2_000;
 
 let segmenter: Intl.Segmenter | undefined;
 let compounds: RegExp | undefined;
@@ -41,27 +44,34 @@ function compoundPattern(): RegExp {
   );
 }
 
-export function wordBoundaries(text: string): IsBoundary {
-  let starts: ReadonlySet<number> | undefined;
-  let values: readonly RegExpExecArray[] | undefined;
-  return (at) => {
+export const wordBoundaries =
+  (text: string): IsBoundary =>
+  (at) => {
     if (at <= 0 || at >= text.length) return true;
-    values ??= /\d|:\/\//u.test(text) ? [...text.matchAll((compounds ??= compoundPattern()))] : [];
-    if (values.some(({ index, 0: value }) => index < at && at < index + value.length)) return false;
     const [before, after] = [text.charAt(at - 1), text.charAt(at)];
-    // Only a space in a number such as 20 000 is inside a word, and that is one of the values.
+    if (spaced.test(before) && spaced.test(after)) return false;
+    if (isInCompound(text, at)) return false;
     if (/\s/u.test(before + after)) return true;
-    starts ??= new Set(startsOf(unitsOf(text), 0));
-    if (!starts.has(at)) return false;
+    const from = Math.max(0, at - reach);
+    const near = text.slice(from, at + reach);
+    if (!startsOf(unitsOf(near), from).includes(at)) return false;
     if (!unspaced.test(before) || !unspaced.test(after)) return true;
-    const from = Math.max(0, at - segmentReach);
     segmenter ??= new Intl.Segmenter("und", { granularity: "word" });
-    const segments = segmenter.segment(text.slice(from, at + segmentReach));
-    return segments.containing(at - from)?.index === at - from;
+    return segmenter.segment(near).containing(at - from)?.index === at - from;
   };
-}
 
-const spaced = new RegExp(String.raw`^(?!${unspacedLetter}|ー)[\p{L}\p{N}\p{M}]$`, "u");
+function isInCompound(text: string, at: number): boolean {
+  const near = text.slice(Math.max(0, at - dateLengthMax), at + dateLengthMax);
+  if (!/[\d/]/u.test(near) && /\s/u.test(near)) return false;
+  let from = Math.max(0, at - dateLengthMax);
+  while (from > Math.max(0, at - addressLengthMax) && /[!-~]/u.test(text.charAt(from - 1))) from--;
+  const values = text
+    .slice(from, at + 2 * dateLengthMax)
+    .matchAll((compounds ??= compoundPattern()));
+  return [...values].some(
+    ({ index, 0: value }) => from + index < at && at < from + index + value.length,
+  );
+}
 
 /** Whether text that ends with `before` needs a space before text that starts with `after`. */
 export const needsSpace = (before: string, after: string): boolean =>

@@ -131,5 +131,5 @@ function joined(
 
 export function spaceAfter({ unit: { line }, place }: Letter): Letter {
   const unit = unwritten(line, " ");
-  return { text: " ", unit, original: unit, place };
+  return { text: " ", unit, original: unit, id: -1, place };
 }

@@ -6,7 +6,7 @@ import {
   type Deletion,
   joinUpdates,
   resolveUpdate,
-  type UpdateParts,
+  type ResolvedUpdate,
 } from "@skein/shared/crdt/engine/yjs-update.ts";
 import { prefixOf, type ReplicaId } from "@skein/shared/id/id.ts";
 import { mayHaveContext } from "@skein/shared/note/context-tag.ts";
@@ -27,14 +27,13 @@ export interface Run {
 export interface Edit {
   readonly run: Run;
   readonly step: UpdateStep | StateStep;
+  readonly resolved?: ResolvedUpdate | undefined;
   /** Its position in the order in which this device applied the edits. */
   readonly number: number;
   readonly lamport: number;
-  /** The log positions that a writer must have to include it. */
-  readonly positions: readonly (readonly [prefix: string, seq: number])[];
   /** The clocks that it inserted and deleted. `Replay` finds those of a snapshot. */
-  readonly insertions: Deletion[];
-  readonly deletions: Deletion[];
+  insertions: readonly Deletion[];
+  deletions: readonly Deletion[];
 }
 
 /** A state of the note: whether it includes an edit. */
@@ -43,7 +42,7 @@ export type Version = (edit: Edit) => boolean;
 /** An edit that does not fit one update fills all but the last to more than this. */
 const partBytesMin = 32_768;
 
-const positionsOf = (vector: VersionVector): Edit["positions"] =>
+const positionsOf = (vector: VersionVector): readonly (readonly [prefix: string, seq: number])[] =>
   Array.from(vector, ([replica, seq]) => [prefixOf(replica), seq]);
 
 /** @param inSnapshot returns the contexts that the snapshot holds. It is called only if needed. */
@@ -60,7 +59,8 @@ export function editsOf(
       continue;
     }
     const { client, id, lamport } = step;
-    const { span, deletions = [] } = parts[number] ?? {};
+    const resolved = parts[number]?.resolved;
+    const span = resolved?.span;
     let run = runs.get(client);
     const context = contextOfEdit(steps, parts, number);
     if (run === undefined || (context !== undefined && context !== run.context)) {
@@ -69,8 +69,15 @@ export function editsOf(
       runs.set(client, run);
     }
     const insertions = span ? [rangeOf(client, span)] : [];
-    const positions = [[run.prefix, id.seq] as const];
-    const edit = { run, step, number, lamport, positions, insertions, deletions: [...deletions] };
+    const edit = {
+      run,
+      step,
+      resolved,
+      number,
+      lamport,
+      insertions,
+      deletions: resolved?.deletions ?? [],
+    };
     run.edits.push(edit);
     edits.push(edit);
   }
@@ -84,31 +91,35 @@ export const rangeOf = (client: number, { start, end }: ClockSpan): Deletion => 
 });
 
 function stateEdit(step: StateStep, number: number, before: readonly Edit[]): Edit {
-  const positions = positionsOf(step.vector);
   const writer = `state ${number}`;
-  const context = { writer, seen: new Map(positions), inView: new Set<string>(), inViewSince: 0 };
+  const context = {
+    writer,
+    seen: new Map(positionsOf(step.vector)),
+    inView: new Set<string>(),
+    inViewSince: 0,
+  };
   const run: Run = { replica: undefined, prefix: writer, context, edits: [] };
   const lamport = 1 + before.reduce((most, edit) => Math.max(most, edit.lamport), 0);
-  run.edits.push({ run, step, number, lamport, positions, insertions: [], deletions: [] });
+  run.edits.push({ run, step, number, lamport, insertions: [], deletions: [] });
   return run.edits[0] as Edit;
 }
 
-interface Parts extends UpdateParts {
+interface Parts {
+  readonly resolved: ResolvedUpdate;
   readonly context: EditContext | undefined;
 }
 
 function partsOf({ client, update }: UpdateStep): Parts | undefined {
   const parts = resolveUpdate(update, client);
   if (isMalformed(parts)) return undefined;
-  const { span, structCount, structs, deletions } = parts;
-  const context = mayHaveContext(structs)
+  const context = mayHaveContext(parts.structs)
     ? Y.decodeUpdate(joinUpdates(client, [parts]))
         .structs.flatMap((struct) => (struct instanceof Y.Item ? [struct.content] : []))
         .flatMap((content) => (content instanceof Y.ContentAny ? (content.arr as unknown[]) : []))
         .map(contextIn)
         .findLast((each) => each !== undefined)
     : undefined;
-  return { span, structCount, structs, deletions, context };
+  return { resolved: parts, context };
 }
 
 /** A large edit has its context in the last of its updates. */
@@ -133,11 +144,12 @@ export function follows(later: Edit, earlier: Edit): boolean {
   const { context, prefix } = later.run;
   if (context === undefined || prefix === earlier.run.prefix) return true;
   if (areLive(context, earlier.run.context)) return true;
-  const has = ([each, seq]: Edit["positions"][number]): boolean =>
+  const { step, run } = earlier;
+  if (!("state" in step)) return (context.seen.get(run.prefix) ?? 0) >= step.id.seq;
+  const has = ([each, seq]: readonly [string, number]): boolean =>
     each === prefix || (context.seen.get(each) ?? 0) >= seq;
   // A snapshot cannot be divided, and a writer who had a part of it may have changed that part.
-  if ("state" in earlier.step && positionsOf(earlier.step.firstNew).some(has)) return true;
-  return earlier.positions.every(has);
+  return positionsOf(step.firstNew).some(has) || positionsOf(step.vector).every(has);
 }
 
 export const areApart = (a: Edit, b: Edit): boolean =>

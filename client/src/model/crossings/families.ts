@@ -3,11 +3,10 @@
  * earlier merge, count as one character, and lines that share characters form a family.
  */
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
-import * as Y from "yjs";
-import { type CharId, Copies, itemOf, nameOf } from "../history/cuts.ts";
-import { documentOrder, winnersIn } from "../history/duplicates.ts";
-import { copiesIn } from "../history/moved-text.ts";
-import type { Version } from "./edits.ts";
+import type * as Y from "yjs";
+import { documentOrder } from "../history/duplicates.ts";
+import type { Edit, Version } from "./edits.ts";
+import { Lineage } from "./lineage.ts";
 import { isIn, type Replay, type Unit } from "./replay.ts";
 
 /** A character in one version of a family. */
@@ -16,6 +15,8 @@ export interface Letter {
   readonly unit: Unit;
   /** The same for all copies of a character. */
   readonly original: Unit;
+  /** A small number that stands for `original`. It is -1 for a space that a merge has added. */
+  readonly id: number;
   /** Grows from the family's first line to its last. */
   readonly place: number;
 }
@@ -24,15 +25,23 @@ export class Family {
   readonly lines: readonly Y.XmlText[];
   /** All stored characters, with a line feed before each line and one at the end. */
   readonly #letters: Letter[] = [];
+  /** For each letter, its character's copies if it has any. */
+  readonly #copies: (readonly Unit[] | undefined)[] = [];
   readonly #feeds = new Set<Unit>();
-  readonly #spares = new Map<Unit, Unit>();
+  readonly #spares = new Map<Letter, Letter>();
   readonly #lineage: Lineage;
 
   constructor(replay: Replay, lineage: Lineage, lines: readonly Y.XmlText[]) {
     this.lines = lines;
     this.#lineage = lineage;
-    const add = (unit: Unit, original = unit): void =>
-      void this.#letters.push({ text: unit.text, unit, original, place: this.#letters.length });
+    const ids = new Map<Unit, number>();
+    const add = (unit: Unit): void => {
+      const [place, copies] = [this.#letters.length, lineage.copiesOf(unit)];
+      const original = copies?.[0] ?? unit;
+      const id = copies ? getOrInsert(ids, original, () => place) : place;
+      this.#letters.push({ text: unit.text, unit, original, id, place });
+      this.#copies.push(copies);
+    };
     const addFeed = (line: Y.XmlText): void => {
       const feed = unwritten(line, "\n");
       this.#feeds.add(feed);
@@ -40,32 +49,49 @@ export class Family {
     };
     for (const line of lines) {
       addFeed(line);
-      for (const unit of replay.unitsOf(line))
-        if (unit.text !== "") add(unit, lineage.known.get(unit)?.[0]);
+      for (const unit of replay.unitsOf(line)) if (unit.text !== "") add(unit);
     }
     addFeed(lines[0] as Y.XmlText);
   }
 
   /** If a version has several copies of a character, only the one that an editor would keep counts as it. */
   inVersion(version: Version): readonly Letter[] {
-    const letters = this.#letters.filter(({ unit }) => isIn(version, unit));
-    return letters.map((letter) => {
-      const { unit } = letter;
-      const copies = this.#lineage.known.get(unit)?.filter((each) => isIn(version, each));
-      if (copies === undefined || copies.length < 2 || this.#lineage.winnerOf(copies) === unit)
-        return letter;
-      return { ...letter, original: getOrInsert(this.#spares, unit, () => ({ ...unit })) };
-    });
+    const known = new Map<Edit, boolean>();
+    const includes: Version = (edit) =>
+      known.get(edit) ?? (known.set(edit, version(edit)).get(edit) as boolean);
+    const letters: Letter[] = [];
+    for (const letter of this.#letters) {
+      if (!isIn(includes, letter.unit)) continue;
+      const copies = this.#copies[letter.place];
+      const hasTwin = copies?.some((each) => each !== letter.unit && isIn(includes, each));
+      const isSpare =
+        hasTwin &&
+        this.#lineage.winnerOf(copies?.filter((each) => isIn(includes, each)) ?? []) !==
+          letter.unit;
+      letters.push(isSpare ? this.#spareOf(letter) : letter);
+    }
+    return letters;
+  }
+
+  #spareOf(letter: Letter): Letter {
+    const id = this.#letters.length + letter.place;
+    return getOrInsert(this.#spares, letter, () => ({
+      ...letter,
+      original: { ...letter.unit },
+      id,
+    }));
   }
 
   /** The unit and its copies. The original comes first. */
   copiesOf(unit: Unit): readonly Unit[] {
-    return this.#lineage.known.get(unit) ?? [unit];
+    return this.#lineage.copiesOf(unit) ?? [unit];
   }
 
   /** For each line, the index of its first letter in a version and that of its end. */
   rangesIn(letters: readonly Letter[]): readonly (readonly [from: number, to: number])[] {
-    const feeds = [...letters.keys()].filter((at) => this.#feeds.has((letters[at] as Letter).unit));
+    const feeds: number[] = [];
+    for (const [at, { text, unit }] of letters.entries())
+      if (text === "\n" && this.#feeds.has(unit)) feeds.push(at);
     return feeds.slice(1).map((to, at) => [(feeds[at] ?? 0) + 1, to]);
   }
 }
@@ -99,67 +125,4 @@ export function familiesOf(replay: Replay, lines: readonly Y.XmlText[]): readonl
   const inOrder = (a: Y.XmlText, b: Y.XmlText): number =>
     isBefore(startOf(a), startOf(b)) ? -1 : 1;
   return families.map((family) => new Family(replay, lineage, [...family].toSorted(inOrder)));
-}
-
-class Lineage {
-  /** For each unit that has copies, all of them. */
-  readonly known = new Map<Unit, readonly Unit[]>();
-  readonly #replay: Replay;
-  readonly #copies = new Copies();
-  readonly #winnerOf: ReturnType<typeof winnersIn>;
-  readonly #unitsByName = new Map<Y.XmlText, ReadonlyMap<string, Unit>>();
-
-  constructor(replay: Replay) {
-    this.#replay = replay;
-    this.#winnerOf = winnersIn(replay.doc);
-    this.#copies.learn(copiesIn(replay.doc));
-  }
-
-  /** Finds the copies of a line's characters, and returns the lines that they are in. */
-  learn(line: Y.XmlText): readonly Y.XmlText[] {
-    this.#copies.begin();
-    return this.#copiedUnits(line).flatMap((unit) => {
-      const copies = this.known.has(unit) ? [] : this.#copiesOf(unit);
-      if (copies.length > 1) for (const each of copies) this.known.set(each, copies);
-      return copies.map((each) => each.line);
-    });
-  }
-
-  winnerOf(copies: readonly Unit[]): Unit | undefined {
-    const names = copies.map(nameOf);
-    this.#copies.begin();
-    const winner = this.#winnerOf(this.#copies.of(copies[0] as Unit), (char) =>
-      names.includes(nameOf(char)),
-    );
-    return copies[winner ? names.indexOf(nameOf(winner)) : 0];
-  }
-
-  #copiedUnits(line: Y.XmlText): readonly Unit[] {
-    const copied: Unit[] = [];
-    for (let item = line._start; item !== null; item = item.right) {
-      if (!(item.content instanceof Y.ContentString) || !this.#copies.has(item)) continue;
-      const { client, clock } = item.id;
-      for (let offset = 0; offset < item.length; offset++)
-        copied.push(...this.#unitAt({ client, clock: clock + offset }));
-    }
-    return copied;
-  }
-
-  /** Empty if the character's text is no longer stored. */
-  #unitAt(char: CharId): readonly Unit[] {
-    const item = itemOf(this.#replay.doc, char);
-    const line = item?.parent;
-    if (!(line instanceof Y.XmlText && item?.content instanceof Y.ContentString)) return [];
-    const named = (): Map<string, Unit> =>
-      new Map(this.#replay.unitsOf(line).map((unit) => [nameOf(unit), unit]));
-    const unit = getOrInsert(this.#unitsByName, line, named).get(nameOf(char));
-    return unit ? [unit] : [];
-  }
-
-  #copiesOf(unit: Unit): readonly Unit[] {
-    return this.#copies
-      .of(unit)
-      .flatMap((char) => this.#unitAt(char))
-      .filter(({ text }) => text === unit.text);
-  }
 }

@@ -101,20 +101,19 @@ function findingsOf(
     const visible = now.slice(...(ranges[at] ?? []));
     const expected = visible.map(({ unit }) => unit);
     const splices = splicesOf(visible, letters.slice(from, to));
-    return { line: (text._item as Y.Item).id, from, to, expected, visible, splices };
+    return { line: (text._item as Y.Item).id, from, to, expected, splices };
   });
   if (losses.length === 0 && merged.every(({ splices }) => splices.length === 0))
     return { lines: [], lost: [] };
   // A version has each character once, so one that shows elsewhere cannot be a source.
-  const shown = new Set(
-    merged
-      .flatMap(({ visible, splices }) => keptIn(visible, splices))
-      .map(({ unit }) => family.copiesOf(unit)[0]),
-  );
+  let shown: Set<Unit | undefined> | undefined;
   const sourceOf = ({ unit }: Letter): CharId | undefined => {
-    const [first = unit] = family.copiesOf(unit);
-    if (unit.client < 0 || shown.has(first)) return undefined;
-    shown.add(first);
+    const originalOf = (each: Unit): Unit | undefined => family.copiesOf(each)[0];
+    shown ??= new Set(
+      merged.flatMap(({ expected, splices }) => keptIn(expected, splices)).map(originalOf),
+    );
+    if (unit.client < 0 || shown.has(originalOf(unit))) return undefined;
+    shown.add(originalOf(unit));
     return unit;
   };
   const lostChange = ({ name, by, against, lost, from, to }: Loss): readonly LostChange[] => {

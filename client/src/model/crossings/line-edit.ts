@@ -9,6 +9,7 @@ import { rangesOf } from "../history/moved-text.ts";
 import { type Edit, follows } from "./edits.ts";
 import type { Letter } from "./families.ts";
 import { isIn, type Replay, textOf, type Unit } from "./replay.ts";
+import { Wording } from "./revision.ts";
 
 /** Replaces `removed` visible characters from index `at`. */
 export interface Splice {
@@ -22,10 +23,14 @@ export function splicesOf(
   visible: readonly Letter[],
   wanted: readonly Letter[],
 ): readonly Splice[] {
-  if (textOf(visible) === textOf(wanted)) return [];
-  const indexes = new Map(visible.map(({ original }, index) => [original, index]));
-  const shared = [...wanted.keys()].filter((at) => indexes.has((wanted[at] as Letter).original));
-  const places = shared.map((at) => indexes.get((wanted[at] as Letter).original) ?? 0);
+  if (
+    visible.length === wanted.length &&
+    visible.every(({ text }, at) => text === wanted[at]?.text)
+  )
+    return [];
+  const stored = new Wording(visible);
+  const shared = [...wanted.keys()].filter((at) => stored.indexOf(wanted[at] as Letter) >= 0);
+  const places = shared.map((at) => stored.indexOf(wanted[at] as Letter));
   const splices: Splice[] = [];
   let [from, at] = [0, 0];
   const reach = (to: number, until: number): void => {
@@ -40,7 +45,8 @@ export function splicesOf(
         added: wanted.slice(at + start, until - end),
       });
     }
-    [from, at] = [to + 1, until + 1];
+    from = to + 1;
+    at = until + 1;
   };
   for (const each of [...longestRise(places)].toReversed())
     reach(places[each] ?? 0, shared[each] ?? 0);

@@ -209,7 +209,7 @@ function movedLosses({ letters, losses }: Merged, now: readonly Letter[]): reado
   });
 }
 
-/** It is named after its newest character, or the winner's if it only deletes, its place and its text. */
+/** Its name has its text and its newest character. If it only deletes, its range takes that one's place. */
 function lossOf(
   family: Family,
   contest: Contest,
@@ -227,9 +227,11 @@ function lossOf(
   };
   const loser = winner === "ours" ? "theirs" : "ours";
   const [own, other, lost] = [traceOf(loser), traceOf(winner), contest[loser]];
-  const ends = [own.added ?? other.added, contest.base[0]?.original].map(
-    (unit) => unit && nameOf(unit),
-  );
-  const name = [...ends, crc32(new TextEncoder().encode(textOf(lost)))].join("/");
+  const ends = own.added ? [own.added] : [other.added, contest.base[0]?.original];
+  const texts = (own.added ? [lost] : [contest.base, lost]).map(textOf).join("\n");
+  const name = [
+    ...ends.map((unit) => unit && nameOf(unit)),
+    crc32(new TextEncoder().encode(texts)),
+  ].join("/");
   return { name, by: own.edit, against: other.edit, lost };
 }

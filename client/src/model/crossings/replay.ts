@@ -1,13 +1,13 @@
 /** A note with the text that its stored edits deleted, and with who inserted and deleted each character. */
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
-import { YjsDocument } from "@skein/shared/crdt/engine/yjs-document.ts";
+import { type AuthoredUpdate, YjsDocument } from "@skein/shared/crdt/engine/yjs-document.ts";
 import type { Deletion } from "@skein/shared/crdt/engine/yjs-update.ts";
 import { contextsIn } from "@skein/shared/note/edit-context.ts";
 import { defineNote } from "@skein/shared/note/note-schema.ts";
 import * as Y from "yjs";
-import type { CharId } from "../history/cuts.ts";
+import { type CharId, itemOf } from "../history/cuts.ts";
 import { type Edit, editsOf, rangeOf, type Version } from "./edits.ts";
-import type { MergeInput, UpdateStep } from "./merge-input.ts";
+import type { MergeInput } from "./merge-input.ts";
 
 /** A UTF-16 unit of a line, or a marker at which formatting changes. */
 export interface Unit extends CharId {
@@ -18,12 +18,14 @@ export interface Unit extends CharId {
   readonly isVisible: boolean;
   /** Undefined if the snapshot has it. */
   readonly inserter: Edit | undefined;
-  readonly deleters: Edit[];
+  readonly deleters: readonly Edit[];
 }
 
 interface Range extends Deletion {
   readonly edit: Edit;
 }
+
+const nobody: readonly Edit[] = [];
 
 export class Replay {
   readonly doc: Y.Doc;
@@ -32,23 +34,30 @@ export class Replay {
   readonly #insertions = new Map<number, Range[]>();
   /** The deletions that cover a part of each item. */
   readonly #deletions = new Map<Y.Item, Range[]>();
+  readonly #firstUnits = new Map<Y.Item, number>();
   readonly #lines = new Map<Y.XmlText, readonly Unit[]>();
 
-  constructor(input: MergeInput) {
+  /** @param edits those of `input`, if the caller has read them. */
+  constructor(input: MergeInput, edits?: readonly Edit[]) {
     const document = new YjsDocument();
     this.doc = document.doc;
     this.doc.gc = false;
     defineNote(this.doc);
     if (input.snapshot !== undefined) document.load(input.snapshot);
     const contexts = contextsIn(this.doc);
-    this.edits = editsOf(input, () => contexts);
-    let updates: UpdateStep[] = [];
+    this.edits = edits ?? editsOf(input, () => contexts);
+    let updates: AuthoredUpdate[] = [];
     for (const edit of this.edits) {
       if ("state" in edit.step) {
         document.apply(updates);
         updates = [];
         loadAsEdit(document, edit.step.state, edit);
-      } else updates.push(edit.step);
+      } else
+        updates.push({
+          client: edit.step.client,
+          update: edit.step.update,
+          resolved: edit.resolved,
+        });
     }
     document.apply(updates);
     for (const edit of this.edits) this.#index(edit);
@@ -123,11 +132,21 @@ export class Replay {
     });
   }
 
+  /** Undefined if the character's text is not stored. */
+  unitAt(char: CharId): Unit | undefined {
+    const item = itemOf(this.doc, char);
+    if (!(item?.parent instanceof Y.XmlText && item.content instanceof Y.ContentString))
+      return undefined;
+    const units = this.unitsOf(item.parent);
+    return units[(this.#firstUnits.get(item) ?? Number.NaN) + char.clock - item.id.clock];
+  }
+
   #addUnits(units: Unit[], line: Y.XmlText, item: Y.Item): void {
     const { content, id, length, deleted } = item;
     const marker = content instanceof Y.ContentFormat ? content : undefined;
     const string = content instanceof Y.ContentString ? content.str : "";
     if (marker === undefined && string === "") return;
+    this.#firstUnits.set(item, units.length);
     const [insertions, deletions] = [this.#insertionsOf(id, length), this.#deletions.get(item)];
     let next = 0;
     for (let offset = 0; offset < length; offset++) {
@@ -141,7 +160,8 @@ export class Replay {
         marker,
         isVisible: !deleted,
         inserter: covers(insertions[next], clock) ? insertions[next]?.edit : undefined,
-        deleters: deletions?.filter((range) => covers(range, clock)).map(({ edit }) => edit) ?? [],
+        deleters:
+          deletions?.filter((range) => covers(range, clock)).map(({ edit }) => edit) ?? nobody,
       });
     }
   }
@@ -155,17 +175,20 @@ function loadAsEdit(document: YjsDocument, state: Uint8Array, edit: Edit): void 
   const alone = new YjsDocument();
   alone.load(state);
   const { sv, ds } = Y.snapshot(alone.doc);
-  for (const [client, end] of sv) {
-    const start = Y.getState(document.doc.store, client);
-    if (start < end) edit.insertions.push(rangeOf(client, { start, end }));
-  }
-  for (const [client, ranges] of ds.clients)
-    for (const { clock, len } of ranges) edit.deletions.push({ client, clock, length: len });
+  edit.insertions = Array.from(sv, ([client, end]) =>
+    rangeOf(client, { start: Y.getState(document.doc.store, client), end }),
+  ).filter(({ length }) => length > 0);
+  edit.deletions = [...ds.clients].flatMap(([client, ranges]) =>
+    ranges.map(({ clock, len }) => ({ client, clock, length: len })),
+  );
   document.load(state);
 }
 
 export const isIn = (version: Version, { inserter, deleters }: Unit): boolean =>
   (inserter === undefined || version(inserter)) && !deleters.some(version);
 
-export const textOf = (units: readonly { readonly text: string }[]): string =>
-  units.map(({ text }) => text).join("");
+export function textOf(units: readonly { readonly text: string }[]): string {
+  let text = "";
+  for (const unit of units) text += unit.text;
+  return text;
+}

@@ -1,25 +1,27 @@
 /** Finds what one version of a text changed, in whole words, and what it moved. */
 import { type IsBoundary, wordBoundaries } from "../content/word-boundaries.ts";
 import type { Letter } from "./families.ts";
-import { textOf, type Unit } from "./replay.ts";
+import { textOf } from "./replay.ts";
 
 /** One version of some lines. It starts and ends with a line feed, which every version has. */
 export class Wording {
   readonly letters: readonly Letter[];
   readonly text: string;
   readonly isBoundary: IsBoundary;
-  readonly #indexes = new Map<Unit, number>();
+  readonly #indexes: Int32Array;
 
   constructor(letters: readonly Letter[]) {
     this.letters = letters;
     this.text = textOf(letters);
     this.isBoundary = wordBoundaries(this.text);
-    for (let at = 0; at < letters.length; at++)
-      this.#indexes.set((letters[at] as Letter).original, at);
+    this.#indexes = new Int32Array(
+      letters.reduce((most, { id }) => Math.max(most, id), 0) + 1,
+    ).fill(-1);
+    for (let at = 0; at < letters.length; at++) this.#indexes[(letters[at] as Letter).id] = at;
   }
 
-  indexOf({ original }: Letter): number {
-    return this.#indexes.get(original) ?? -1;
+  indexOf({ id }: Letter): number {
+    return this.#indexes[id] ?? -1;
   }
 
   hasWords(from: number, to: number): boolean {
@@ -70,10 +72,11 @@ export class Revision {
     [this.#base, this.#side] = [base, side];
     this.#inSide = new Int32Array(base.letters.length).fill(-1);
     this.#inBase = new Int32Array(side.letters.length).fill(-1);
-    for (const [at, letter] of side.letters.entries()) {
-      const index = base.indexOf(letter);
-      if (index >= 0 && this.#inSide[index] === -1)
-        [this.#inSide[index], this.#inBase[at]] = [at, index];
+    for (let at = 0; at < side.letters.length; at++) {
+      const index = base.indexOf(side.letters[at] as Letter);
+      if (this.#inSide[index] !== -1) continue;
+      this.#inSide[index] = at;
+      this.#inBase[at] = index;
     }
     this.#dropBrokenWords();
     const { spans, blocks } = this.#align();
@@ -112,7 +115,8 @@ export class Revision {
       { wording: this.#side, own: this.#inBase, other: this.#inSide, joints: [] as number[] },
     ] as const;
     const isBroken = (own: Int32Array, at: number): boolean => {
-      const [left = -1, right = -1] = [own[at - 1], own[at]];
+      const left = own[at - 1] ?? -1;
+      const right = own[at] ?? -1;
       return left < 0 ? right >= 0 : right !== left + 1;
     };
     for (const { own, joints } of texts)
@@ -144,9 +148,10 @@ export class Revision {
       return run ?? { from: empty, to: empty };
     };
     for (let [at, until] = [1, 1]; until < side.length; until++) {
-      const [left, right] = [block.to - 1, this.#inBase[until] ?? -1];
+      const left = block.to - 1;
+      const right = this.#inBase[until] ?? -1;
       if (right < 0) continue;
-      const after = deleted.get(left + 1);
+      const after = right === left + 1 ? undefined : deleted.get(left + 1);
       if (right === (after?.to ?? left + 1)) {
         if (after || at < until) spans.push({ ...take(after, right), at, until, block });
       } else {

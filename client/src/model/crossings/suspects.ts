@@ -36,7 +36,7 @@ export class Suspects {
       )) {
         for (const item of replay.itemsIn(range)) {
           if (item.parentSub === null) getOrInsert(writers, item.parent, () => new Set()).add(run);
-          else attributes.add(item);
+          else if (item.parent instanceof Y.XmlElement) attributes.add(item);
         }
       }
     }

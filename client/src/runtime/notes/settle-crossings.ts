@@ -78,7 +78,7 @@ export async function settleCrossings(
   const examined = { upTo, inSnapshot, inStep: inStep(edits) };
   if (!isApart && !isSplit) return examined;
 
-  const replay = new Replay(input);
+  const replay = new Replay(input, edits);
   // The merge could choose the other of two equal texts, and both would be deleted.
   if (repeatedAcceptances(replay.doc).length > 0)
     return (await write(target, nothing, [])) && "later";

@@ -49,6 +49,8 @@ export function newDocument(): Y.Doc {
 export interface AuthoredUpdate {
   readonly client: number;
   readonly update: Uint8Array;
+  /** The result of `resolveUpdate`, if the caller already has it. */
+  readonly resolved?: ResolvedUpdate | undefined;
 }
 
 /** The client id for local edits, and the clock that its next struct must have. */
@@ -196,7 +198,7 @@ export class YjsDocument<Peer extends WritingPeer = WritingPeer> {
   #admit(authored: AuthoredUpdate): Applied {
     if (this.#damage !== undefined) return this.#damaged();
     const { client } = authored;
-    const resolved = resolveUpdate(authored.update, client);
+    const resolved = authored.resolved ?? resolveUpdate(authored.update, client);
     if (resolved instanceof Malformed) return { kind: "void", reason: resolved.message };
 
     const { span } = resolved;
