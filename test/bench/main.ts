@@ -26,6 +26,7 @@ import { keysBench } from "./keys.ts";
 import { labBench } from "./lab.ts";
 import { listsBench } from "./lists.ts";
 import { liveBench } from "./live.ts";
+import { mergeBench } from "./merge.ts";
 import { meshBench } from "./mesh.ts";
 import { migrationBench } from "./migration.ts";
 import { newcomerBench } from "./newcomer.ts";
@@ -52,6 +53,7 @@ const benches: readonly Bench[] = [
     sdkBench,
     snapshotBench,
     notesBench,
+    mergeBench,
     importBench,
     folderBench,
     chatImportBench,

@@ -16,6 +16,8 @@ type Slice = ReturnType<Transaction["selection"]["content"]>;
 export class OpenEditor {
   /** The pause after each key. With none, the keys share an update. */
   keyMs = 0;
+  /** Replaces the pause, for a caller that advances the clock itself. */
+  afterKey: (() => Promise<void>) | undefined;
   readonly #note: OpenNote;
   readonly #editor: Editor;
   readonly #stopFollowing: () => void;
@@ -110,7 +112,8 @@ export class OpenEditor {
   }
 
   async #pause(): Promise<void> {
-    if (this.keyMs > 0) await sleep(this.keyMs);
+    if (this.afterKey !== undefined) await this.afterKey();
+    else if (this.keyMs > 0) await sleep(this.keyMs);
   }
 
   /** The first paragraph starts at 1, and each line feed stands for two tokens. */
