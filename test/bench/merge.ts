@@ -1,6 +1,6 @@
 /**
  * Merges a day's offline edits of two writers, against applying the same updates with plain Yjs. An
- * edit is one gesture in the app's editor, such as retyping a word, and takes about three updates.
+ * edit is one gesture in the app's editor, such as retyping a word, and takes about four updates.
  */
 import * as Y from "yjs";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";

@@ -30,8 +30,8 @@ it.each<[string | undefined, readonly Edit[], string, ...string[][]]>([
 ])("gives the right verdict on a merge (case %#: %s)", (rule, edits, text, ...pairs) => {
   const suggestions = pairs.map(([replaced, text]) => ({ replaced, text, by: "Ben" }));
   const rules = faultsIn(base, edits, { text, suggestions }).map((fault) => fault.rule);
-  if (rule === undefined) expect(rules).toEqual([]);
-  else expect(rules).toContainEqual(expect.stringContaining(rule));
+  const found = rules.filter((each) => each.startsWith(rule ?? ""));
+  expect(found).toHaveLength(rule === undefined ? 0 : 1);
 });
 
 it("splits Japanese where Intl.Segmenter does", () => {

@@ -35,6 +35,6 @@ it.each(batches)(
       else if (isPrinting) console.log(story.report(outcome, faults));
     }
     expect(played).toHaveLength(wanted.length);
-    if (failures.length > 0) expect.fail(`\n${failures.join("\n\n")}\n`);
+    expect(failures.length, `\n${failures.join("\n\n")}\n`).toBe(0);
   },
 );

@@ -2,6 +2,7 @@
  * Judges the result of a merging story by what its writers saw and wrote. It shares no code with
  * the merge, and relies on each word of a story being unique.
  */
+import { isDeepStrictEqual } from "node:util";
 import { particles, wordsIn } from "./words.ts";
 
 /** One gesture. */
@@ -114,12 +115,10 @@ const rules: Readonly<Record<string, (facts: Facts) => readonly string[]>> = {
     outcome.suggestions.filter(({ replaced, text }) => replaced === text).map(({ text }) => text),
 
   "a suggestion is repeated": ({ changes, outcome }) =>
-    [...Map.groupBy(outcome.suggestions, (each) => JSON.stringify(each)).values()]
-      .filter(({ length, 0: { text } }) => {
-        const times = wordsIn(text).map((word) => writersOf(word, changes).length);
-        return length > 1 && times.includes(1);
-      })
-      .map(([{ text }]) => text),
+    outcome.suggestions
+      .filter((one, at, all) => all.slice(0, at).some((other) => isDeepStrictEqual(one, other)))
+      .map(({ text }) => text)
+      .filter((text) => wordsIn(text).some((word) => writersOf(word, changes).length === 1)),
 };
 
 export function faultsIn(base: string, edits: readonly Edit[], outcome: Outcome): readonly Fault[] {

@@ -163,7 +163,8 @@ const changeLetters: Gesture = (scene) => {
   const { language, target } = scene;
   const { text } = target;
   const isSimilar = (word: string) =>
-    word.length === text.length && [...word].filter((char, at) => char !== text[at]).length === 1;
+    word.length === text.length &&
+    Array.from(word).filter((char, at) => char !== text[at]).length === 1;
   const longer = [
     ...language.prefixes.map((prefix) => prefix + text),
     ...language.suffixes.map((suffix) => text + suffix),
