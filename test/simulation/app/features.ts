@@ -29,6 +29,7 @@ import { tasks } from "./actions/tasks.ts";
 import { profiles } from "./actions/profiles.ts";
 import { reminders } from "./actions/reminders.ts";
 import { replacement } from "./actions/replacement.ts";
+import { suggestions } from "./actions/suggestions.ts";
 import { turnover } from "./actions/turnover.ts";
 import { watching } from "./actions/watching.ts";
 import { crashes, fullDisks, outages, tabs } from "./faults.ts";
@@ -52,6 +53,7 @@ export const features: readonly Feature[] = [
   catchingUp,
   { ...lists, ...listEdits },
   locking,
+  suggestions,
 ];
 
 /** Every long run uses these. They need many people, or enough entries for a snapshot. */

@@ -14,7 +14,7 @@ async function isListed(turn: Turn, unread: UnreadNotes, { place, title }: Note)
   const items = lines.flatMap((line) => line.items);
   if (items.some(({ by }) => by.includes(turn.person.id)))
     turn.sim.fail("an own change is unread", `${title} on ${turn.device.name}`);
-  return items.some(({ note }) => note === place.note);
+  return items.some(({ note, suggestions }) => note === place.note && suggestions === undefined);
 }
 
 /** Another member's edit has reached the returned device, which lists it. */

@@ -8,6 +8,7 @@ import { readersOf, type Survey, type View } from "../survey.ts";
 import { checkDocument } from "./documents.ts";
 import { checkEvents } from "./events.ts";
 import { checkLists } from "./lists.ts";
+import { checkSuggestions } from "./suggestions.ts";
 import { checkAssignment } from "./tasks.ts";
 
 export async function checkDelivery(sim: Simulation, survey: Survey): Promise<void> {
@@ -15,6 +16,7 @@ export async function checkDelivery(sim: Simulation, survey: Survey): Promise<vo
   for (const note of sim.model.notes) checkNote(sim, survey, note);
   for (const line of sim.model.lines) await checkGuestLine(sim, line);
   for (const line of sim.model.lines) await checkAssignment(sim, survey, line);
+  checkSuggestions(sim, survey);
   await checkDocument(sim, survey);
   await checkEvents(sim, survey);
   await checkLists(sim, survey);

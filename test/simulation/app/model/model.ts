@@ -151,6 +151,8 @@ export class Model {
   readonly documentEdits = new Map<string, Act>();
   readonly notes: Note[] = [];
   readonly lines: Line[] = [];
+  /** The tokens of suggested additions. Accepting one adds a line. */
+  readonly suggested: string[] = [];
   readonly discarded: Discarded[] = [];
   /** The times that someone deleted all of a member's messages, which includes comments. */
   readonly purges: { readonly act: Act; readonly author: Person }[] = [];
