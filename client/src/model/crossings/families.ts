@@ -110,12 +110,13 @@ export const unwritten = (line: Y.XmlText, text: string): Unit => ({
 
 export function familiesOf(replay: Replay, lines: readonly Y.XmlText[]): readonly Family[] {
   const lineage = new Lineage(replay);
-  const families: Set<Y.XmlText>[] = [];
+  let families: Set<Y.XmlText>[] = [];
   for (const first of lines) {
-    if (families.some((family) => family.has(first))) continue;
     const family = new Set([first]);
     for (const line of family) for (const other of lineage.learn(line)) family.add(other);
-    families.push(family);
+    const related = families.filter((other) => !other.isDisjointFrom(family));
+    for (const other of related) for (const line of other) family.add(line);
+    families = [...families.filter((other) => !related.includes(other)), family];
   }
   const isBefore = documentOrder();
   const startOf = ({ _start: item }: Y.XmlText) => ({

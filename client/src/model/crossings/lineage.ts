@@ -44,13 +44,18 @@ export class Lineage {
   /** Reads the copies of a line's characters, and returns the lines that they are in. */
   learn(line: Y.XmlText): ReadonlySet<Y.XmlText> {
     const lines = new Set<Y.XmlText>();
-    const pieces = this.#unread.get(line) ?? [];
-    this.#unread.delete(line);
-    for (const piece of pieces) {
-      if (this.#read.has(piece) || (this.#charsLeft -= piece.length) < 0) continue;
-      this.#read.add(piece);
-      for (const pair of charPairsIn(piece))
-        for (const { line: each } of this.#join(pair)) lines.add(each);
+    const passed = new Set<unknown>([line]);
+    for (const each of passed) {
+      for (const piece of this.#unread.get(each) ?? []) {
+        if (this.#read.has(piece) || (this.#charsLeft -= piece.length) < 0) continue;
+        this.#read.add(piece);
+        for (const pair of charPairsIn(piece))
+          for (const unit of this.#join(pair)) lines.add(unit.line);
+        // Text that is moved twice in one update is not stored at the place between.
+        for (const end of [piece, piece.copy])
+          if (!this.#replay.unitAt(end)) passed.add(itemOf(this.#replay.doc, end)?.parent);
+      }
+      this.#unread.delete(each);
     }
     return lines;
   }
