@@ -22,8 +22,11 @@ export interface Suggestion {
   readonly runs: readonly SuggestedRun[];
   /** The member who wrote the text. Undefined if that is unknown, or was a guest. */
   readonly by: MemberId | undefined;
-  /** Set if this is an edit that could not be applied. `against` wrote the text that stands. */
-  readonly crossing?: { readonly against: MemberId | undefined };
+  /**
+   * Set if this is an edit that could not be applied. `against` wrote the text that stands, or
+   * removed this text by restoring a version.
+   */
+  readonly crossing?: { readonly against: MemberId | undefined; readonly isRestore?: true };
   /** In epoch milliseconds, by the clock of the device that recorded it. */
   readonly atMs: number;
 }
@@ -45,6 +48,7 @@ export function recordSuggestion(doc: Y.Doc, suggestion: Suggestion, place: Comm
     runs: runs.map(({ text, marks }) => [text.toWellFormed(), marks]),
     by: by ?? null,
     ...(crossing && { against: crossing.against ?? null }),
+    ...(crossing?.isRestore && { restore: true }),
     time: atMs,
   });
 }
@@ -53,7 +57,7 @@ export function recordSuggestion(doc: Y.Doc, suggestion: Suggestion, place: Comm
 export function suggestionsIn(doc: Y.Doc): readonly Suggestion[] {
   return [...recordsOf(doc)].flatMap(([key, value]) => {
     if (!key.startsWith(suggestionPrefix) || !isRecord(value) || value["form"] !== form) return [];
-    const { replaced, runs, by, against, time } = value;
+    const { replaced, runs, by, against, restore, time } = value;
     if (typeof replaced !== "string" || !isTime(time) || !Array.isArray(runs)) return [];
     const name = key.slice(suggestionPrefix.length);
     // No decision could name it.
@@ -63,7 +67,9 @@ export function suggestionsIn(doc: Y.Doc): readonly Suggestion[] {
       replaced,
       runs: runs.flatMap(runIn),
       by: memberIn(by),
-      ...(against !== undefined && { crossing: { against: memberIn(against) } }),
+      ...(against !== undefined && {
+        crossing: { against: memberIn(against), ...(restore === true && { isRestore: true }) },
+      }),
       atMs: time,
     };
   });

@@ -10,6 +10,7 @@ const headers = {
   addition: "*Suggested an addition*",
   deletion: "*Suggested a deletion*",
   crossing: "*Two edits changed the same text*",
+  restore: "*A restored version did not have this text*",
 } as const;
 
 export const isSuggestionMessage = (text: string): boolean =>
@@ -24,24 +25,27 @@ function excerpt(text: string): string {
   return `${fence}${gap}${start || " "}${start === line ? "" : "…"}${gap}${fence}`.toWellFormed();
 }
 
-/** @param crossed the labels of the authors to mention, if edits crossed. */
+/** @param crossed if edits crossed, the labels of the authors to mention. */
 export function suggestionMessage(
   replaced: string,
   text: string,
-  crossed?: readonly string[],
+  crossed?: { readonly labels: readonly string[]; readonly isRestore?: true },
 ): string {
   const kind = replaced === "" ? "addition" : text === "" ? "deletion" : "change";
   const excerpts = [replaced, text].filter((each) => each !== "").map(excerpt);
   const lines = [headers[kind], excerpts.join(" → ")];
   if (crossed === undefined) return lines.join("\n");
-  const mentions = crossed.map((label) => `@${label}`).join(", ");
-  return [headers.crossing, ...lines, mentions].join("\n").trimEnd();
+  const mentions = crossed.labels.map((label) => `@${label}`).join(", ");
+  return [crossed.isRestore ? headers.restore : headers.crossing, ...lines, mentions]
+    .join("\n")
+    .trimEnd();
 }
 
 export function translateSuggestionMessage(text: string): string {
   if (!isSuggestionMessage(text)) return text;
   return text
     .replace(headers.crossing, `*${t("Two edits changed the same text")}*`)
+    .replace(headers.restore, `*${t("A restored version did not have this text")}*`)
     .replace(headers.change, `*${t("Suggested a change")}*`)
     .replace(headers.addition, `*${t("Suggested an addition")}*`)
     .replace(headers.deletion, `*${t("Suggested a deletion")}*`);

@@ -32,7 +32,7 @@ export async function announceSuggestions(
     const state = states.get(name);
     if (state?.decision !== undefined || state?.messages.length) return;
     const labels = [by, crossing?.against].flatMap((each) => roster.get(each ?? "")?.label ?? []);
-    const crossed = crossing && [...new Set(labels)];
+    const crossed = crossing && { ...crossing, labels: [...new Set(labels)] };
     const text = textToStore(core, suggestionMessage(replaced, suggestedText(suggestion), crossed));
     const draft = draftPost(text, core.device.env.clock.now());
     if (draft.kind !== "ready") return;

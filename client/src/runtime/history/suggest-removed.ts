@@ -47,7 +47,8 @@ export function suggestRemoved(doc: Y.Doc, restoring: Restoring): readonly Sugge
       const { from, to, runs } = placed(flat.lines, removed);
       const replaced = flat.text.slice(from, to);
       const by = removed.by === "unknown" ? undefined : removed.by;
-      const suggestion = { name: `${name}-${at}`, replaced, runs, by, crossing: { against }, atMs };
+      const crossing = { against, isRestore: true } as const;
+      const suggestion = { name: `${name}-${at}`, replaced, runs, by, crossing, atMs };
       recordSuggestion(doc, suggestion, flat.placeAt(from, to));
       return suggestion;
     }),

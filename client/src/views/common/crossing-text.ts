@@ -9,6 +9,12 @@ export const memberLabel = (roster: Roster, member: MemberId | undefined): strin
 
 export function crossingText({ by, crossing }: Suggestion, roster: Roster): string {
   const [author, other] = [by, crossing?.against].map((member) => roster.get(member ?? ""));
+  if (crossing?.isRestore)
+    return other?.isMe
+      ? t("You restored a version that did not have this text.")
+      : t("{other} restored a version that did not have this text.", {
+          other: memberLabel(roster, crossing.against),
+        });
   if (other === undefined || author?.id === other.id)
     return t("This was changed in two places at once. The other version is in the note.");
   const name = memberLabel(roster, by);
