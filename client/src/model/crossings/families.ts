@@ -114,15 +114,15 @@ export function familiesOf(replay: Replay, lines: readonly Y.XmlText[]): readonl
   for (const first of lines) {
     const family = new Set([first]);
     for (const line of family) for (const other of lineage.learn(line)) family.add(other);
-    const related = families.filter((other) => !other.isDisjointFrom(family));
+    const related = families.filter((other) => [...family].some((line) => other.has(line)));
     for (const other of related) for (const line of other) family.add(line);
     families = [...families.filter((other) => !related.includes(other)), family];
   }
   const isBefore = documentOrder();
-  const startOf = ({ _start: item }: Y.XmlText) => ({
-    ...(item as Y.Item).id,
-    item: item as Y.Item,
-  });
+  const startOf = (line: Y.XmlText): Parameters<typeof isBefore>[0] => {
+    const item = line._start as Y.Item;
+    return { client: item.id.client, clock: item.id.clock, item };
+  };
   const inOrder = (a: Y.XmlText, b: Y.XmlText): number =>
     isBefore(startOf(a), startOf(b)) ? -1 : 1;
   return families.map((family) => new Family(replay, lineage, [...family].toSorted(inOrder)));
