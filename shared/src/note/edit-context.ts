@@ -42,7 +42,7 @@ export function contextIn(value: unknown): EditContext | undefined {
 }
 
 /** The latest context of a Yjs client. Undefined if it has recorded none, or long ago. */
-export function contextOf(doc: Y.Doc, client: number): EditContext | undefined {
+function contextOf(doc: Y.Doc, client: number): EditContext | undefined {
   const [meta, key] = [metaOf(doc), keyPrefix + client];
   return meta._map.get(key)?.id.client === client ? contextIn(meta.get(key)) : undefined;
 }

@@ -7,7 +7,8 @@ import { crossedAttribute, crossedLinks } from "./crossed-links.ts";
 import type { Crossing } from "./crossing.ts";
 import { type Pair, startsFrom } from "./edits.ts";
 import { familiesOf, type Family, type Letter } from "./families.ts";
-import { Formatting, type LineEdit, type Splice, splicesOf } from "./line-edit.ts";
+import { Formatting } from "./formatting.ts";
+import { type LineEdit, type Splice, splicesOf } from "./line-edit.ts";
 import type { MergeInput } from "./merge-input.ts";
 import type { Loss, Merged } from "./losses.ts";
 import { VersionMerger } from "./merge-versions.ts";
@@ -21,7 +22,8 @@ export interface LostChange {
   readonly line: CharId;
   readonly from: number;
   readonly to: number;
-  readonly replaced: string;
+  /** The text that stands. Its formatting may have been deleted with the losing side's text. */
+  readonly standing: readonly SuggestedRun[];
   readonly runs: readonly SuggestedRun[];
   readonly by: ReplicaId | undefined;
   readonly against: ReplicaId | undefined;
@@ -126,7 +128,7 @@ function findingsOf(
       {
         name,
         ...range,
-        replaced,
+        standing: formatting.runsOf(letters.slice(from, to)),
         runs: formatting.runsOf(lost),
         by: by?.run.replica,
         against: against?.run.replica,

@@ -1,14 +1,12 @@
 /** Turns a merged line into the fewest changes to its stored text, and writes them. */
-import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import type { SuggestedRun } from "@skein/shared/note/suggestions.ts";
 import * as Y from "yjs";
 import { longestRise } from "../content/longest-rise.ts";
 import { inCommon } from "../content/words.ts";
 import { type CharId, type CopiedRange, itemOf } from "../history/cuts.ts";
 import { rangesOf } from "../history/moved-text.ts";
-import { type Edit, follows } from "./edits.ts";
 import type { Letter } from "./families.ts";
-import { isIn, type Replay, textOf, type Unit } from "./replay.ts";
+import { textOf } from "./replay.ts";
 import { Wording } from "./revision.ts";
 
 /** Replaces `removed` visible characters from index `at`. */
@@ -52,50 +50,6 @@ export function splicesOf(
     reach(places[each] ?? 0, shared[each] ?? 0);
   reach(visible.length, wanted.length);
   return splices.filter(({ removed, added }) => removed > 0 || added.length > 0);
-}
-
-type Marks = SuggestedRun["marks"];
-
-/** Reads the formatting that characters have, or had just before they were deleted. */
-export class Formatting {
-  readonly #replay: Replay;
-  readonly #lines = new Map<Y.XmlText, Map<Edit | undefined, ReadonlyMap<Unit, Marks>>>();
-
-  constructor(replay: Replay) {
-    this.#replay = replay;
-  }
-
-  runsOf(letters: readonly Letter[]): readonly SuggestedRun[] {
-    const runs: { text: string; readonly marks: Marks }[] = [];
-    for (const { unit } of letters) {
-      const [marks, last] = [this.#marksOf(unit), runs.at(-1)];
-      if (last && JSON.stringify(last.marks) === JSON.stringify(marks)) last.text += unit.text;
-      else runs.push({ text: unit.text, marks });
-    }
-    return runs;
-  }
-
-  #marksOf(unit: Unit): Marks {
-    const { line, deleters } = unit;
-    const versions = getOrInsert(this.#lines, line, () => new Map());
-    return getOrInsert(versions, deleters[0], () => this.#read(line, deleters[0])).get(unit) ?? {};
-  }
-
-  #read(line: Y.XmlText, deleter: Edit | undefined): ReadonlyMap<Unit, Marks> {
-    const version = (edit: Edit): boolean =>
-      !deleter || (edit !== deleter && follows(deleter, edit));
-    const found = new Map<Unit, Marks>();
-    let marks: Marks = {};
-    for (const unit of this.#replay.unitsOf(line)) {
-      if (unit.marker === undefined) found.set(unit, marks);
-      else if (isIn(version, unit)) {
-        const { key, value } = unit.marker as { readonly key: string; readonly value: unknown };
-        const { [key]: _, ...others } = marks;
-        marks = value === null ? others : { ...others, [key]: value };
-      }
-    }
-    return found;
-  }
 }
 
 export interface LineEdit {

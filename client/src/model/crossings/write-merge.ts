@@ -41,10 +41,16 @@ export function writeMerge(
         ? openSuggestions(doc).map((each) => keyOf(each, each.now.text, each.ends[0]))
         : [],
     );
-    for (const { name, line, from, to, replaced, runs, by, against } of lost) {
+    for (const { name, line, from, to, standing, runs, by, against } of lost) {
+      const replaced = suggestedText({ runs: standing });
       const crossing = { against: against && memberOf(against) };
       const suggestion = { name, replaced, runs, by: by && memberOf(by), crossing, atMs: nowMs };
       const text = textAt(doc, line) as Y.XmlText;
+      let at = from;
+      for (const { text: part, marks } of standing) {
+        if (Object.keys(marks).length > 0) text.format(at, part.length, { ...marks });
+        at += part.length;
+      }
       const start = Y.createRelativePositionFromTypeIndex(text, from, 0);
       const end = Y.createRelativePositionFromTypeIndex(text, to, -1);
       const key = keyOf(suggestion, replaced, start);

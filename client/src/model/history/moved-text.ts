@@ -42,7 +42,8 @@ export function copiesIn(doc: Y.Doc): readonly CopiedRange[] {
 export function trackMoves(doc: Y.Doc): void {
   let cuts: Set<Passage>[] = [];
   doc.on("afterTransaction", (transaction) => {
-    const { local, origin, changed } = transaction as Y.Transaction & { readonly origin: unknown };
+    const { local, changed } = transaction;
+    const origin: unknown = transaction.origin;
     // After an undo the text is back, so pasting it makes a second one.
     if (origin instanceof Y.UndoManager) cuts = [];
     else if (local && origin !== lineRepairOrigin && !changed.has(noteCopies(doc) as never)) {

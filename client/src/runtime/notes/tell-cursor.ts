@@ -20,6 +20,8 @@ export function cursorLink(
   return {
     onCursor: (update) => tellCursor(space, presence(), document, update),
     isConnected() {
+      // The status follows the switch only after a pause in typing.
+      if (space.engine.networkSettings.offline.get()) return false;
       const { network, peers } = link.status.get().spaces.get(core.tag) ?? {};
       return network?.kind === "connected" || (peers?.direct.length ?? 0) > 0;
     },
