@@ -98,7 +98,7 @@ async function story(): Promise<Story> {
   });
   const linesOf = (pick: (wins: number, loses: number) => number): string[] =>
     choices.map((places, at) => {
-      const [line, values] = sentences[at % sentences.length];
+      const [line, values] = sentences[at % sentences.length] as [string, string[][]];
       const words = places.map(([wins, loses], place) => values[place][pick(wins, loses)]);
       return `No${at}: ${words.reduce<string>((text, word) => text.replace("_", word), line)}`;
     });
