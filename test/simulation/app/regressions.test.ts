@@ -17,6 +17,15 @@ const guestLinks: readonly Step[] = [
   ["createLink", 3, "sync"],
 ];
 
+const cardWithoutRecipient: readonly Step[] = [
+  ["setRole", 2191, 100],
+  ["addMember", 4367, "sync"],
+  ["startDirect", 4367, "sync"],
+  ["replaceMember", 4367, 3000],
+  ["createDirectEvent", 5220, 0],
+  ["answerEvent", 4162, 100],
+];
+
 const regressions: Record<string, Regression> = {
   "a cell that is set to its own value yields to a concurrent change": {
     seed: 731_700_063,
@@ -74,6 +83,22 @@ const regressions: Record<string, Regression> = {
       ["leaveChannel", 2172, "sync"],
     ],
     story: /Ana.* goes offline[^]*replaced by Ben[^]*Ana.* leaves private 2/,
+  },
+  "a card in a conversation that everyone else has left has no notice": {
+    seed: 66,
+    people: 2,
+    diskMsMax: 0,
+    cryptoMsMax: 0,
+    steps: cardWithoutRecipient,
+    story: /replaces Cleo with Cleo2(?![^]*confirms)[^]*Ben.* in direct 1\n.*Ben.* posts a card/,
+  },
+  "a notice in a conversation that everyone else has left is the last word": {
+    seed: 66,
+    people: 2,
+    diskMsMax: 0,
+    cryptoMsMax: 0,
+    steps: [...cardWithoutRecipient, ["moveEvent", 4162, 100]],
+    story: /replaces Cleo with Cleo2(?![^]*confirms)[^]*answers Going.*\n.*Ben.* changes event6x/,
   },
 };
 

@@ -15,11 +15,18 @@ import type { Simulation } from "../simulation.ts";
 
 const attends = (answer: string | undefined): boolean => answer === "Going" || answer === "Maybe";
 
+/** A message without a recipient is marked as not sent too, but all who remain have it. */
+function isWithheld(channel: OpenChannel, { key, isMine }: Message): boolean {
+  if (!isMine) return false;
+  const { level, reason } = channel.receipt(key).get();
+  return level === "failed" && reason?.kind !== "no recipient";
+}
+
 /** Without the messages that only their author sees, marked as not sent. */
 const stamped = (channel: OpenChannel): { message: Message; name: string; lamport: number }[] =>
   channel.messages
     .get()
-    .filter(({ key, isMine }) => !isMine || channel.receipt(key).get().level !== "failed")
+    .filter((message) => !isWithheld(channel, message))
     .map((message) => {
       const name = channel.nameOf(message.key) ?? "";
       return { message, name, lamport: stampOfName(name)?.lamport ?? 0 };
@@ -35,9 +42,9 @@ async function noticesFor(space: Space, note: Note, card: Card, row: Message): P
     await space.comments.open(note.place.note),
   ];
   const all = [...stamped(chat), ...stamped(comments.channel)];
+  const name = chat.nameOf(row.key) ?? "";
   chat.close();
   comments.close();
-  const name = all.find(({ message }) => message.key === row.key)?.name;
   return all
     .filter(
       ({ message }) =>
