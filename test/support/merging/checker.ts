@@ -215,12 +215,17 @@ function lostSurroundings(change: Change, changes: readonly Change[]): readonly 
   const others = changes.filter((other) => areApart(change, other));
   const beside = [...left.slice(-1), ...right.slice(0, 1)];
   const around = beside.length === 2 ? beside : [...left, ...right];
-  const isRemoved = around.every((word) => others.some(({ removed }) => removed.has(word)));
+  const isRemoved = around.every((word) =>
+    others.some((other) => replacedBy(other, change, changes).has(word)),
+  );
   const isMoved = beside.some((word) => others.some(({ moved }) => moved.has(word)));
   // A particle is a word too, and is deleted with its neighbour. The insertion may lie between them.
   const isAtParticle =
     particles.some((particle) => change.edit.before.includes(particle)) &&
-    others.some(({ added, removed }) => added.size === 0 && beside.some((w) => removed.has(w)));
+    others.some(
+      (other) =>
+        other.added.size === 0 && beside.some((w) => replacedBy(other, change, changes).has(w)),
+    );
   return isRemoved || isMoved || isAtParticle ? [...around, ...touchedBy(change)] : [];
 }
 

@@ -202,7 +202,7 @@ export class Revision {
       return Number(edge?.text.trim() !== "");
     };
     const difference = score(after, added[0]) - score(before, added.at(-1));
-    return difference === 0 ? !block.isMoved || score(after, added[0]) > 0 : difference > 0;
+    return difference === 0 ? !block.isMoved : difference > 0;
   }
 
   #trimmed(span: Span): Span {
