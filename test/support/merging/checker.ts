@@ -83,7 +83,9 @@ const rules: Readonly<Record<string, (facts: Facts) => readonly string[]>> = {
       (word) =>
         changes.some(({ removed }) => removed.has(word)) &&
         writersOf(word, changes).every((each) => isTakenBack(word, each, changes)) &&
-        !isDisputed(word, outcome),
+        !isDisputed(word, outcome) &&
+        // A suggestion has one range, so it cannot also remove a word that was moved out of it.
+        !(isMoved(word, changes) && outcome.suggestions.length > 0),
     ),
 
   "two versions of one word both stand": ({ changes, inNote, outcome }) =>
@@ -93,7 +95,9 @@ const rules: Readonly<Record<string, (facts: Facts) => readonly string[]>> = {
           (word) => added.has(word) && isOneVersion(word, changes) && !isDisputed(word, outcome),
         ),
       );
-      const areRivals = !replacedBy(a, b, changes).isDisjointFrom(replacedBy(b, a, changes));
+      const replaced = replacedBy(a, b, changes).intersection(replacedBy(b, a, changes));
+      // A word that was moved, and replaced with all its surroundings, leaves no trace of the move.
+      const areRivals = [...replaced].some((word) => !isMoved(word, changes));
       return hers !== undefined && his !== undefined && areRivals ? [`${hers} and ${his}`] : [];
     }),
 
@@ -147,6 +151,9 @@ const touchedBy = ({ added, removed, moved }: Change): ReadonlySet<string> =>
 const splitsLine = ({ before, after }: Edit): boolean =>
   after.split("\n").length > before.split("\n").length;
 
+const isMoved = (word: string, changes: readonly Change[]): boolean =>
+  changes.some(({ moved }) => moved.has(word));
+
 const isDisputed = (word: string, { suggestions }: Outcome): boolean =>
   suggestions.some(({ replaced }) => wordsIn(replaced).includes(word));
 
@@ -155,7 +162,7 @@ const writersOf = (word: string, changes: readonly Change[]): readonly Change[] 
 
 /** A word that two people wrote, or that was moved away, is not one writer's version of a place. */
 const isOneVersion = (word: string, changes: readonly Change[]): boolean =>
-  writersOf(word, changes).length === 1 && !changes.some(({ moved }) => moved.has(word));
+  writersOf(word, changes).length === 1 && !isMoved(word, changes);
 
 /** Whether someone who had seen this writing of the word removed it. */
 const isTakenBack = (word: string, { edit }: Change, changes: readonly Change[]): boolean =>
@@ -218,7 +225,7 @@ function lostSurroundings(change: Change, changes: readonly Change[]): readonly 
   const isRemoved = around.every((word) =>
     others.some((other) => replacedBy(other, change, changes).has(word)),
   );
-  const isMoved = beside.some((word) => others.some(({ moved }) => moved.has(word)));
+  const isBesideMove = beside.some((word) => others.some(({ moved }) => moved.has(word)));
   // A particle is a word too, and is deleted with its neighbour. The insertion may lie between them.
   const isAtParticle =
     particles.some((particle) => change.edit.before.includes(particle)) &&
@@ -226,7 +233,7 @@ function lostSurroundings(change: Change, changes: readonly Change[]): readonly 
       (other) =>
         other.added.size === 0 && beside.some((w) => replacedBy(other, change, changes).has(w)),
     );
-  return isRemoved || isMoved || isAtParticle ? [...around, ...touchedBy(change)] : [];
+  return isRemoved || isBesideMove || isAtParticle ? [...around, ...touchedBy(change)] : [];
 }
 
 /** The words of changes that met, and all earlier and later versions of them. */

@@ -112,6 +112,13 @@ function collide(base: Wording, first: Change, second: Change): boolean {
   const extent = extentOf([first, second]);
   const [one, other] = [first, second].map((each) => textOf(applied(base, extent, [each])));
   if (one === other) return true;
+  // Two merges can each have brought back the same deleted words.
+  const ids = new Set(first.added.flatMap(({ id, text }) => (text.trim() === "" ? [] : id)));
+  if (
+    first.to >= second.from &&
+    second.added.some((letter) => ids.has(letter.id) && base.indexOf(letter) < 0)
+  )
+    return true;
   if (second.from < second.to)
     return (
       base.hasWords(second.from, Math.min(first.to, second.to)) && (adds(first) || adds(second))
