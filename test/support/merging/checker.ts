@@ -83,9 +83,7 @@ const rules: Readonly<Record<string, (facts: Facts) => readonly string[]>> = {
       (word) =>
         changes.some(({ removed }) => removed.has(word)) &&
         writersOf(word, changes).every((each) => isTakenBack(word, each, changes)) &&
-        !isDisputed(word, outcome) &&
-        // A suggestion has one range, so it cannot also remove a word that was moved out of it.
-        !(isMoved(word, changes) && outcome.suggestions.length > 0),
+        !isDisputed(word, outcome),
     ),
 
   "two versions of one word both stand": ({ changes, inNote, outcome }) =>

@@ -1,6 +1,6 @@
 /** Decides a range that two sides changed. */
 import { type Edit, totalOrder } from "./edits.ts";
-import type { Letter } from "./families.ts";
+import type { Family, Letter } from "./families.ts";
 import type { Contest, Side } from "./merge-words.ts";
 import { textOf, type Unit } from "./replay.ts";
 
@@ -56,4 +56,19 @@ export function continued({ base, ours, theirs }: Contest): readonly Letter[] {
     onlyIn(ours, base).length === 0 &&
     theirs.every((letter, at) => before.has(letter.original) || continues(letter, at));
   return isTyping ? theirs.filter(stands) : theirs;
+}
+
+/** Whether one side deletes words that a third writer deleted too, beside the other's addition. */
+export function repeatsDeletion(family: Family, contest: Contest): boolean {
+  const adder = contest.writer && newestIn(contest, contest.writer)?.inserter;
+  if (contest.writer === undefined || adder === undefined) return false;
+  const kept = originalsOf(contest[contest.writer]);
+  const isDeletedByAdder = (unit: Unit): boolean =>
+    family
+      .copiesOf(unit)
+      .some(({ deleters }) => deleters.some(({ run }) => run.prefix === adder.run.prefix));
+  return contest.base.every(
+    ({ text, original }) =>
+      text.trim() === "" || !(kept.has(original) || isDeletedByAdder(original)),
+  );
 }

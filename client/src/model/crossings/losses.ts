@@ -23,34 +23,48 @@ export interface Merged {
   readonly losses: readonly Loss[];
 }
 
-/** The longest run of `letters` that belongs to `part`. */
-export function rangeIn(
+/**
+ * Puts a loss on the text that stands. If a move has divided that text, the longest part gets it,
+ * and each other part gets a deletion.
+ */
+export function placed(
+  loss: Omit<Loss, "from" | "to">,
   letters: readonly Letter[],
-  part: readonly Letter[],
-): Pick<Loss, "from" | "to"> {
-  const own = originalsOf(part);
-  let [longest, from] = [{ from: 1, to: 1 }, 0];
+  standing: readonly Letter[],
+): readonly Loss[] {
+  const own = originalsOf(standing);
+  const parts: { readonly from: number; to: number }[] = [];
   for (const [at, { original }] of letters.entries()) {
-    if (!own.has(original)) from = at + 1;
-    else if (at + 1 - from > longest.to - longest.from) longest = { from, to: at + 1 };
+    const last = parts.at(-1);
+    if (!own.has(original)) continue;
+    if (last?.to === at) last.to++;
+    else parts.push({ from: at, to: at + 1 });
   }
-  return longest;
+  const [longest = { from: 1, to: 1 }, ...others] = parts
+    .filter(({ from, to }) => parts.length === 1 || textOf(letters.slice(from, to)).trim() !== "")
+    .toSorted((a, b) => b.to - b.from - (a.to - a.from));
+  const deletions = others.map((part, at) => ({
+    ...loss,
+    ...part,
+    name: `${loss.name}+${at}`,
+    lost: [],
+  }));
+  return [{ ...loss, ...longest }, ...deletions];
 }
 
 /** When text that had won is replaced in turn, the changes that lost to it apply to its replacement. */
 export function movedLosses({ letters, losses }: Merged, now: readonly Letter[]): readonly Loss[] {
   if (losses.length === 0) return [];
   const { changes } = new Revision(new Wording(letters), new Wording(now), { trims: false });
-  return losses.map((loss) => {
+  return losses.flatMap((loss) => {
     const inside = changes.filter(({ from, to }) => from < loss.to && to > loss.from);
     const from = Math.min(loss.from, ...inside.map((change) => change.from));
     const to = Math.max(loss.to, ...inside.map((change) => change.to));
     const lost = [...letters.slice(from, loss.from), ...loss.lost, ...letters.slice(loss.to, to)];
-    return {
-      ...loss,
-      lost,
-      ...rangeIn(now, [...letters.slice(from, to), ...inside.flatMap(({ added }) => added)]),
-    };
+    return placed({ ...loss, lost }, now, [
+      ...letters.slice(from, to),
+      ...inside.flatMap(({ added }) => added),
+    ]);
   });
 }
 

@@ -1,5 +1,5 @@
 /** Merges all versions of some lines that were written apart, and collects the changes that lose. */
-import { continued, laterSide } from "./contests.ts";
+import { continued, laterSide, repeatsDeletion } from "./contests.ts";
 import {
   type Edit,
   follows,
@@ -10,7 +10,7 @@ import {
   versionAt,
 } from "./edits.ts";
 import type { Family } from "./families.ts";
-import { lossOf, type Merged, movedLosses, rangeIn } from "./losses.ts";
+import { lossOf, type Merged, movedLosses, placed } from "./losses.ts";
 import { type Contest, mergeWords, type Side } from "./merge-words.ts";
 import type { Unit } from "./replay.ts";
 
@@ -89,14 +89,14 @@ export class VersionMerger {
         { base, ours: ours.letters, theirs: theirs.letters },
         (contest) => {
           const winner = contest.container ?? contest.writer ?? laterSide(contest, later);
-          if (contest.container === undefined) decided.push([contest, winner]);
+          if (contest.container === undefined && !repeatsDeletion(this.#family, contest))
+            decided.push([contest, winner]);
           return contest[winner];
         },
       );
-      const added = decided.map(([contest, winner]) => ({
-        ...lossOf(this.#family, contest, winner, versions),
-        ...rangeIn(letters, contest[winner]),
-      }));
+      const added = decided.flatMap(([contest, winner]) =>
+        placed(lossOf(this.#family, contest, winner, versions), letters, contest[winner]),
+      );
       ours = {
         letters,
         losses: [...movedLosses(ours, letters), ...movedLosses(theirs, letters), ...added],
