@@ -64,12 +64,13 @@ export function contextsIn(doc: Y.Doc): ReadonlyMap<number, EditContext> {
 export const areLive = (a: EditContext | undefined, b: EditContext | undefined): boolean =>
   a !== undefined && b !== undefined && a.inView.has(b.writer) && b.inView.has(a.writer);
 
-/** Whether two clients' latest edits were made apart, as far as the note can tell. */
-export function wroteApart(doc: Y.Doc, ...clients: readonly [number, number]): boolean {
-  const [one, other] = clients.map((client) => contextOf(doc, client));
-  return (
-    one !== undefined && other !== undefined && one.writer !== other.writer && !areLive(one, other)
-  );
+type CharId = Pick<Y.ID, "client" | "clock">;
+
+/** Whether two characters were written apart, as far as their writers' latest contexts can tell. */
+export function wroteApart(doc: Y.Doc, a: CharId, b: CharId): boolean {
+  const [one, other] = [contextOf(doc, a.client), contextOf(doc, b.client)];
+  if (one === undefined || other === undefined || one.writer === other.writer) return false;
+  return !areLive(one, other) || a.clock < one.inViewSince || b.clock < other.inViewSince;
 }
 
 /** Adds the writer's context to each local edit before which it has changed. */
@@ -85,11 +86,12 @@ export class ContextRecorder {
   constructor(doc: Y.Doc, own: ReplicaId, watchers: () => readonly ReplicaId[] = () => []) {
     this.#doc = doc;
     this.#writer = prefixOf(own);
-    doc.on("afterTransaction", ({ local, changed }) => {
+    doc.on("afterTransaction", ({ local, changed, beforeState }) => {
       if (!local) return;
+      const clock = beforeState.get(doc.clientID) ?? 0;
       // Nobody watches a merge being typed, so whatever crosses it is merged in turn.
-      if (changed.get(metaOf(doc) as never)?.has(settledKey)) this.#record([]);
-      else if ([...changed.keys()].some(isContent)) this.#record(watchers());
+      if (changed.get(metaOf(doc) as never)?.has(settledKey)) this.#record([], clock);
+      else if ([...changed.keys()].some(isContent)) this.#record(watchers(), clock);
     });
   }
 
@@ -103,7 +105,8 @@ export class ContextRecorder {
     }
   }
 
-  #record(watchers: readonly ReplicaId[]): void {
+  /** @param clock the writer's Yjs clock before the edit. */
+  #record(watchers: readonly ReplicaId[], clock: number): void {
     const doc = this.#doc;
     const last = contextOf(doc, doc.clientID);
     const inView = new Set(watchers.map(prefixOf).filter((each) => each !== this.#writer));
@@ -119,7 +122,7 @@ export class ContextRecorder {
     this.#heard.clear();
     if (isRecorded) return;
     const known = (this.#known = contextsIn(doc));
-    const since = isSameView ? last.inViewSince : Y.getState(doc.store, doc.clientID);
+    const since = isSameView ? last.inViewSince : clock;
     const value = [contextTag, this.#writer, Object.fromEntries(this.#seen), [...inView], since];
     doc.transact(() => {
       // The map keeps its keys in the order in which this device first had them.

@@ -79,6 +79,10 @@ export class OpenEditor {
     }
   }
 
+  undo(): void {
+    this.#editor.commands.undo();
+  }
+
   async enter(): Promise<void> {
     pressKey(this.#editor, "Enter");
     await this.#pause();

@@ -41,6 +41,7 @@ import {
   charIdSetOf,
 } from "../../../model/history/cuts.ts";
 import { followMovedCaret, keepCaret } from "./kept-caret.ts";
+import { dropMergedSteps } from "./merged-undo.ts";
 import { moveStrandedText, hasStrandedText } from "./stranded-text.ts";
 import { findDuplicates } from "../../../model/history/duplicates.ts";
 import { inPlaceOf, UndoneChars, addCopiesToUndoStep } from "./undo-copies.ts";
@@ -165,7 +166,7 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
       lateDeleted = Y.mergeDeleteSets([lateDeleted, charIdSetOf(late)]);
     }
     const twice = findDuplicates(doc, pieces, copies).filter(
-      ({ client, copy }) => !wroteApart(doc, client, copy.client),
+      (piece) => !wroteApart(doc, piece, piece.copy),
     );
     if (twice.length > 0) {
       const putCaret = keepCaret(editor, doc);
@@ -206,6 +207,8 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
     queueMicrotask(() => repair(pieces, texts, { gone, isFirst: isFirstHere() }));
   };
 
+  const merged = (transaction: Y.Transaction): void => dropMergedSteps(editor, transaction);
+
   learn([...cuts.keys()].flatMap(recordedUnder));
   // Repair conflicts that arose while no writable editor was open.
   repair(copies.forks(), lines, { gone: Y.createDeleteSet(), isFirst: true });
@@ -215,6 +218,7 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
   doc.on("beforeTransaction", undoing);
   doc.on("afterTransaction", undone);
   doc.on("afterTransaction", onRemoteChange);
+  doc.on("afterTransaction", merged);
   return () => {
     isStopped = true;
     awareness.setLocalStateField("mends", false);
@@ -222,5 +226,6 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
     doc.off("beforeTransaction", undoing);
     doc.off("afterTransaction", undone);
     doc.off("afterTransaction", onRemoteChange);
+    doc.off("afterTransaction", merged);
   };
 }

@@ -112,7 +112,7 @@ function targetCharOf(
     if (stands !== undefined) {
       const there = textWith(doc, stands);
       const isConcurrent = !isBehindMark || isAmong(gone, at);
-      if (wroteApart(doc, item.id.client, stands.client)) return undefined;
+      if (wroteApart(doc, item.id, stands)) return undefined;
       if (there === item.parent || !isConcurrent || isTwice(doc, item, copies)) return undefined;
       return timesIn(there, doc, item, copies) < timesMax ? stands : undefined;
     }
