@@ -5,6 +5,7 @@ import { afterEach, beforeEach, expect, it } from "vitest";
 import { type Person, together } from "../../support/app-people.ts";
 import { AppWorld } from "../../support/app-world.ts";
 import { createNote, idle, readNote, setOffline } from "../../support/merging/devices.ts";
+import { OpenEditor } from "../../support/merging/open-editor.ts";
 import { suggestedLines, Typist } from "../../support/typist.ts";
 
 let world: AppWorld;
@@ -108,4 +109,54 @@ it("restores the formatting of text that one deleted and the other edited", asyn
   expect(noteContent(ana.doc).toJSON()).toMatch(
     /Bring <bold>15 red<\/bold> <link [^>]*href="https:\/\/example.org"[^>]*>chairs<\/link> now\./u,
   );
+});
+
+it("waits until a writer who reconnects in the middle of a phrase has finished it", async () => {
+  const { people, outcome } = await editing("First paint the fence. Then rest.");
+  const [ana, ben] = people;
+  await setOffline(true, ben);
+  ana.typist.typeOver("paint the fence", "mow our lawn");
+  ben.typist.typeOver("paint the fence", "wash");
+  await idle(ana, ben);
+  await setOffline(false, ben);
+  let typed = "wash";
+  for (const key of " every single automobile") {
+    ben.typist.typeOver("", key, typed);
+    typed += key;
+    await sleep(100);
+  }
+  expect(await outcome()).toEqual([
+    "First wash every single automobile. Then rest.",
+    "First mow our lawn. Then rest.",
+  ]);
+});
+
+it.each([
+  [
+    "follows a line split",
+    (ana: OpenEditor) => (ana.select(11), ana.enter()),
+    /^Stay here\. \nMeet on Friday\.$/u,
+  ],
+  [
+    "crosses another",
+    (ana: OpenEditor) => (ana.select(19, 26), ana.type("Monday")),
+    /^Stay here\. Meet on (Friday|Monday)\.$/u,
+  ],
+])("keeps words whole when both undo after an edit that %s", async (_, edit, expected) => {
+  const people = await together(world, "Ana", "Ben");
+  const note = await createNote(people[0], "Stay here. Meet on Tuesday.");
+  await idle(...people);
+  const [ana, ben] = await Promise.all(people.map(({ space }) => OpenEditor.open(space, note)));
+  await setOffline(true, ...people);
+  await edit(ana);
+  ben.select(19, 26);
+  await ben.type("Friday");
+  await setOffline(false, ...people);
+  await idle(...people);
+  for (const editor of [ben, ana]) {
+    editor.undo();
+    await idle(...people);
+    expect([ana.text, ben.text]).toEqual([expect.stringMatching(expected), ana.text]);
+  }
+  await Promise.all([ana.close(), ben.close()]);
 });

@@ -5,7 +5,7 @@ import type * as Y from "yjs";
 import type { CharId } from "../history/cuts.ts";
 import { crossedAttribute, crossedLinks } from "./crossed-links.ts";
 import type { Crossing } from "./crossing.ts";
-import { type Pair, startsFrom } from "./edits.ts";
+import { type Edit, follows, type Pair, startsFrom } from "./edits.ts";
 import { familiesOf, type Family, type Letter } from "./families.ts";
 import { Formatting } from "./formatting.ts";
 import { type LineEdit, type Splice, splicesOf } from "./line-edit.ts";
@@ -37,6 +37,8 @@ export interface Findings {
   readonly values: readonly Crossing[];
   /** The devices whose edits crossed. */
   readonly writers: readonly ReplicaId[];
+  /** The number of the last edit that was made in these lines after they crossed. */
+  readonly lastLater?: number | undefined;
 }
 
 export function findCrossings(replay: Replay, { vector }: Pick<MergeInput, "vector">): Findings {
@@ -47,6 +49,7 @@ export function findCrossings(replay: Replay, { vector }: Pick<MergeInput, "vect
     .flatMap((pair) => suspects.attributes.flatMap((item) => crossedAttribute(item, replay, pair)));
   const [lines, lost, crossed]: [LineEdit[], LostChange[], Pair[]] = [[], [], []];
   const standingFor = standingAcceptances(replay);
+  let lastLater: number | undefined;
   for (const family of familiesOf(replay, suspects.lines)) {
     const stored = family.lines;
     const edits = suspects.editsIn(stored);
@@ -72,6 +75,9 @@ export function findCrossings(replay: Replay, { vector }: Pick<MergeInput, "vect
     );
     lines.push(...merged.lines);
     if (merged.lines.length > 0 || links.length > 0) crossed.push(...pairs);
+    const last = edits.at(-1) as Edit;
+    if (merged.lines.length > 0 && pairs.some((pair) => pair.every((side) => follows(last, side))))
+      lastLater = Math.max(lastLater ?? 0, last.number);
     lost.push(...merged.lost);
     values.push(...links);
   }
@@ -79,6 +85,7 @@ export function findCrossings(replay: Replay, { vector }: Pick<MergeInput, "vect
   return {
     lines,
     lost,
+    lastLater,
     values: [...new Map(values.map((each) => [each.name, each])).values()],
     writers: [...new Set(all.flat().flatMap(({ run }) => run.replica ?? []))],
   };

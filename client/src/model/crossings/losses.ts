@@ -6,7 +6,7 @@ import type { Edit, Version } from "./edits.ts";
 import type { Family, Letter } from "./families.ts";
 import type { Contest, Side } from "./merge-words.ts";
 import { textOf, type Unit } from "./replay.ts";
-import { Revision, Wording } from "./revision.ts";
+import { type Change, Revision, Wording } from "./revision.ts";
 
 /** One writer's version of a range of the merged text, in which another's stands. */
 export interface Loss {
@@ -57,7 +57,16 @@ export function movedLosses({ letters, losses }: Merged, now: readonly Letter[])
   if (losses.length === 0) return [];
   const { changes } = new Revision(new Wording(letters), new Wording(now), { trims: false });
   return losses.flatMap((loss) => {
-    const inside = changes.filter(({ from, to }) => from < loss.to && to > loss.from);
+    const writerOf = (letter: Letter | undefined): unknown => letter?.original.inserter?.run.prefix;
+    // Typing that goes on at the end of the text that stands is part of that version.
+    const goesOn = ({ from, to, added }: Change): boolean =>
+      from === loss.to &&
+      to === from &&
+      writerOf(added[0]) === loss.against?.run.prefix &&
+      writerOf(letters[from - 1]) === writerOf(added[0]);
+    const inside = changes.filter(
+      (change) => (change.from < loss.to && change.to > loss.from) || goesOn(change),
+    );
     const from = Math.min(loss.from, ...inside.map((change) => change.from));
     const to = Math.max(loss.to, ...inside.map((change) => change.to));
     const lost = [...letters.slice(from, loss.from), ...loss.lost, ...letters.slice(loss.to, to)];

@@ -157,12 +157,19 @@ function contestOf(base: Wording, group: readonly SideChange[]): Contest {
     if (isTheirs) return "theirs";
     return isOurs ? "ours" : undefined;
   };
+  // A merge can have kept the start of a word that its writer was still typing.
+  const isStartOf = (start: readonly Letter[], whole: readonly Letter[]): boolean =>
+    start.some((letter) => letter.id >= 0 && base.indexOf(letter) < 0) &&
+    start.every(({ id }, at) => id === whole[at]?.id);
   const isSame = textOf(ourLetters) === textOf(theirLetters);
   return {
     base: base.letters.slice(extent.from, extent.to),
     ours: ourLetters,
     theirs: theirLetters,
-    container: sideIf(isSame || includes(theirs, ours), includes(ours, theirs)),
+    container: sideIf(
+      isSame || includes(theirs, ours) || isStartOf(ourLetters, theirLetters),
+      includes(ours, theirs) || isStartOf(theirLetters, ourLetters),
+    ),
     writer: sideIf(!ours.some(adds), !theirs.some(adds)),
   };
 }

@@ -10,6 +10,7 @@ import { mayHaveContext } from "@skein/shared/note/context-tag.ts";
 import type { CoalescedTask, RetryingTask } from "../../platform/scheduler.ts";
 import type { SpaceCore } from "../../engine/core/space-core.ts";
 import { addUpkeep } from "../../engine/core/upkeep.ts";
+import type { Findings } from "../../model/crossings/find-crossings.ts";
 import type { Examined } from "./examined-edits.ts";
 import { loadNoteJobs } from "./load-note-jobs.ts";
 import type { OpenNotes } from "./open-notes.ts";
@@ -18,7 +19,7 @@ const soonMs = 200;
 /** A device waits this long for another that is online, so that they seldom both settle. */
 const turnMs = 2_000;
 
-type Occasion = "arrival" | "own turn" | "reading";
+type Occasion = "arrival" | "own turn" | "finishing" | "reading";
 
 interface CrossingsOptions {
   readonly core: SpaceCore;
@@ -35,6 +36,8 @@ export class Crossings {
   readonly #examined = new Map<DocumentId, Examined>();
   /** As in `Examined`, while it holds. Typing together then costs no reads. */
   readonly #inStep = new Map<DocumentId, ReadonlySet<ReplicaId>>();
+  /** As in the last `Findings`. While it changes, someone is typing in the crossed lines. */
+  readonly #lastLater = new Map<DocumentId, number | undefined>();
   readonly #due = new Set<DocumentId>();
   readonly #failed = new Map<DocumentId, Occasion>();
   readonly #retry: RetryingTask;
@@ -82,7 +85,7 @@ export class Crossings {
   async finish(): Promise<boolean> {
     const head = this.#core.head.get();
     const wasDue = this.#due.size > 0;
-    await this.#settleDue("own turn");
+    await this.#settleDue("finishing");
     return wasDue && this.#core.head.get() > head;
   }
 
@@ -192,9 +195,13 @@ export class Crossings {
     const { settleCrossings } = await loadNoteJobs();
     const goesFirst = (writer: ReplicaId): boolean =>
       writer < core.replica && this.#isOnline(writer);
-    const yieldsTo = (crossed: readonly ReplicaId[]): boolean =>
-      occasion === "arrival" && (!crossed.includes(core.replica) || crossed.some(goesFirst));
-    const result = await settleCrossings({ core, notes, note, yieldsTo }, this.#examined.get(note));
+    const waits = ({ writers: crossed, lastLater }: Findings): boolean => {
+      const isTyping = lastLater !== undefined && lastLater !== this.#lastLater.get(note);
+      this.#lastLater.set(note, lastLater);
+      if (occasion !== "arrival") return occasion === "own turn" && isTyping;
+      return isTyping || !crossed.includes(core.replica) || crossed.some(goesFirst);
+    };
+    const result = await settleCrossings({ core, notes, note, waits }, this.#examined.get(note));
     if (result === "later") {
       this.#due.add(note);
       this.#later.request();

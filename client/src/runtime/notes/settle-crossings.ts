@@ -36,8 +36,8 @@ interface Target {
   readonly core: SpaceCore;
   readonly notes: OpenNotes;
   readonly note: DocumentId;
-  /** Whether this device lets another one settle first. It is given the writers whose edits crossed. */
-  readonly yieldsTo: (writers: readonly ReplicaId[]) => boolean;
+  /** Whether this device waits for another one to settle first, or for a typist to pause. */
+  readonly waits: (found: Findings) => boolean;
 }
 
 /** `later`: the note is changing, or it is another device's turn. */
@@ -88,7 +88,7 @@ export async function settleCrossings(
   const values = found.values.filter(({ name }) => !settled.has(name));
   const hasRepeats = repeatedSettlements(replay.doc).length > 0;
   const isDue = found.lines.length + values.length > 0;
-  if (isDue && target.yieldsTo(found.writers)) return "later";
+  if (isDue && target.waits(found)) return "later";
   if (isDue || hasRepeats || copies.length > 0) {
     const written = await write(target, { ...found, values }, copies);
     if (written !== "written") return written;
