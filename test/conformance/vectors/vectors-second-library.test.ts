@@ -2,6 +2,7 @@
  * Recomputes with OpenSSL the signatures, hashes and derivations of docs/protocol.md that no other
  * vector test does, and compares them with the golden vectors. Also checks that none is missing.
  */
+import { suggestionDigest } from "@skein/client/runtime/unread/suggestion-news.ts";
 import { argon2Sync, hkdfSync } from "node:crypto";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -410,6 +411,13 @@ it("OpenSSL's signature verifies for the relay command that restores erased entr
   const signature = S(seed, "skein/body-restore/1", fields);
   expect(await suite.verify(ed25519PublicKey(seed), bodyRestoreLabel, statement, signature)).toBe(
     true,
+  );
+});
+
+it("the hash of a suggestion that is marked as read matches the one that OpenSSL computes", () => {
+  const expected = H("skein/seen-suggestion/1", Buffer.from("7:12/345"));
+  expect(suggestionDigest({ device: { suite } } as never, "7:12/345")).toBe(
+    Buffer.from(expected).toString("hex"),
   );
 });
 
