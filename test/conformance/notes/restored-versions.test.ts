@@ -82,7 +82,9 @@ it.each(["writer", "wiper"])(
     await untilSuggested(ben, place, "Ben: Beans[|\nOrder kale\nCall the farm]");
     const comments = await ben.space.comments.open(place.note);
     const crossings = () => comments.threads.get().map(({ suggestion }) => suggestion?.crossing);
-    await expect.poll(crossings, eventually).toContainEqual({ against: ana.space.core.me });
+    await expect
+      .poll(crossings, eventually)
+      .toContainEqual({ against: ana.space.core.me, isRestore: true });
     comments.close();
 
     await restored.takeBack();
