@@ -55,11 +55,13 @@ export class Writer {
     let at = this.#grow(varintLength(value));
     const buffer = this.#buffer;
     let rest = value;
-    while (rest >= 0x80) {
-      // Division instead of shifts: bit operators stop at 32 bits.
-      buffer[at++] = (rest % 0x80) | 0x80;
-      rest = Math.floor(rest / 0x80);
+    // Bit operators stop at 32 bits, so one division splits off the low 28.
+    if (value >= 2 ** 28) {
+      rest = Math.floor(value / 2 ** 28);
+      const low = value - rest * 2 ** 28;
+      for (let shift = 0; shift < 28; shift += 7) buffer[at++] = (low >>> shift) | 0x80;
     }
+    for (; rest >= 0x80; rest >>>= 7) buffer[at++] = rest | 0x80;
     buffer[at] = rest;
     return this;
   }
@@ -147,7 +149,7 @@ let scratch: Uint8Array<ArrayBuffer> | undefined;
 /** The encoded length of a varint, in bytes. */
 export function varintLength(value: number): number {
   let length = 1;
-  for (let rest = value; rest >= 0x80; rest = Math.floor(rest / 0x80)) length++;
+  for (let limit = 0x80; value >= limit; limit *= 0x80) length++;
   return length;
 }
 
