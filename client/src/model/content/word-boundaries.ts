@@ -9,6 +9,8 @@ export type IsBoundary = (at: number) => boolean;
 /** The mark for a long vowel belongs to no script. */
 const unspaced = new RegExp(`${unspacedLetter}|ー`, "u");
 const spaced = new RegExp(String.raw`^(?!${unspacedLetter}|ー)[\p{L}\p{N}\p{M}]$`, "u");
+const isSpaced = (char: string): boolean =>
+  (char >= "a" && char <= "z") || (char > " " && spaced.test(char));
 /** Segmenting a whole text takes quadratic time, so only this much on each side is read. */
 const reach = 16;
 const dateLengthMax = 32;
@@ -49,7 +51,7 @@ export const wordBoundaries =
   (at) => {
     if (at <= 0 || at >= text.length) return true;
     const [before, after] = [text.charAt(at - 1), text.charAt(at)];
-    if (spaced.test(before) && spaced.test(after)) return false;
+    if (isSpaced(before) && isSpaced(after)) return false;
     if (isInCompound(text, at)) return false;
     if (/\s/u.test(before + after)) return true;
     const from = Math.max(0, at - reach);

@@ -175,10 +175,14 @@ export const totalOrder = (a: Edit, b: Edit): number =>
   a.number - b.number;
 
 /** The last of `edits` in each run. */
-export function headsOf(edits: Iterable<Edit>): readonly Edit[] {
+export function headsOf(edits: readonly Edit[]): readonly Edit[] {
   const heads = new Map<Run, Edit>();
-  for (const edit of edits)
+  for (let at = 0; at < edits.length; at++) {
+    const edit = edits[at] as Edit;
+    const next = edits[at + 1];
+    if (next?.run === edit.run && next.number > edit.number) continue;
     if (edit.number >= (heads.get(edit.run)?.number ?? 0)) heads.set(edit.run, edit);
+  }
   return [...heads.values()];
 }
 

@@ -36,7 +36,8 @@ export class Family {
     this.#lineage = lineage;
     const ids = new Map<Unit, number>();
     const add = (unit: Unit): void => {
-      const [place, copies] = [this.#letters.length, lineage.copiesOf(unit)];
+      const place = this.#letters.length;
+      const copies = lineage.copiesOf(unit);
       const original = copies?.[0] ?? unit;
       const id = copies ? getOrInsert(ids, original, () => place) : place;
       this.#letters.push({ text: unit.text, unit, original, id, place });

@@ -91,12 +91,12 @@ export function findCrossings(replay: Replay, { vector }: Pick<MergeInput, "vect
   };
 }
 
-const visibleIn = (replay: Replay, line: Y.XmlText): readonly Unit[] =>
-  replay.unitsOf(line).filter(({ isVisible, text }) => isVisible && text !== "");
-
 /** Other kinds of editors embed objects in a text. */
 const isPlain = (replay: Replay, line: Y.XmlText): boolean =>
-  isLine(line) && visibleIn(replay, line).length === line.length;
+  isLine(line) &&
+  replay
+    .unitsOf(line)
+    .reduce((sum, { isVisible, text }) => sum + (isVisible ? text.length : 0), 0) === line.length;
 
 function findingsOf(
   replay: Replay,

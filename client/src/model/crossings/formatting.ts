@@ -8,6 +8,8 @@ import { isIn, type Replay, type Unit } from "./replay.ts";
 
 type Marks = SuggestedRun["marks"];
 
+const plain: Marks = {};
+
 export class Formatting {
   readonly #replay: Replay;
   readonly #lines = new Map<Y.XmlText, Map<Edit | Run | undefined, ReadonlyMap<Unit, Marks>>>();
@@ -40,10 +42,11 @@ export class Formatting {
 
   #read(line: Y.XmlText, version: Version): ReadonlyMap<Unit, Marks> {
     const found = new Map<Unit, Marks>();
-    let marks: Marks = {};
+    let marks = plain;
     for (const unit of this.#replay.unitsOf(line)) {
-      if (unit.marker === undefined) found.set(unit, marks);
-      else if (isIn(version, unit)) {
+      if (unit.marker === undefined) {
+        if (marks !== plain) found.set(unit, marks);
+      } else if (isIn(version, unit)) {
         const { key, value } = unit.marker as { readonly key: string; readonly value: unknown };
         const { [key]: _, ...others } = marks;
         marks = value === null ? others : { ...others, [key]: value };

@@ -21,11 +21,18 @@ export function splicesOf(
   visible: readonly Letter[],
   wanted: readonly Letter[],
 ): readonly Splice[] {
-  if (
-    visible.length === wanted.length &&
-    visible.every(({ text }, at) => text === wanted[at]?.text)
-  )
-    return [];
+  if (textOf(visible) === textOf(wanted)) return [];
+  let [start, end] = [0, 0];
+  const length = Math.min(visible.length, wanted.length);
+  while (start < length && visible[start]?.unit === wanted[start]?.unit) start++;
+  while (start + end < length && visible.at(-1 - end)?.unit === wanted.at(-1 - end)?.unit) end++;
+  return differences(
+    visible.slice(start, visible.length - end),
+    wanted.slice(start, wanted.length - end),
+  ).map((splice) => ({ ...splice, at: splice.at + start }));
+}
+
+function differences(visible: readonly Letter[], wanted: readonly Letter[]): readonly Splice[] {
   const stored = new Wording(visible);
   const shared = [...wanted.keys()].filter((at) => stored.indexOf(wanted[at] as Letter) >= 0);
   const places = shared.map((at) => stored.indexOf(wanted[at] as Letter));

@@ -34,9 +34,9 @@ export function placed(
 ): readonly Loss[] {
   const own = originalsOf(standing);
   const parts: { readonly from: number; to: number }[] = [];
-  for (const [at, { original }] of letters.entries()) {
+  for (let at = 0; at < letters.length; at++) {
+    if (!own.has((letters[at] as Letter).original)) continue;
     const last = parts.at(-1);
-    if (!own.has(original)) continue;
     if (last?.to === at) last.to++;
     else parts.push({ from: at, to: at + 1 });
   }

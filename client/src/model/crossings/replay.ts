@@ -185,7 +185,8 @@ function loadAsEdit(document: YjsDocument, state: Uint8Array, edit: Edit): void 
 }
 
 export const isIn = (version: Version, { inserter, deleters }: Unit): boolean =>
-  (inserter === undefined || version(inserter)) && !deleters.some(version);
+  (inserter === undefined || version(inserter)) &&
+  (deleters.length === 0 || !deleters.some(version));
 
 export function textOf(units: readonly { readonly text: string }[]): string {
   let text = "";
