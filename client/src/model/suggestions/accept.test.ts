@@ -206,3 +206,18 @@ it.each([
   const change = typedChange(new FlatNote(doc), { from: 0, to: 22 }, typed);
   expect([change?.replaced, change?.runs]).toEqual([replaced, text ? [{ text, marks }] : []]);
 });
+
+it.each([
+  ["600 euros to the new", "(Pay 600 euros/bold to the new shop/link now.)"],
+  ["600 dollars at a new", "(Pay 600 dollars/bold at a new shop/link now.)"],
+  ["600 euros to the very old", "(Pay 600 euros/bold to the very old shop/link now.)"],
+  ["500 new euros soon to the old", "(Pay 500 new euros/bold soon to the old shop/link now.)"],
+])("accepting %j keeps the formatting of each word", (typed, expected) => {
+  const doc = note(p("Pay 500 euros to the old shop now."));
+  textIn(doc).format(4, 9, { bold: {} });
+  textIn(doc).format(17, 12, { link: { href: "https://example.org/" } });
+  const { place, ...change } = typedChange(new FlatNote(doc), { from: 4, to: 24 }, typed)!;
+  recordSuggestion(doc, { name: "s", by: undefined, atMs: 1, ...change }, place);
+  accept(doc, "s", ben);
+  expect(shown(doc)).toBe(expected);
+});

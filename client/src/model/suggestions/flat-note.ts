@@ -6,7 +6,7 @@ import * as Y from "yjs";
 import type { CommentPlace } from "@skein/shared/note/comment-places.ts";
 import { type Child, isElement, isTextBlock, typeIn } from "@skein/shared/note/elements.ts";
 import { noteContent } from "@skein/shared/note/note-schema.ts";
-import type { Run } from "../content/content.ts";
+import { type Run, sliced } from "../content/content.ts";
 import { depthMax } from "../content/plain-text.ts";
 
 export interface Span {
@@ -45,6 +45,13 @@ export class FlatNote {
 
   lineAt(offset: number): FlatLine | undefined {
     return this.lines.find(({ to }) => offset <= to);
+  }
+
+  /** The text of a range with its formatting. A line feed has none. */
+  runsIn(from: number, to: number): readonly Run[] {
+    const lineFeed = { text: "\n", marks: {} };
+    const all = this.lines.flatMap(({ parts }) => [...parts.flatMap(({ runs }) => runs), lineFeed]);
+    return sliced(all, from, to);
   }
 
   /** Text that is no longer shown is at the start of whatever follows it. */
