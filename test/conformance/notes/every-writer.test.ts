@@ -218,25 +218,36 @@ it("a member's words stand, and a guest's become suggestions that the guest sees
   expect(await commentsIn(ana.space, place.note)).toHaveLength(told.conflicts);
 });
 
-it("the members get the suggestion when an offline guest's edit crosses theirs", async () => {
-  const { ana, place, gus, copy } = await withGuest(["We meet at 10:00 in the hall."]);
-  await gus.tab.app.setOffline(true);
-  await edit(gus, copy, () => [paragraph("We meet at 10:30 in the hall.")]);
-  await edit(ana, place, () => [paragraph("We meet at 11:00 in the hall.")]);
-  await untilReads(ana, copy, "We meet at 11:00 in the hall.");
-  await gus.tab.app.setOffline(false);
-  for (const [space, note] of [
-    [ana.space, place.note],
-    [gus.space, copy.note],
-  ] as const) {
-    await expect.poll(() => suggestedIn(space, note), eventually).toHaveLength(1);
-    const [[standing, other]] = await suggestedIn(space, note);
-    expect(new Set([standing, other])).toEqual(new Set(["10:30", "11:00"]));
+it.each(["guest", "member"])(
+  "names the member whose edit an offline guest's crosses, if the %s wrote last",
+  async (last) => {
+    const { ana, place, gus, copy } = await withGuest(["We meet at 10:00 in the hall."]);
+    await gus.tab.app.setOffline(true);
+    const guestEdits = () => edit(gus, copy, () => [paragraph("We meet at 10:30 in the hall.")]);
+    if (last === "member") await guestEdits();
+    await edit(ana, place, () => [paragraph("We meet at 11:00 in the hall.")]);
+    await untilReads(ana, copy, "We meet at 11:00 in the hall.");
+    if (last === "guest") await guestEdits();
+    await gus.tab.app.setOffline(false);
+    for (const [space, note] of [
+      [ana.space, place.note],
+      [gus.space, copy.note],
+    ] as const) {
+      await expect.poll(() => suggestedIn(space, note), eventually).toHaveLength(1);
+      const [[standing, other]] = await suggestedIn(space, note);
+      expect(new Set([standing, other])).toEqual(new Set(["10:30", "11:00"]));
+      await expect
+        .poll(() => linesIn(space, note), eventually)
+        .toEqual([`We meet at ${standing} in the hall.`]);
+    }
+    const [[, lost]] = await suggestedIn(ana.space, place.note);
+    const { me } = ana.space.core;
+    const [by, against] = lost === "11:00" ? [me, undefined] : [undefined, me];
     await expect
-      .poll(() => linesIn(space, note), eventually)
-      .toEqual([`We meet at ${standing} in the hall.`]);
-  }
-});
+      .poll(() => suggestionsOf(ana.space, place.note), eventually)
+      .toMatchObject([{ by, crossing: { against } }]);
+  },
+);
 
 it("a member's words stand, and an external editor's become suggestions", async () => {
   const told = await story();

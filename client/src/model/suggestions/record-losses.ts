@@ -12,7 +12,7 @@ import {
 import { FlatNote, type Span } from "./flat-note.ts";
 import { locateSuggestion } from "./locate-suggestion.ts";
 import type { Side } from "../content/conflicts.ts";
-import { textOfRuns } from "../content/content.ts";
+import { textOf, textOfRuns } from "../content/content.ts";
 import { type Hunk, hunksOf } from "../content/hunks.ts";
 import type { Losses } from "../content/lost-changes.ts";
 import { startsOf } from "../content/word-edits.ts";
@@ -82,6 +82,26 @@ const charactersIn = (note: FlatNote, { from, to }: Span): Y.ID[] =>
   Array.from({ length: to - from }, (_, step) => from + step).flatMap((offset) =>
     note.text.charAt(offset).trim() === "" ? [] : (note.positionAt(offset, 0).item ?? []),
   );
+
+/**
+ * Finds one side of each crossing of another document in this note, which has not merged it yet.
+ * Only text that the note has, with the same formatting if it lost, is ever attributed.
+ * @param writer the member who wrote this note's text into the other document.
+ */
+export function withNoteSide(doc: Y.Doc, located: Located, writer: MemberId | undefined): Located {
+  if (located.suggestions.length === 0 || writer === undefined) return located;
+  const note = new FlatNote(doc);
+  const edits = editsBetween(located.text, note.text);
+  const suggestions = located.suggestions.map((each) => {
+    const range = rangeWithEdits(edits, each);
+    const runs = note.runsIn(range.from, range.to);
+    const hasLost = each.by === writer && textOf(runs)?.key === textOf(each.runs)?.key;
+    const stands = each.crossing?.against === writer && textOfRuns(runs) === each.replaced;
+    if (!hasLost && !stands) return each;
+    return { ...each, inNote: { characters: charactersIn(note, range), hasLost } };
+  });
+  return { ...located, suggestions };
+}
 
 /** The open suggestions of a note that `isWanted`. */
 export function locatedIn(doc: Y.Doc, isWanted: (suggestion: Suggestion) => boolean): Located {

@@ -77,6 +77,7 @@ export async function syncGuestCopy(
       const recorded = writeWithSuggestions(note.doc, [restored], copyOrigin, write);
       await announceLosses(source.space.core, { id: source.note, doc: note.doc }, recorded);
     };
+    const crossed = crossedInCopy(note.doc, copy.doc, space.core.me);
     const forGuests: Located[] = [];
     const base = copy.base(target.note) ?? copy.createBase(target.note);
     const [before, theirs] = [base.content, copy.text.content];
@@ -125,7 +126,7 @@ export async function syncGuestCopy(
       );
       await announceLosses(space.core, { id: target.note, doc: copy.doc }, recorded);
     }
-    await writeToNote(crossedInCopy(note.doc, copy.doc), () => {});
+    await writeToNote(crossed, () => {});
     return note.text.content;
   });
   if (content === undefined) return false;

@@ -16,7 +16,7 @@ export function crossingText({ by, crossing }: Suggestion, roster: Roster): stri
           other: memberLabel(roster, crossing.against),
         });
   if (other === undefined || author?.id === other.id)
-    return t("This was changed in two places at once. The other version is in the note.");
+    return t("Another edit changed this text at the same time. Its version is in the note.");
   const name = memberLabel(roster, by);
   if (author?.isMe)
     return t("You changed this at the same time as {other}. {other}’s version is in the note.", {
