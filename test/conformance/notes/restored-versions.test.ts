@@ -86,6 +86,12 @@ it.each(["writer", "wiper"])(
       .poll(crossings, eventually)
       .toContainEqual({ against: ana.space.core.me, isRestore: true });
     comments.close();
+    const unread = await ben.space.unreadNotes();
+    const told = async () =>
+      (await unread.read()).lines.flatMap(({ items }) => items.filter((each) => each.suggestions));
+    await expect
+      .poll(told, eventually)
+      .toContainEqual(expect.objectContaining({ kind: "restored", by: [ana.space.core.me] }));
 
     await restored.takeBack();
     await untilReads(ben, place, "Order kale", "Call the farm");

@@ -7,7 +7,8 @@ export interface NoteNews {
   /**
    * `imported`: it was added together with others. `edited in trash`: an edit crossed its move to
    * the trash, and the user made one of the two. `suggested`: it has open suggestions. `crossed`:
-   * they come from a crossing of the user's own edit, and `by` is the other side.
+   * they come from a crossing of the user's own edit, and `by` is the other side. `restored`: like
+   * `crossed`, but one side restored a version.
    */
   readonly kind:
     | "added"
@@ -16,7 +17,8 @@ export interface NoteNews {
     | "trashed"
     | "edited in trash"
     | "suggested"
-    | "crossed";
+    | "crossed"
+    | "restored";
   readonly note: DocumentId;
   readonly by: readonly MemberId[];
   /** By the author's clock. */
@@ -41,6 +43,10 @@ export interface NewsLine {
 
 /** Scripts and folder sync add notes one at a time. More than these by one member are one line. */
 const addedLinesMax = 20;
+
+/** Muting a note does not hide what happened to the user's own edits. */
+export const isOwnCrossing = (kind: NoteNews["kind"] | undefined): boolean =>
+  kind === "crossed" || kind === "restored";
 
 export const groupScope = (
   kind: "rows" | "trash" | NoteNews["kind"],

@@ -27,12 +27,12 @@ export async function suggestionsForUser(
       const sides = [by, crossing?.against];
       if (crossing !== undefined && sides.some(isUser)) {
         const others = sides.flatMap((member) => (member && !isUser(member) ? member : []));
-        return [{ name, kind: "crossed", by: others, atMs }];
+        return [{ name, kind: crossing.isRestore ? "restored" : "crossed", by: others, atMs }];
       }
       if (by !== undefined && sight.ignores(by)) return [];
       return [{ name, kind: "suggested", by: by === undefined ? [] : [by], atMs }];
     });
-  const crossed = listed.filter(({ kind }) => kind === "crossed");
+  const crossed = listed.filter(({ kind }) => kind !== "suggested");
   if (crossed.length === listed.length || isUser(sight.tree.get(note)?.createdBy)) return listed;
 
   const isOwn = (log: ReplicaId): boolean => isUser(core.memberOf(log));

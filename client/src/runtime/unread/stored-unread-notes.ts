@@ -25,7 +25,7 @@ export interface UnseenEdits {
 /** An open suggestion that concerns the user. */
 export interface ListedSuggestion {
   readonly name: string;
-  readonly kind: "suggested" | "crossed";
+  readonly kind: "suggested" | "crossed" | "restored";
   readonly by: readonly MemberId[];
   readonly atMs: number;
 }

@@ -11,6 +11,7 @@ import { shownMs } from "../../engine/core/shown-ms.ts";
 import type { Space } from "../../engine/space.ts";
 import {
   groupScope,
+  isOwnCrossing,
   markedNotes,
   type NewsLine,
   newsLines,
@@ -345,7 +346,7 @@ export class UnreadNotes {
   #show(state: UnreadNoteList["state"]): void {
     const sight = this.#sight();
     const news = this.#news(sight).filter(
-      ({ kind, note }) => kind === "edited in trash" || kind === "crossed" || !sight.isMuted(note),
+      ({ kind, note }) => kind === "edited in trash" || isOwnCrossing(kind) || !sight.isMuted(note),
     );
     const lines = newsLines(sight.tree, news);
     const marked = markedNotes(sight.tree, lines);

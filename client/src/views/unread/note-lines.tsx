@@ -14,7 +14,7 @@ import {
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import { formatNames } from "../../language/formatting.ts";
 import { t } from "../../language/t.ts";
-import type { NewsLine, NoteNews } from "../../model/history/news-lines.ts";
+import { isOwnCrossing, type NewsLine, type NoteNews } from "../../model/history/news-lines.ts";
 import { shownTitle } from "../../model/note/note-labels.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
@@ -46,6 +46,7 @@ const signs: Readonly<Record<NoteNews["kind"], LucideIcon>> = {
   "edited in trash": Trash2,
   suggested: FileDiff,
   crossed: FileDiff,
+  restored: FileDiff,
 };
 
 interface LineContext {
@@ -72,8 +73,7 @@ export function NoteLine({ line, onGone, ...context }: LineProps): ReactNode {
   const { kind, note, items } = line;
   const count = new Set(items.map((item) => item.note).filter((id) => id !== note)).size;
   const title = note === undefined ? notesText(count) : shownTitle(tree.get(note)?.title);
-  // Muting does not hide the user's own crossings.
-  const mutable = items[0]?.kind === "crossed" ? undefined : note;
+  const mutable = isOwnCrossing(items[0]?.kind) ? undefined : note;
   const folder = mutable && tree.parentOf(mutable);
   const entries = [
     {

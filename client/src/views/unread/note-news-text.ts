@@ -20,6 +20,8 @@ export function actionText(kind: NoteNews["kind"], names: string): string {
       return names === ""
         ? t("Your edit and another changed the same text")
         : t("You and {names} changed the same text", { names });
+    case "restored":
+      return t("Text was removed by restoring a version");
   }
 }
 
