@@ -219,7 +219,7 @@ it("a member's words stand, and a guest's become suggestions that the guest sees
 });
 
 it.each(["guest", "member"])(
-  "names the member whose edit an offline guest's crosses, if the %s wrote last",
+  "names only a member whose edit loses to an offline guest's, if the %s wrote last",
   async (last) => {
     const { ana, place, gus, copy } = await withGuest(["We meet at 10:00 in the hall."]);
     await gus.tab.app.setOffline(true);
@@ -242,10 +242,10 @@ it.each(["guest", "member"])(
     }
     const [[, lost]] = await suggestedIn(ana.space, place.note);
     const { me } = ana.space.core;
-    const [by, against] = lost === "11:00" ? [me, undefined] : [undefined, me];
+    const by = lost === "11:00" ? me : undefined;
     await expect
       .poll(() => suggestionsOf(ana.space, place.note), eventually)
-      .toMatchObject([{ by, crossing: { against } }]);
+      .toMatchObject([{ by, crossing: { against: undefined } }]);
   },
 );
 

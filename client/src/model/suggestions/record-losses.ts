@@ -84,8 +84,8 @@ const charactersIn = (note: FlatNote, { from, to }: Span): Y.ID[] =>
   );
 
 /**
- * Finds one side of each crossing of another document in this note, which has not merged it yet.
- * Only text that the note has, with the same formatting if it lost, is ever attributed.
+ * Finds the words that lost in another document in this note, which has not merged it yet. Its
+ * records are untrusted, so only the note's exact words that it did replace are attributed.
  * @param writer the member who wrote this note's text into the other document.
  */
 export function withNoteSide(doc: Y.Doc, located: Located, writer: MemberId | undefined): Located {
@@ -95,10 +95,10 @@ export function withNoteSide(doc: Y.Doc, located: Located, writer: MemberId | un
   const suggestions = located.suggestions.map((each) => {
     const range = rangeWithEdits(edits, each);
     const runs = note.runsIn(range.from, range.to);
-    const hasLost = each.by === writer && textOf(runs)?.key === textOf(each.runs)?.key;
-    const stands = each.crossing?.against === writer && textOfRuns(runs) === each.replaced;
-    if (!hasLost && !stands) return each;
-    return { ...each, inNote: { characters: charactersIn(note, range), hasLost } };
+    const isReplaced = textOfRuns(runs) !== located.text.slice(each.from, each.to);
+    if (each.by !== writer || !isReplaced || textOf(runs)?.key !== textOf(each.runs)?.key)
+      return each;
+    return { ...each, inNote: { characters: charactersIn(note, range), hasLost: true } };
   });
   return { ...located, suggestions };
 }
