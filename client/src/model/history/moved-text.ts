@@ -25,17 +25,29 @@ export function recordMoves(doc: Y.Doc, pieces: readonly CopiedRange[]): void {
   for (const [key, value] of entriesOf(pieces)) doc.getMap("meta").set(keyPrefix + key, value);
 }
 
-/** All recorded copies, including those of line splits. A writer can only record its own. */
+/** A writer can only record its own copies. */
+const piecesUnder = (
+  records: Y.Map<unknown>,
+  prefix: string,
+  keys: Iterable<string | null>,
+): readonly CopiedRange[] =>
+  [...keys].flatMap((key) => {
+    const pieces = key?.startsWith(prefix)
+      ? piecesIn(key.slice(prefix.length), records.get(key))
+      : [];
+    return pieces.filter(({ copy }) => copy.client === records._map.get(key ?? "")?.id.client);
+  });
+
+/** All recorded copies, including those of line splits. */
 export function copiesIn(doc: Y.Doc): readonly CopiedRange[] {
-  const read = (records: Y.Map<unknown>, prefix: string): readonly CopiedRange[] =>
-    [...records._map]
-      .filter(([key]) => key.startsWith(prefix))
-      .flatMap(([key, { id }]) =>
-        piecesIn(key.slice(prefix.length), records.get(key)).filter(
-          ({ copy }) => copy.client === id.client,
-        ),
-      );
-  return [...read(noteCopies(doc), ""), ...read(doc.getMap("meta"), keyPrefix)];
+  const [splits, meta] = [noteCopies(doc), doc.getMap("meta")];
+  return [...piecesUnder(splits, "", splits.keys()), ...piecesUnder(meta, keyPrefix, meta.keys())];
+}
+
+/** The moves that a transaction records. */
+export function movesBy({ doc, changed }: Y.Transaction): readonly CopiedRange[] {
+  const meta = doc.getMap("meta");
+  return piecesUnder(meta, keyPrefix, changed.get(meta as never) ?? []);
 }
 
 /** Records the moves that local edits make from now on. */

@@ -40,8 +40,9 @@ import {
   piecesIn,
   charIdSetOf,
 } from "../../../model/history/cuts.ts";
+import { movesBy } from "../../../model/history/moved-text.ts";
 import { followMovedCaret, keepCaret } from "./kept-caret.ts";
-import { dropMergedSteps } from "./merged-undo.ts";
+import { trimMergedSteps } from "./merged-undo.ts";
 import { moveStrandedText, hasStrandedText } from "./stranded-text.ts";
 import { findDuplicates } from "../../../model/history/duplicates.ts";
 import { inPlaceOf, UndoneChars, addCopiesToUndoStep } from "./undo-copies.ts";
@@ -68,13 +69,16 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
   const lines = new Set<unknown>();
   /** The Yjs client ids under which this session has written. */
   const own = new Set<number>();
-  const undoneChars = new UndoneChars(doc, copies);
+  /** Undo also follows pasted and merged text, which the repairs must leave alone. */
+  const undoCopies = new Copies();
+  const undoneChars = new UndoneChars(doc, undoCopies);
   let superseded = Y.createDeleteSet();
   let lateDeleted = Y.createDeleteSet();
   let isStopped = false;
 
   const learn = (pieces: readonly CopiedRange[]): void => {
     copies.learn(pieces);
+    undoCopies.learn(pieces);
     for (const piece of pieces) {
       for (const char of [piece, piece.copy]) lines.add(itemOf(doc, char)?.parent);
     }
@@ -99,7 +103,7 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
     record(pieces);
   };
   const undoing = (transaction: Y.Transaction): void =>
-    addCopiesToUndoStep(transaction, copies, superseded);
+    addCopiesToUndoStep(transaction, undoCopies, superseded);
   /**
    * Runs after undo or redo. Restored text is deleted again if a peer's copy of it exists, or if
    * the step only moved it and someone has since deleted it. The exception is text that replaces
@@ -110,7 +114,7 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
     const step = origin instanceof Y.UndoManager ? origin.currStackItem : null;
     if (step === null) return;
     const { deletions, insertions } = step;
-    copies.begin();
+    undoCopies.begin();
     doc.transact((transaction) => {
       const plain: CopiedRange[] = [];
       const copied: CopiedRange[] = [];
@@ -118,16 +122,16 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
         if (!(item instanceof Y.Item) || item.redone === null || !isText(item)) return;
         const { client, clock } = item.id;
         const piece = { client, clock, length: item.length, copy: item.redone };
-        (copies.has(item) ? copied : plain).push(piece);
+        (undoCopies.has(item) ? copied : plain).push(piece);
       });
-      const cut = inPlaceOf(doc, Y.mergeDeleteSets([deleteSet, lateDeleted]), copied, copies);
+      const cut = inPlaceOf(doc, Y.mergeDeleteSets([deleteSet, lateDeleted]), copied, undoCopies);
       const back = [...plain, ...cut];
       learn(back);
       const isOthers = (each: CharId) => !own.has(each.client) && isThere(doc, each);
       const wasThere = (each: CharId) => isAmong(deleteSet, each);
       const wasMade = (each: CharId) => isAmong(insertions, each) && !isAmong(deletions, each);
       const twice = cut.flatMap(charPairsIn).flatMap(([char, copy]) => {
-        const all = copies.of(char);
+        const all = undoCopies.of(char);
         return (all.some(isOthers) || all.some(wasMade)) && !all.some(wasThere) ? [copy] : [];
       });
       deleteChars(transaction, twice);
@@ -160,6 +164,7 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
     // starts.
     if (isStopped || editor.isDestroyed || readOnly.get()) return;
     copies.begin();
+    undoCopies.begin();
     const late = undoneChars.lateCopies(pieces);
     if (late.length > 0) {
       doc.transact((transaction) => deleteChars(transaction, late), lineRepairOrigin);
@@ -207,7 +212,10 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
     queueMicrotask(() => repair(pieces, texts, { gone, isFirst: isFirstHere() }));
   };
 
-  const merged = (transaction: Y.Transaction): void => dropMergedSteps(editor, transaction);
+  const merged = (transaction: Y.Transaction): void => {
+    undoCopies.learn(movesBy(transaction));
+    trimMergedSteps(editor, transaction, undoCopies);
+  };
 
   learn([...cuts.keys()].flatMap(recordedUnder));
   // Repair conflicts that arose while no writable editor was open.
