@@ -223,7 +223,11 @@ async function write(element: Element, { letter, mine, own, commands }: Writing)
     },
     () => {
       // Skips blocks with typed words, because deleting those would be an intentional loss.
-      const at = someBlock((text) => isMine(text) && !/[pqr]\d/u.test(text.replaceAll(letter, "")));
+      // If one tab deleted shared text while the other typed in it, their device would have replaced
+      // that text, and its words or the third writer's would become a suggestion.
+      const mayGo = (text: string): boolean =>
+        letter === "r" ? isMine(text) : isMine(text) && !text.includes(mine);
+      const at = someBlock((text) => mayGo(text) && !/[pqr]\d/u.test(text.replaceAll(letter, "")));
       const node = at === undefined ? null : editor.state.doc.nodeAt(at);
       if (at !== undefined && node)
         editor.commands.deleteRange({ from: at, to: at + node.nodeSize });
