@@ -1,5 +1,5 @@
 /** Decodes stored Yjs updates, and derives each author's client id. */
-import { toHex } from "../bytes/bytes.ts";
+import { equalBytes, toHex } from "../bytes/bytes.ts";
 import { isMalformed } from "../bytes/malformed.ts";
 import { getOrInsert } from "../bytes/maps.ts";
 import { RecentMap } from "../bytes/recent-map.ts";
@@ -14,10 +14,19 @@ import type { TailUpdate } from "./tail-rows.ts";
 /** The cache size per note. An editing session writes many updates under few client ids. */
 const clientsMax = 1_024;
 
+interface Writer {
+  readonly replica: ReplicaId;
+  readonly nonce: Uint8Array;
+  readonly counter: number;
+  readonly client: number;
+}
+
 export class NoteAuthors {
   readonly #suite: VerifyingSuite;
   readonly #document: DocumentId;
   readonly #clients = new RecentMap<string, number>(clientsMax);
+  /** Consecutive updates mostly have one writer, whose name is slow to build. */
+  #last: Writer | undefined;
 
   constructor(suite: VerifyingSuite, document: DocumentId) {
     this.#suite = suite;
@@ -36,9 +45,14 @@ export class NoteAuthors {
   }
 
   client(replica: ReplicaId, nonce: Uint8Array, counter: number): number {
+    const last = this.#last;
+    if (last?.replica === replica && last.counter === counter && equalBytes(last.nonce, nonce))
+      return last.client;
     const name = `${replica}/${toHex(nonce)}/${counter}`;
-    return getOrInsert(this.#clients, name, () =>
+    const client = getOrInsert(this.#clients, name, () =>
       yjsClientId(peerSeed(this.#suite, replica, this.#document, nonce, counter)),
     );
+    this.#last = { replica, nonce, counter, client };
+    return client;
   }
 }
