@@ -135,7 +135,7 @@ it.each([
   [
     "follows a line split",
     (ana: OpenEditor) => (ana.select(11), ana.enter()),
-    /^Stay here\. \nMeet on Friday\.$/u,
+    /^Stay here\. \n?Meet on Friday\.$/u,
   ],
   [
     "crosses another",

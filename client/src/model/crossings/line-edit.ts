@@ -2,6 +2,7 @@
 import type { SuggestedRun } from "@skein/shared/note/suggestions.ts";
 import * as Y from "yjs";
 import { longestRise } from "../content/longest-rise.ts";
+import { wordBoundaries } from "../content/word-boundaries.ts";
 import { inCommon } from "../content/words.ts";
 import { type CharId, type CopiedRange, itemOf } from "../history/cuts.ts";
 import { rangesOf } from "../history/moved-text.ts";
@@ -40,7 +41,7 @@ function differences(visible: readonly Letter[], wanted: readonly Letter[]): rea
   let [from, at] = [0, 0];
   const reach = (to: number, until: number): void => {
     if (from < to || at < until) {
-      const { start, end } = inCommon(
+      const { start, end } = wordsInCommon(
         textOf(visible.slice(from, to)),
         textOf(wanted.slice(at, until)),
       );
@@ -57,6 +58,15 @@ function differences(visible: readonly Letter[], wanted: readonly Letter[]): rea
     reach(places[each] ?? 0, shared[each] ?? 0);
   reach(visible.length, wanted.length);
   return splices.filter(({ removed, added }) => removed > 0 || added.length > 0);
+}
+
+/** A word that is half one writer's and half another's would break when either undoes their half. */
+function wordsInCommon(a: string, b: string): ReturnType<typeof inCommon> {
+  let { start, end } = inCommon(a, b);
+  const [inA, inB] = [wordBoundaries(a), wordBoundaries(b)];
+  while (!inA(start) || !inB(start)) start--;
+  while (!inA(a.length - end) || !inB(b.length - end)) end--;
+  return { start, end };
 }
 
 export interface LineEdit {

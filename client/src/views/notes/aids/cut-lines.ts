@@ -140,6 +140,8 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
       // Record text without known copies too: a peer's split of it may arrive after this session
       // has ended.
       record(back.length > restoredPiecesMax ? cut : back);
+      // A merge by this session may have put others' words into the line that is now joined again.
+      queueMicrotask(() => repair(cut, new Set(), { gone: deleteSet, isFirst: false }));
     }, lineRepairOrigin);
   };
 

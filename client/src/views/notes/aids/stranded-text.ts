@@ -112,7 +112,9 @@ function targetCharOf(
     if (stands !== undefined) {
       const there = textWith(doc, stands);
       const isConcurrent = !isBehindMark || isAmong(gone, at);
-      if (wroteApart(doc, item.id, stands)) return undefined;
+      // Undoing a split brings the text back to its first line, also after a merge.
+      const isBack = itemOf(doc, copies.of(at)[0] ?? at)?.parent === there;
+      if (!isBack && wroteApart(doc, item.id, stands)) return undefined;
       if (there === item.parent || !isConcurrent || isTwice(doc, item, copies)) return undefined;
       return timesIn(there, doc, item, copies) < timesMax ? stands : undefined;
     }
