@@ -9,7 +9,6 @@
  *
  * The format: github.com/yjs/yjs, src/utils/encoding.js and src/structs/, at 13.6.
  */
-import { concatBytes } from "../../bytes/bytes.ts";
 import { checkJson, skipValue, utf16Length } from "../../bytes/lib0-value.ts";
 import { Malformed } from "../../bytes/malformed.ts";
 import { Reader } from "../../bytes/reader.ts";
@@ -72,7 +71,7 @@ export function internUpdate(update: Uint8Array, own: number): Uint8Array<ArrayB
     ...deletion,
     client: indexByClient.get(deletion.client) ?? 0,
   }));
-  return writeUpdate(writer, 0, { ...parts, deletions }).finish();
+  return writeUpdate(writer, 0, [{ ...parts, deletions }]).finish();
 }
 
 /** Decodes an interned update, or returns why every replica skips it. Never throws. */
@@ -101,39 +100,31 @@ export function resolveUpdate(bytes: Uint8Array, own: number): ResolvedUpdate | 
 
 /** Joins contiguous, ordered updates of one client into one version 1 update. */
 export function joinUpdates(client: number, updates: readonly UpdateParts[]): Uint8Array {
-  const [first] = updates;
-  if (updates.length === 1 && first) return writeUpdate(new Writer(), client, first).finish();
-  const starts = updates.flatMap(({ span }) => (span ? [span.start] : []));
-  const ends = updates.flatMap(({ span }) => (span ? [span.end] : []));
-  const [start] = starts;
-  const end = ends.at(-1);
-  return writeUpdate(new Writer(4_096), client, {
-    span: start !== undefined && end !== undefined ? { start, end } : undefined,
-    structCount: updates.reduce((count, { structCount }) => count + structCount, 0),
-    structs: concatBytes(...updates.map(({ structs }) => structs)),
-    deletions: updates.flatMap(({ deletions }) => deletions),
-  }).finish();
+  return writeUpdate(new Writer(), client, updates).finish();
 }
 
-/** Writes a version 1 update, without translating client ids. */
-function writeUpdate(to: Writer, client: number, parts: UpdateParts): Writer {
-  const { span, structCount, structs, deletions } = parts;
-  if (span) to.varint(1).varint(structCount).varint(client).varint(span.start).raw(structs);
+/** Writes consecutive updates as one version 1 update, without translating client ids. */
+function writeUpdate(to: Writer, client: number, updates: readonly UpdateParts[]): Writer {
+  const first = updates.find(({ span }) => span)?.span;
+  const structCount = updates.reduce((count, each) => count + each.structCount, 0);
+  if (first) to.varint(1).varint(structCount).varint(client).varint(first.start);
   else to.varint(0);
-  const runs = runsOfClients(deletions);
-  return to.list(runs, (at, run) => {
+  for (const { structs } of updates) to.raw(structs);
+  return to.list(runsOfClients(updates), (at, run) => {
     at.varint(run[0]?.client ?? 0);
     at.list(run, (into, { clock, length }) => into.varint(clock).varint(length));
   });
 }
 
 /** Groups consecutive deletions by client. */
-function runsOfClients(deletions: readonly Deletion[]): Deletion[][] {
+function runsOfClients(updates: readonly UpdateParts[]): Deletion[][] {
   const runs: Deletion[][] = [];
-  for (const deletion of deletions) {
-    const run = runs.at(-1);
-    if (run && run[0]?.client === deletion.client) run.push(deletion);
-    else runs.push([deletion]);
+  for (const { deletions } of updates) {
+    for (const deletion of deletions) {
+      const run = runs.at(-1);
+      if (run && run[0]?.client === deletion.client) run.push(deletion);
+      else runs.push([deletion]);
+    }
   }
   return runs;
 }
@@ -165,7 +156,8 @@ class UpdateParser {
 
   constructor(from: Reader, capacity: number, own: number, translate: Translate) {
     this.#from = from;
-    this.#to = new Writer(capacity);
+    // Most updates are a few keys, which fit the writer's shared buffer.
+    this.#to = new Writer(capacity < 512 ? undefined : capacity);
     this.#own = own;
     this.#translate = translate;
   }
@@ -281,6 +273,7 @@ class UpdateParser {
   #deleteSet(ownEnd: number): void {
     const clients = this.#from.varint();
     if (clients > this.#from.remaining) throw new Malformed("more clients than bytes");
+    if (clients === 0) return;
     const seen = new Set<number>();
     for (let index = 0; index < clients; index++) {
       const { client } = this.#translate(this.#from.varint());
