@@ -5,7 +5,7 @@
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import type * as Y from "yjs";
 import { documentOrder } from "../history/duplicates.ts";
-import type { Edit, Version } from "./edits.ts";
+import type { Version } from "./edits.ts";
 import { Lineage } from "./lineage.ts";
 import { isIn, type Replay, type Unit } from "./replay.ts";
 
@@ -57,18 +57,21 @@ export class Family {
 
   /** If a version has several copies of a character, only the one that an editor would keep counts as it. */
   inVersion(version: Version): readonly Letter[] {
-    const known = new Map<Edit, boolean>();
-    const includes: Version = (edit) =>
-      known.get(edit) ?? (known.set(edit, version(edit)).get(edit) as boolean);
     const letters: Letter[] = [];
+    let previous: Unit | undefined;
+    let isIncluded = false;
     for (const letter of this.#letters) {
-      if (!isIn(includes, letter.unit)) continue;
+      const { unit } = letter;
+      // Most characters have the same edits as the one before them.
+      if (unit.inserter !== previous?.inserter || unit.deleters !== previous?.deleters)
+        isIncluded = isIn(version, unit);
+      previous = unit;
+      if (!isIncluded) continue;
       const copies = this.#copies[letter.place];
-      const hasTwin = copies?.some((each) => each !== letter.unit && isIn(includes, each));
+      const hasTwin = copies?.some((each) => each !== letter.unit && isIn(version, each));
       const isSpare =
         hasTwin &&
-        this.#lineage.winnerOf(copies?.filter((each) => isIn(includes, each)) ?? []) !==
-          letter.unit;
+        this.#lineage.winnerOf(copies?.filter((each) => isIn(version, each)) ?? []) !== letter.unit;
       letters.push(isSpare ? this.#spareOf(letter) : letter);
     }
     return letters;

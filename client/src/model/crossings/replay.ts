@@ -25,6 +25,13 @@ interface Range extends Deletion {
   readonly edit: Edit;
 }
 
+/** The insertions and deletions that cover a part of an item, and their edits. */
+interface Changes {
+  readonly insertions: Range[];
+  readonly deletions: Range[];
+  readonly edits: Edit[];
+}
+
 const nobody: readonly Edit[] = [];
 
 export class Replay {
@@ -32,8 +39,7 @@ export class Replay {
   readonly edits: readonly Edit[];
   /** Each client's insertions, in the order of their clocks. */
   readonly #insertions = new Map<number, Range[]>();
-  /** The deletions that cover a part of each item. */
-  readonly #deletions = new Map<Y.Item, Range[]>();
+  readonly #changes = new Map<Y.Item, Changes>();
   readonly #firstUnits = new Map<Y.Item, number>();
   readonly #lines = new Map<Y.XmlText, readonly Unit[]>();
 
@@ -60,10 +66,14 @@ export class Replay {
         });
     }
     document.apply(updates);
-    for (const edit of this.edits) this.#index(edit);
+    for (const edit of this.edits) this.#addInsertions(edit);
+    for (const [client, ranges] of this.#insertions) this.#index(client, ranges, "insertions");
+    for (const edit of this.edits)
+      for (const { client, clock, length } of edit.deletions)
+        this.#index(client, [{ client, clock, length, edit }], "deletions");
   }
 
-  #index(edit: Edit): void {
+  #addInsertions(edit: Edit): void {
     for (const { client, clock, length } of edit.insertions) {
       const ranges = getOrInsert(this.#insertions, client, () => []);
       const last = ranges.at(-1);
@@ -71,27 +81,34 @@ export class Replay {
       if (last === undefined || clock >= last.clock + last.length)
         ranges.push({ client, clock, length, edit });
     }
-    for (const { client, clock, length } of edit.deletions) {
-      const range = { client, clock, length, edit };
-      for (const item of this.itemsIn(range))
-        getOrInsert(this.#deletions, item, () => []).push(range);
-    }
   }
 
-  /** The items that have a part in a range of clocks. */
-  itemsIn({ client, clock, length }: Deletion): readonly Y.Item[] {
+  /** Adds each range to the items that it covers a part of. The ranges ascend and do not overlap. */
+  #index(client: number, ranges: readonly Range[], kind: "insertions" | "deletions"): void {
     const structs = this.doc.store.clients.get(client) ?? [];
-    const items: Y.Item[] = [];
-    if (Y.getState(this.doc.store, client) <= clock) return items;
-    for (let at = Y.findIndexSS(structs, clock); at < structs.length; at++) {
-      const struct = structs[at];
-      if (struct === undefined || struct.id.clock >= clock + length) break;
-      if (struct instanceof Y.Item) items.push(struct);
+    const [first] = ranges;
+    if (first === undefined || Y.getState(this.doc.store, client) <= first.clock) return;
+    let at = Y.findIndexSS(structs, first.clock);
+    for (const range of ranges) {
+      const end = range.clock + range.length;
+      for (let struct = structs[at]; struct && struct.id.clock < end; struct = structs[++at]) {
+        const structEnd = struct.id.clock + struct.length;
+        if (structEnd > range.clock && struct instanceof Y.Item) {
+          const changes = getOrInsert(this.#changes, struct, noChanges);
+          changes[kind].push(range);
+          if (kind === "insertions" || struct.deleted) changes.edits.push(range.edit);
+        }
+        if (structEnd > end) break;
+      }
     }
-    return items;
   }
 
-  #insertionsOf({ client, clock }: CharId, length: number): readonly Range[] {
+  /** The items that the stored edits inserted or deleted a part of. */
+  get changes(): ReadonlyMap<Y.Item, { readonly edits: readonly Edit[] }> {
+    return this.#changes;
+  }
+
+  inserterOf({ client, clock }: CharId): Edit | undefined {
     const ranges = this.#insertions.get(client) ?? [];
     let [low, high] = [0, ranges.length];
     while (low < high) {
@@ -100,26 +117,16 @@ export class Replay {
       if (range.clock + range.length <= clock) low = middle + 1;
       else high = middle;
     }
-    while ((ranges[high]?.clock ?? Infinity) < clock + length) high++;
-    return ranges.slice(low, high);
-  }
-
-  inserterOf(char: CharId): Edit | undefined {
-    return this.#insertionsOf(char, 1)[0]?.edit;
+    return covers(ranges[low], clock) ? ranges[low]?.edit : undefined;
   }
 
   deletersOf(item: Y.Item, clock = item.lastId.clock): readonly Edit[] {
-    return (this.#deletions.get(item) ?? [])
-      .filter((range) => covers(range, clock))
-      .map(({ edit }) => edit);
+    return editsAt(this.#changes.get(item)?.deletions, clock);
   }
 
   /** The edits that inserted or deleted a part of an item. */
   editsOf(item: Y.Item): readonly Edit[] {
-    const ranges = this.#insertionsOf(item.id, item.length);
-    return (item.deleted ? ranges.concat(this.#deletions.get(item) ?? []) : ranges).map(
-      ({ edit }) => edit,
-    );
+    return this.#changes.get(item)?.edits ?? nobody;
   }
 
   /** Leaves out text that was deleted before the snapshot, or before it was ever sent. */
@@ -147,11 +154,13 @@ export class Replay {
     const string = content instanceof Y.ContentString ? content.str : "";
     if (marker === undefined && string === "") return;
     this.#firstUnits.set(item, units.length);
-    const [insertions, deletions] = [this.#insertionsOf(id, length), this.#deletions.get(item)];
+    const { insertions, deletions } = this.#changes.get(item) ?? noChanges();
     let next = 0;
+    let deleters = editsAt(deletions, id.clock);
     for (let offset = 0; offset < length; offset++) {
       const clock = id.clock + offset;
       if (!covers(insertions[next], clock) && covers(insertions[next + 1], clock)) next++;
+      if (offset > 0 && hasEndAt(deletions, clock)) deleters = editsAt(deletions, clock);
       units.push({
         client: id.client,
         clock,
@@ -160,8 +169,7 @@ export class Replay {
         marker,
         isVisible: !deleted,
         inserter: covers(insertions[next], clock) ? insertions[next]?.edit : undefined,
-        deleters:
-          deletions?.filter((range) => covers(range, clock)).map(({ edit }) => edit) ?? nobody,
+        deleters,
       });
     }
   }
@@ -169,6 +177,14 @@ export class Replay {
 
 const covers = (range: Deletion | undefined, clock: number): boolean =>
   range !== undefined && range.clock <= clock && clock < range.clock + range.length;
+
+const hasEndAt = (ranges: readonly Range[], clock: number): boolean =>
+  ranges.some((range) => range.clock === clock || range.clock + range.length === clock);
+
+const noChanges = (): Changes => ({ insertions: [], deletions: [], edits: [] });
+
+const editsAt = (ranges: readonly Range[] | undefined, clock: number): readonly Edit[] =>
+  ranges?.length ? ranges.filter((range) => covers(range, clock)).map(({ edit }) => edit) : nobody;
 
 /** Applies a snapshot, and gives its edit the clocks that are new and all that it has deleted. */
 function loadAsEdit(document: YjsDocument, state: Uint8Array, edit: Edit): void {

@@ -28,22 +28,20 @@ export class Suspects {
     this.#settlements = settlementsIn(replay);
     this.pairs = pairsIn(headsOf(replay.edits));
     const runs = new Set(this.pairs.flat().map(({ run }) => run));
-    const writers = new Map<unknown, Set<Run>>();
+    const firstWriters = new Map<unknown, Run>();
+    const shared = new Set<unknown>();
     const attributes = new Set<Y.Item>();
-    for (const run of runs) {
-      for (const range of run.edits.flatMap(({ insertions, deletions }) =>
-        insertions.concat(deletions),
-      )) {
-        for (const item of replay.itemsIn(range)) {
-          if (item.parentSub === null) getOrInsert(writers, item.parent, () => new Set()).add(run);
-          else if (item.parent instanceof Y.XmlElement) attributes.add(item);
-        }
+    for (const [item, { edits }] of replay.changes) {
+      for (const { run } of edits) {
+        if (!runs.has(run)) continue;
+        if (item.parentSub !== null) {
+          if (item.parent instanceof Y.XmlElement) attributes.add(item);
+        } else if (getOrInsert(firstWriters, item.parent, () => run) !== run)
+          shared.add(item.parent);
       }
     }
     this.attributes = [...attributes];
-    this.lines = [...writers]
-      .flatMap(([line, { size }]) => (size > 1 && isLine(line) ? [line] : []))
-      .filter((line) => this.#hasCloseEdits(line, runs));
+    this.lines = [...shared].filter(isLine).filter((line) => this.#hasCloseEdits(line, runs));
   }
 
   /** The edits that changed or merged some lines, in the order of application. */
@@ -82,10 +80,11 @@ export class Suspects {
       close.length > 0 &&
       this.openPairs([...close, ...this.#settlementsOf([line])], [line]).length > 0;
     for (let item = line._start; item !== null; item = item.right) {
-      const edits = this.#replay.editsOf(item).filter(({ run }) => runs.has(run));
-      for (const edit of edits) close.push(edit);
+      const count = close.length;
+      for (const edit of this.#replay.editsOf(item)) if (runs.has(edit.run)) close.push(edit);
       const text = item.content instanceof Y.ContentString && !item.deleted ? item.content.str : "";
-      if (edits.length > 0 || text.length < separatorLengthMin || !separator.test(text)) continue;
+      if (close.length > count || text.length < separatorLengthMin || !separator.test(text))
+        continue;
       if (isOpen()) return true;
       close = [];
     }
