@@ -36,6 +36,15 @@ const movesToEnd =
     await editor.paste();
   };
 
+const movesAfter =
+  (text: string, before: string): Gesture =>
+  async (editor) => {
+    select(editor, "", text);
+    await editor.cut();
+    select(editor, before, "");
+    await editor.paste();
+  };
+
 describe.each([
   { keyMs: 0, keys: "share an update" },
   { keyMs: 450, keys: "each have an update" },
@@ -97,4 +106,23 @@ describe.each([
     const moved = (count: number) => `Call Bob.\nFor Monday: Bring ${count} chairs.`;
     expect(versions).toBeOneOf([[moved(40)], [moved(12), moved(40)]]);
   });
+
+  it.each([
+    { before: "about the ", expected: "about the call them plan today soon." },
+    { before: "about the plan ", expected: "about the plan call them today soon." },
+  ])(
+    "keeps words that were pasted after '$before', if the other side moves 'plan' away and back",
+    async ({ before, expected }) => {
+      const versions = await merged(
+        "call them about the plan today again.",
+        async (editor) => {
+          await movesAfter(" plan", "about")(editor);
+          await movesAfter(" plan", "about the")(editor);
+          await typesOver("", "again", "soon")(editor);
+        },
+        movesAfter("call them ", before),
+      );
+      expect(versions).toEqual([expected]);
+    },
+  );
 });

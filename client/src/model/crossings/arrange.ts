@@ -66,6 +66,8 @@ function segmentsOf(base: Wording, revisions: readonly Revision[]): readonly Seg
   const ends = new Set(
     revisions.flatMap(({ blocks }) => blocks.flatMap(({ from, to }) => [from, to])),
   );
+  // The last line feed is a segment of its own, so that no text is placed after it.
+  ends.add(base.letters.length - 1);
   const sorted = [...ends].toSorted((a, b) => a - b);
   return sorted.slice(0, -1).map((from, at) => {
     const stored = base.letters[from]?.place ?? 0;
@@ -73,7 +75,7 @@ function segmentsOf(base: Wording, revisions: readonly Revision[]): readonly Seg
       const block = mover.blockAt(from);
       const place = block && mover.placeOf(from, sorted[at + 1] ?? from, block);
       if (block === undefined || place === undefined) return [];
-      const host = block.isMoved ? hostOf(block, mover, revisions) : undefined;
+      const host = block.isMoved ? hostOf(block, place, mover, revisions) : undefined;
       return [
         {
           place: host === undefined ? place : host + place * placeStep,
@@ -92,15 +94,30 @@ function segmentsOf(base: Wording, revisions: readonly Revision[]): readonly Seg
   });
 }
 
-/** If a block was pasted into text that the other side has moved, its place in that text. */
-function hostOf(block: Block, mover: Revision, revisions: readonly Revision[]): number | undefined {
+/**
+ * A pasted block stays between its neighbours. Returns its place among the other side's copies of
+ * them, unless its stored `place` will do.
+ */
+function hostOf(
+  block: Block,
+  place: number,
+  mover: Revision,
+  revisions: readonly Revision[],
+): number | undefined {
   const at = mover.blocks.indexOf(block);
   const left = mover.blocks.findLast(({ isMoved }, index) => index < at && !isMoved);
+  const right = mover.blocks.find(({ isMoved }, index) => index > at && !isMoved);
   const other = revisions.find((each) => each !== mover);
-  const host = left && other?.blockAt(left.to - 1);
-  return left && host?.isMoved && left.to < host.to
-    ? other?.placeOf(left.to - 1, left.to, host)
-    : undefined;
+  if (left === undefined || right === undefined || other === undefined) return undefined;
+  const [leftHost, rightHost] = [other.blockAt(left.to - 1), other.blockAt(right.from)];
+  const after = leftHost && other.placeOf(left.to - 1, left.to, leftHost);
+  if (leftHost?.isMoved) {
+    if (left.to < leftHost.to) return after;
+  } else if (after !== undefined && after > place) return after;
+  if (rightHost?.isMoved !== false) return undefined;
+  // Text that was moved away and back keeps its order, but is stored at another place.
+  const before = other.placeOf(right.from, Math.min(right.to, rightHost.to), rightHost);
+  return before !== undefined && before < place ? before - 0.5 : undefined;
 }
 
 /** Where texts meet for the first time, exactly one space separates their words. */
