@@ -125,4 +125,23 @@ describe.each([
       expect(versions).toEqual([expected]);
     },
   );
+
+  it("suggests only whole words if one side changes a word that the other moves and changes", async () => {
+    const versions = await merged(
+      "The late train is for us",
+      async (editor) => {
+        await typesOver("late", "", " night")(editor);
+        await movesAfter("late ", "for ")(editor);
+        await typesOver("for late", "", "comers like")(editor);
+      },
+      async (editor) => {
+        await typesOver("The ", "", "too-")(editor);
+        await typesOver("late", "", " and very slow old red and green evening express")(editor);
+      },
+    );
+    expect(versions.toSorted()).toEqual([
+      "The night train is for latecomers like us",
+      "The too-late and very slow old red and green evening express train is for latecomers like us",
+    ]);
+  });
 });

@@ -32,10 +32,10 @@ export function placed(
   letters: readonly Letter[],
   standing: readonly Letter[],
 ): readonly Loss[] {
-  const own = originalsOf(standing);
+  const isStanding = matching(standing, letters);
   const parts: { readonly from: number; to: number }[] = [];
   for (let at = 0; at < letters.length; at++) {
-    if (!own.has((letters[at] as Letter).original)) continue;
+    if (!isStanding(letters[at] as Letter)) continue;
     const last = parts.at(-1);
     if (last?.to === at) last.to++;
     else parts.push({ from: at, to: at + 1 });
@@ -50,6 +50,20 @@ export function placed(
     lost: [],
   }));
   return [{ ...loss, ...longest }, ...deletions];
+}
+
+/**
+ * Finds `sought` among `letters`, or else their copies. A character is there twice if one side has
+ * changed its word in place and the other has moved and changed it.
+ */
+function matching(
+  sought: readonly Letter[],
+  letters: readonly Letter[],
+): (letter: Letter) => boolean {
+  const units = new Set(sought.map(({ unit }) => unit));
+  const found = originalsOf(letters.filter(({ unit }) => units.has(unit)));
+  const copied = originalsOf(sought.filter(({ original }) => !found.has(original)));
+  return ({ unit, original }) => units.has(unit) || copied.has(original);
 }
 
 /** When text that had won is replaced in turn, the changes that lost to it apply to its replacement. */
