@@ -35,8 +35,11 @@ export function splicesOf(
 
 function differences(visible: readonly Letter[], wanted: readonly Letter[]): readonly Splice[] {
   const stored = new Wording(visible);
-  const shared = [...wanted.keys()].filter((at) => stored.indexOf(wanted[at] as Letter) >= 0);
-  const places = shared.map((at) => stored.indexOf(wanted[at] as Letter));
+  // Of several copies the wanted one stays, or devices that saw different ones could delete them all.
+  const byUnit = new Map(visible.map(({ unit }, at) => [unit, at]));
+  const indexes = wanted.map((letter) => byUnit.get(letter.unit) ?? stored.indexOf(letter));
+  const shared = [...wanted.keys()].filter((at) => indexes[at] !== -1);
+  const places = indexes.filter((index) => index !== -1);
   const splices: Splice[] = [];
   let [from, at] = [0, 0];
   const reach = (to: number, until: number): void => {
