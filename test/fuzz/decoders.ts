@@ -527,13 +527,14 @@ export const decoders: readonly TargetEntry[] = [
         () => true,
       );
       try {
+        const sender = replicaId(new Uint8Array(16));
         const heard: number[] = [];
         cursors.awareness.on("update", ({ added }: { added: readonly number[] }) =>
           heard.push(...added),
         );
-        cursors.hear(bytes, () => true);
+        cursors.hear(bytes, sender, () => true);
         // Receiving the same update again must change nothing.
-        cursors.hear(bytes, () => true);
+        cursors.hear(bytes, sender, () => true);
         if (heard.length > 4) throw new Broken(`strangers: ${heard.length} cursors of one tab`);
         return heard.length === 0 ? new Malformed("nothing to show") : { heard };
       } finally {
