@@ -20,6 +20,7 @@ export class EndedRooms {
   readonly #catalog: SpaceCatalog;
   readonly #task: CoalescedTask;
   readonly #storage: StorageReport;
+  readonly #closed = Promise.withResolvers<"closed">();
 
   constructor(core: SpaceCore, catalog: SpaceCatalog) {
     this.#core = core;
@@ -42,6 +43,7 @@ export class EndedRooms {
 
   close(): void {
     this.#storage.close();
+    this.#closed.resolve("closed");
   }
 
   get #ownEndings(): number {
@@ -70,7 +72,9 @@ export class EndedRooms {
     if (core.isClosed) return;
     const endingsUnpublished = this.#ownEndings;
     const isLast = this.#isRemover && core.catchUp.equalsRelayNow;
-    await this.#catalog.untilCurrent();
+    // A closed catalog never becomes current.
+    const outcome = await Promise.race([this.#closed.promise, this.#catalog.untilCurrent()]);
+    if (outcome === "closed") return;
     for (const { id } of this.#due) await stopPublishing(core, this.#catalog, id);
     if (isLast) await core.changeRecord((record) => ({ ...record, endingsUnpublished }));
   }
