@@ -144,4 +144,20 @@ describe.each([
       "The too-late and very slow old red and green evening express train is for latecomers like us",
     ]);
   });
+
+  it("keeps a word that was pasted among words that the other side replaced", async () => {
+    const versions = await merged(
+      "week first April. bridge borrow parcel.",
+      async (editor) => {
+        await typesOver("", "week", "train")(editor);
+        await movesAfter("first ", "bridge ")(editor);
+        await typesOver("", "train April", "coffee")(editor);
+      },
+      movesAfter(" parcel", "week"),
+    );
+    expect(versions).toBeOneOf([
+      ["coffee parcel. bridge first borrow."],
+      ["parcel coffee. bridge first borrow."],
+    ]);
+  });
 });

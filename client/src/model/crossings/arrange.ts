@@ -116,7 +116,7 @@ function hostOf(
   } else if (after !== undefined && after > place) return after;
   if (rightHost?.isMoved !== false) return undefined;
   // Text that was moved away and back keeps its order, but is stored at another place.
-  const before = other.placeOf(right.from, Math.min(right.to, rightHost.to), rightHost);
+  const before = other.firstKept(right.from, Math.min(right.to, rightHost.to))?.place;
   return before !== undefined && before < place ? before - 0.5 : undefined;
 }
 

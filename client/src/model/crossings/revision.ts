@@ -96,16 +96,19 @@ export class Revision {
     return this.blocks.find(({ from, to }) => from <= index && index < to);
   }
 
+  /** The side's copy of the first unchanged character from `start` towards `end`, which is excluded. */
+  firstKept(start: number, end: number): Letter | undefined {
+    const step = Math.sign(end - start);
+    for (let at = start; at !== end; at += step) if (this.letterAt(at)) return this.letterAt(at);
+    return undefined;
+  }
+
   /** Where the side has a range of one block. Undefined if the base's own place will do. */
   placeOf(from: number, to: number, block: Block): number | undefined {
-    const keptFrom = (start: number, step: number, end: number): Letter | undefined => {
-      for (let at = start; at !== end; at += step) if (this.letterAt(at)) return this.letterAt(at);
-      return undefined;
-    };
     const isInside = !block.isMoved && from > block.from && to < block.to;
     const neighbour = (): Letter | undefined =>
-      keptFrom(from, -1, block.from - 1) ?? keptFrom(to, 1, block.to);
-    return (keptFrom(from, 1, to) ?? (isInside ? undefined : neighbour()))?.place;
+      this.firstKept(from, block.from - 1) ?? this.firstKept(to, block.to);
+    return (this.firstKept(from, to) ?? (isInside ? undefined : neighbour()))?.place;
   }
 
   /** A character counts as kept only if its whole word is, in both texts. */
