@@ -75,14 +75,8 @@ function segmentsOf(base: Wording, revisions: readonly Revision[]): readonly Seg
       const block = mover.blockAt(from);
       const place = block && mover.placeOf(from, sorted[at + 1] ?? from, block);
       if (block === undefined || place === undefined) return [];
-      const host = block.isMoved ? hostOf(block, place, mover, revisions) : undefined;
-      return [
-        {
-          place: host === undefined ? place : host + place * placeStep,
-          isMoved: block.isMoved,
-          mover,
-        },
-      ];
+      const hosted = block.isMoved ? hostedPlace(block, place, mover, revisions) : undefined;
+      return [{ place: hosted ?? place, isMoved: block.isMoved, mover }];
     });
     // Of two line splits, only the later line keeps the text in its order.
     const moves = places.filter(({ isMoved }) => isMoved);
@@ -98,7 +92,7 @@ function segmentsOf(base: Wording, revisions: readonly Revision[]): readonly Seg
  * A pasted block stays between its neighbours. Returns its place among the other side's copies of
  * them, unless its stored `place` will do.
  */
-function hostOf(
+function hostedPlace(
   block: Block,
   place: number,
   mover: Revision,
@@ -111,13 +105,13 @@ function hostOf(
   if (left === undefined || right === undefined || other === undefined) return undefined;
   const [leftHost, rightHost] = [other.blockAt(left.to - 1), other.blockAt(right.from)];
   const after = leftHost && other.placeOf(left.to - 1, left.to, leftHost);
-  if (leftHost?.isMoved) {
-    if (left.to < leftHost.to) return after;
-  } else if (after !== undefined && after > place) return after;
+  if (after !== undefined && (leftHost?.isMoved ? left.to < leftHost.to : after > place))
+    return after + place * placeStep;
   if (rightHost?.isMoved !== false) return undefined;
   // Text that was moved away and back keeps its order, but is stored at another place.
   const before = other.firstKept(right.from, Math.min(right.to, rightHost.to))?.place;
-  return before !== undefined && before < place ? before - 0.5 : undefined;
+  // Letters can be only one step apart. Several blocks keep their order within that step.
+  return before !== undefined && before < place ? before - placeStep / (2 + place) : undefined;
 }
 
 /** Where texts meet for the first time, exactly one space separates their words. */
